@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Builds the clients together, so that one finds the other without being installed. -->
+  <!-- Builds the clients together, so that muster-client does not have to be installed first. -->
   <groupId>dev.muster</groupId>
   <artifactId>muster-clients</artifactId>
   <version>0.1.0-SNAPSHOT</version>

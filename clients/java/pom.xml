@@ -38,17 +38,17 @@
     <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
     <spotless-plugin.version>3.0.0</spotless-plugin.version>
 
-    <!-- The node that the integration tests start: the root project's package. -->
+    <!-- The packaged server that the integration tests start. -->
     <muster.jar>${project.basedir}/../../target/quarkus-app/quarkus-run.jar</muster.jar>
     <!-- Test JVMs exit before the optimizing compiler pays off. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
 
-    <!-- Newer compilers warn of more: only the oldest one that builds this project may refuse. -->
+    <!-- Newer compilers add warnings, so only the oldest supported JDK treats them as errors. -->
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
   </properties>
 
   <dependencies>
-    <!-- Annotations that the compiler reads; nothing of it is needed at run time. -->
+    <!-- Compile-time annotations, not needed at run time. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -112,7 +112,7 @@
             </path>
           </annotationProcessorPaths>
           <compilerArgs>
-            <!-- ReferenceEquality is off: that immutable values are the same reference is how change is detected here. -->
+            <!-- ReferenceEquality is off: changes to immutable values are detected by identity. -->
             <arg>-Xlint:all,-processing</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
@@ -151,11 +151,11 @@
           </execution>
         </executions>
         <configuration>
-          <!-- They wait more than they work. -->
+          <!-- The tests mostly wait, so two JVMs save time. -->
           <forkCount>2</forkCount>
           <systemPropertyVariables>
             <muster.jar>${muster.jar}</muster.jar>
-            <!-- With a digit before it, for Maven makes nothing of what it does not know alone. -->
+            <!-- The leading 0 stops Maven from resolving the lone placeholder to null. -->
             <test.fork>0${surefire.forkNumber}</test.fork>
           </systemPropertyVariables>
         </configuration>
@@ -197,7 +197,7 @@
         <version>${jar-plugin.version}</version>
         <executions>
           <execution>
-            <!-- The real node of the tests, for those of clients that build on this one. -->
+            <!-- Shares MusterNode and other test helpers with the Quarkus client's tests. -->
             <goals>
               <goal>test-jar</goal>
             </goals>

@@ -42,12 +42,12 @@
     <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
     <spotless-plugin.version>3.0.0</spotless-plugin.version>
 
-    <!-- The node that the integration tests start: the root project's package. -->
+    <!-- The packaged server that the integration tests start. -->
     <muster.jar>${project.basedir}/../../target/quarkus-app/quarkus-run.jar</muster.jar>
     <!-- Test JVMs exit before the optimizing compiler pays off. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
 
-    <!-- Newer compilers warn of more: only the oldest one that builds this project may refuse. -->
+    <!-- Newer compilers add warnings, so only the oldest supported JDK treats them as errors. -->
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
   </properties>
 
@@ -100,7 +100,7 @@
       <artifactId>stork-core</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Annotations that the compiler reads; nothing of it is needed at run time. -->
+    <!-- Compile-time annotations, not needed at run time. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -151,7 +151,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- For the tests only: tells them of what this build has made. Nothing is built by it. -->
+        <!-- Only gives the tests this build's application model. It packages nothing. -->
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>
         <version>${quarkus.version}</version>
@@ -183,8 +183,8 @@
             </path>
           </annotationProcessorPaths>
           <compilerArgs>
-            <!-- classfile: optional annotations of libraries. -->
-            <!-- ReferenceEquality is off: that immutable values are the same reference is how change is detected here. -->
+            <!-- The classfile lint is off: libraries refer to optional annotations. -->
+            <!-- ReferenceEquality is off: changes to immutable values are detected by identity. -->
             <arg>-Xlint:all,-processing,-classfile</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>

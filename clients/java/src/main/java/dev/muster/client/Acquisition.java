@@ -1,133 +1,142 @@
 package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.concurrent.Timer;
+import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Backoff;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One try to get something for a session: it asks, and asks on as long as it stands in the queue.
- * Whatever it ends with but success, also if the result is cancelled, it leaves the queue then, and
- * nobody of the session asks for the same before the servers have heard of that. Holds no thread;
- * thread-safe.
+ * One attempt to acquire a claim for a session. Repeats the request while the session is in the
+ * wait queue. On timeout, failure or cancellation it withdraws the claim, and the session's next
+ * attempt on the same claim waits for that withdrawal. Holds no thread; thread-safe.
  */
 final class Acquisition {
-  /** Of one that waits for as long as it takes. */
-  static final long FOR_EVER = Long.MAX_VALUE;
+  static final long NO_TIMEOUT = Long.MAX_VALUE;
 
   private static final int WITHDRAWALS_MAX = 2;
 
   private final CompletableFuture<Optional<Held>> result = new CompletableFuture<>();
-  private final KeptSession session;
+  private final DefaultSession session;
   private final Claim claim;
   private final boolean waits;
   private final long maxMillis;
-  private final Calls calls;
+  private final CallExecutor calls;
   private final Timer timer;
   private final Backoff backoff;
   private final int pollWaitSeconds;
-  private final Holdings.Turn turn;
-  private final long begunMillis;
-  private CompletableFuture<Answer> asked = CompletableFuture.failedFuture(new Throwable());
-  private boolean isUnderWay;
-  private long askedMillis;
+  private final SessionHoldings.Turn turn;
+  private final long startMillis;
+  private CompletableFuture<ApiResponse> lastRequest =
+      CompletableFuture.failedFuture(new Throwable());
+  private boolean isInFlight;
+  private long sentMillis;
 
-  /** Whether the last answer said that it stands in the queue. */
-  private boolean stands;
+  /** Whether the last response placed the session in the wait queue. */
+  private boolean isQueued;
 
-  /** Whether an earlier request may have been done of which nobody told. */
-  private boolean doubtful;
+  /** Whether an earlier request may have been applied without a response. */
+  private boolean mayBeApplied;
 
-  /** Whether it was given up, or got: what is under way then is told to who withdraws. */
-  private boolean isOver;
+  /** Once true, the withdrawal handles the response to any in-flight request. */
+  private boolean isFinished;
 
-  private @Nullable MusterException unanswered;
-  private Timer.@Nullable Task clock;
-  private Timer.@Nullable Task pausing;
+  private @Nullable MusterException lastFailure;
+  private Timer.@Nullable Task deadlineTask;
+  private Timer.@Nullable Task retryTask;
 
   /**
-   * Nothing is asked yet.
+   * Creates the attempt without sending a request.
    *
-   * @param waits whether to stand in the queue
-   * @param maxMillis after which it is given up
+   * @param waits whether to join the wait queue
    */
-  Acquisition(KeptSession session, Claim claim, boolean waits, long maxMillis, Muster.Parts parts) {
+  Acquisition(
+      DefaultSession session,
+      Claim claim,
+      boolean waits,
+      long maxMillis,
+      Muster.ClientContext context) {
     this.session = session;
     this.claim = claim;
     this.waits = waits;
     this.maxMillis = maxMillis;
-    this.calls = parts.calls();
-    this.timer = parts.timer();
-    this.backoff = new Backoff(parts.random(), Limits.BACKOFF_MAX_MILLIS);
-    this.pollWaitSeconds = parts.pollWaitSeconds();
-    this.turn = session.holdings().turn(claim.keys());
-    this.begunMillis = timer.nowMillis();
+    this.calls = context.calls();
+    this.timer = context.timer();
+    this.backoff = new Backoff(context.random(), Limits.BACKOFF_MAX_MILLIS);
+    this.pollWaitSeconds = context.pollWaitSeconds();
+    this.turn = session.holdings().enqueue(claim.keys());
+    this.startMillis = timer.nowMillis();
   }
 
-  /** What was got; empty if it was not in time. Cancelling it gives up. */
+  /** Returns the result, which is empty after a timeout. Cancelling it withdraws the claim. */
   CompletableFuture<Optional<Held>> result() {
     return result;
   }
 
-  /** Why the servers did not answer when they were last asked, if they did not. */
-  synchronized @Nullable MusterException unanswered() {
-    return unanswered;
+  /** Returns why the last request got no response, or null if it got one. */
+  synchronized @Nullable MusterException lastFailure() {
+    return lastFailure;
   }
 
-  void begin() {
-    if (maxMillis != FOR_EVER) {
-      Timer.Task end = timer.after(maxMillis + graceMillis(), this::timeIsUp);
+  void start() {
+    if (maxMillis != NO_TIMEOUT) {
+      Timer.Task task = timer.after(maxMillis + graceMillis(), this::onTimeout);
       synchronized (this) {
-        clock = end;
+        deadlineTask = task;
       }
     }
-    var unused = result.whenComplete((got, failure) -> over(got != null && got.isPresent()));
-    var unusedTurn = turn.ready().thenRun(this::ask);
+    var unused =
+        result.whenComplete(
+            (acquired, failure) -> finish(acquired != null && acquired.isPresent()));
+    var unusedTurn = turn.ready().thenRun(this::send);
   }
 
   /**
-   * Where nobody stands in a queue, the end of a server's wait is the answer. To give up before
-   * would leave open whether the session got something.
+   * Returns the extra time for a queue consumer's last long poll. Consumers have no wait queue, so
+   * giving up before the response would leave it unknown whether the session received an item.
    */
   private long graceMillis() {
-    return waits && claim.kind() == Claim.Kind.QUEUE ? Limits.CLAIM_GRACE_MILLIS : 0;
+    return waits && claim.primitive() == Claim.Primitive.QUEUE ? Limits.CLAIM_GRACE_MILLIS : 0;
   }
 
-  private void timeIsUp() {
-    MusterException why = unanswered();
-    if (why == null) {
+  private void onTimeout() {
+    MusterException cause = lastFailure();
+    if (cause == null) {
       result.complete(Optional.empty());
     } else {
-      result.completeExceptionally(why);
+      result.completeExceptionally(cause);
     }
   }
 
-  private void ask() {
-    CompletableFuture<Answer> answered = new CompletableFuture<>();
+  private void send() {
+    CompletableFuture<ApiResponse> pending = new CompletableFuture<>();
     synchronized (this) {
       if (result.isDone()) {
         return;
       }
-      asked = answered; // before it is sent: who gives up now waits for its answer
-      isUnderWay = true;
-      askedMillis = timer.nowMillis();
+      lastRequest = pending; // Set before sending, so that a withdrawal waits for the response.
+      isInFlight = true;
+      sentMillis = timer.nowMillis();
     }
-    CompletableFuture<Answer> round =
-        calls.round(session.signed(claim.ask(session.id(), waits ? waitSeconds() : 0, waits)));
+    CompletableFuture<ApiResponse> round =
+        calls.tryEachServer(
+            session.withSecret(claim.acquire(session.id(), waits ? waitSeconds() : 0, waits)));
     var unused =
         round.whenComplete(
-            (answer, failure) -> {
-              if (answer != null) {
-                answered.complete(answer);
+            (response, failure) -> {
+              if (response != null) {
+                pending.complete(response);
               } else {
-                answered.completeExceptionally(
+                pending.completeExceptionally(
                     failure == null ? new IllegalStateException() : failure);
               }
-              heard(answer, failure);
+              onResponse(response, failure);
             });
     var unusedAfter =
-        answered.whenComplete(
+        pending.whenComplete(
             (ignored, failure) -> {
               if (failure != null) {
                 round.cancel(true);
@@ -140,89 +149,87 @@ final class Acquisition {
   }
 
   private long leftMillis() {
-    return maxMillis - (timer.nowMillis() - begunMillis);
+    return maxMillis - (timer.nowMillis() - startMillis);
   }
 
-  /** Whatever happens to an answer, something is done about it: somebody waits. */
-  private void heard(@Nullable Answer answer, @Nullable Throwable failure) {
-    MusterException unheard =
-        answer != null
-            ? null
-            : Futures.asMuster(failure == null ? new IllegalStateException() : failure);
+  /** Retries or completes the result on every path, because a caller is waiting. */
+  private void onResponse(@Nullable ApiResponse response, @Nullable Throwable failure) {
+    MusterException error = response != null ? null : Futures.toMusterException(failure);
     synchronized (this) {
-      isUnderWay = false;
-      if (isOver) {
+      isInFlight = false;
+      if (isFinished) {
         return;
       }
-      unanswered = unheard;
-      stands = answer == null ? stands : answer.status() == 202;
-      doubtful |=
-          answer == null
-              ? unheard != null && unheard.outcome() == Outcome.UNKNOWN
-              : answer.repeated();
+      lastFailure = error;
+      isQueued = response == null ? isQueued : response.status() == 202;
+      mayBeApplied |=
+          response == null
+              ? error != null && error.outcome() == Outcome.UNKNOWN
+              : response.isRetry();
     }
     try {
-      if (answer != null) {
-        decide(answer);
-      } else if (unheard != null) {
-        pause(unheard.retryAfterMillis());
+      if (response != null) {
+        handle(response);
+      } else if (error != null) {
+        pause(error.retryAfterMillis());
       }
     } catch (RuntimeException e) {
-      result.completeExceptionally(Futures.asMuster(e));
+      result.completeExceptionally(Futures.toMusterException(e));
     }
   }
 
-  private void decide(Answer answer) {
-    if (answer.status() == 200) {
-      granted(claim.tokens(answer), answer);
-    } else if (answer.status() == 202) {
+  private void handle(ApiResponse response) {
+    if (response.status() == 200) {
+      onGranted(claim.tokens(response), response);
+    } else if (response.status() == 202) {
       if (waits) {
-        askOn();
+        continueWaiting();
       } else {
         result.complete(Optional.empty());
       }
-    } else if (KeptSession.isEnd(answer)) {
-      session.lose(answer.exception(Outcome.NOT_DONE));
-    } else if (answer.code().equals("queue-empty")) {
+    } else if (DefaultSession.indicatesLoss(response)) {
+      session.markLost(MusterException.from(response, Outcome.NOT_DONE));
+    } else if (response.code().equals("queue-empty")) {
       if (waits && leftMillis() > 0) {
-        askOn();
+        continueWaiting();
       } else {
         result.complete(Optional.empty());
       }
-    } else if (isOthers(answer)) {
-      if (waits) { // an operator has sent it away
+    } else if (isUnavailable(response)) {
+      if (waits) { // An operator removed the session from the wait queue.
         pause(0);
       } else {
         result.complete(Optional.empty());
       }
     } else {
-      result.completeExceptionally(answer.exception(Outcome.NOT_DONE));
+      result.completeExceptionally(MusterException.from(response, Outcome.NOT_DONE));
     }
   }
 
-  private static boolean isOthers(Answer answer) {
-    return answer.code().equals("not-acquired") || answer.code().equals(MusterException.NOT_HELD);
+  private static boolean isUnavailable(ApiResponse response) {
+    return response.code().equals("not-acquired")
+        || response.code().equals(MusterException.NOT_HELD);
   }
 
-  private void granted(SortedMap<String, Long> tokens, Answer answer) {
+  private void onGranted(SortedMap<String, Long> tokens, ApiResponse response) {
     if (!session.isAlive()) {
-      return; // which has ended this, too
+      return; // The end of the session has already failed the result.
     }
-    session.holdings().demandMayGet(claim); // another thread may have got it just before
+    session.holdings().checkCanAcquire(claim); // Another thread may have just acquired it.
     if (!session.holdings().grant(claim, tokens)) {
-      pause(0); // until the servers have heard that it was given back
+      pause(0); // Retry after the release has reached the servers.
       return;
     }
-    Held held = new Held(session, claim, tokens, answer);
+    Held held = new Held(session, claim, tokens, response);
     if (!result.complete(Optional.of(held))) {
-      var unused = held.giveBack(); // it was given up just now
+      var unused = held.releaseAsync(); // The attempt has just timed out or been cancelled.
     }
   }
 
-  private void askOn() {
+  private void continueWaiting() {
     boolean tooSoon;
     synchronized (this) {
-      tooSoon = timer.nowMillis() - askedMillis < Limits.IDLE_POLL_MILLIS_MIN;
+      tooSoon = timer.nowMillis() - sentMillis < Limits.IDLE_POLL_MILLIS_MIN;
       if (!tooSoon) {
         backoff.reset();
       }
@@ -230,69 +237,68 @@ final class Acquisition {
     if (tooSoon) {
       pause(0);
     } else {
-      ask();
+      send();
     }
   }
 
   private synchronized void pause(long atLeastMillis) {
     if (!result.isDone()) {
-      pausing = timer.after(backoff.nextMillis(atLeastMillis), this::ask);
+      retryTask = timer.after(backoff.nextMillis(atLeastMillis), this::send);
     }
   }
 
-  // ---- giving up
-
-  private void over(boolean granted) {
-    CompletableFuture<Answer> last;
-    boolean mayComeYet;
-    boolean mayStand;
+  private void finish(boolean granted) {
+    CompletableFuture<ApiResponse> last;
+    boolean mayArriveLate;
+    boolean mayBeQueued;
     synchronized (this) {
-      isOver = true;
-      if (clock != null) {
-        clock.cancel();
+      isFinished = true;
+      if (deadlineTask != null) {
+        deadlineTask.cancel();
       }
-      if (pausing != null) {
-        pausing.cancel();
+      if (retryTask != null) {
+        retryTask.cancel();
       }
-      last = asked;
-      mayComeYet = !granted && isUnderWay;
-      mayStand = !granted && (stands || doubtful);
+      last = lastRequest;
+      mayArriveLate = !granted && isInFlight;
+      mayBeQueued = !granted && (isQueued || mayBeApplied);
     }
     if (!session.isAlive()) {
       last.cancel(true);
       turn.done().run();
-    } else if ((mayComeYet || mayStand) && !session.holdings().hasAny(claim.keys())) {
-      withdraw(last, mayComeYet, 1);
+    } else if ((mayArriveLate || mayBeQueued) && !session.holdings().hasAny(claim.keys())) {
+      withdraw(last, mayArriveLate, 1);
     } else {
       turn.done().run();
     }
   }
 
   /**
-   * Leaves the queue. A request that is under way may come to the servers after this: its answer
-   * tells.
+   * Leaves the wait queue. An in-flight request may reach the servers after the withdrawal, so its
+   * response decides whether to withdraw again.
    */
-  private void withdraw(CompletableFuture<Answer> last, boolean mayComeYet, int withdrawals) {
+  private void withdraw(
+      CompletableFuture<ApiResponse> last, boolean mayArriveLate, int withdrawals) {
     var unused =
         session
             .withdraw(claim)
             .whenComplete(
-                (done, sessionOver) -> {
-                  if (done != null && mayComeYet && withdrawals < WITHDRAWALS_MAX) {
-                    settle(last, withdrawals);
+                (done, sessionEnded) -> {
+                  if (done != null && mayArriveLate && withdrawals < WITHDRAWALS_MAX) {
+                    awaitLastResponse(last, withdrawals);
                   } else {
                     turn.done().run();
                   }
                 });
   }
 
-  private void settle(CompletableFuture<Answer> last, int withdrawals) {
-    Timer.Task late = timer.after(Limits.CLAIM_SETTLE_MILLIS, () -> last.cancel(true));
+  private void awaitLastResponse(CompletableFuture<ApiResponse> last, int withdrawals) {
+    Timer.Task timeout = timer.after(Limits.CLAIM_SETTLE_MILLIS, () -> last.cancel(true));
     var unused =
         last.whenComplete(
-            (answer, failure) -> {
-              late.cancel();
-              if (answer != null && !answer.isDone()) {
+            (response, failure) -> {
+              timeout.cancel();
+              if (response != null && !response.isSuccess()) {
                 turn.done().run();
               } else {
                 withdraw(last, false, withdrawals + 1);

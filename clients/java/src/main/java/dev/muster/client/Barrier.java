@@ -1,53 +1,56 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.transport.Call;
 import java.time.Duration;
 
 /**
- * A barrier: somebody raises it, and all who come wait until somebody lifts it. It belongs to
- * nobody and stays raised until it is lifted, whoever dies. Thread-safe.
+ * A distributed barrier: while it is raised, {@link #await} blocks. It belongs to no session and
+ * stays raised until a client lifts it. Thread-safe.
  *
- * <p>Where it may have been raised or lifted, but nobody answered, the client does not do so again
- * by itself, for others may have done the contrary since: the {@link MusterException#outcome()} is
- * UNKNOWN then.
+ * <p>If a change gets no response, the client does not retry it, because another client may have
+ * reversed it since. The {@link MusterException#outcome()} is then UNKNOWN.
  */
 public final class Barrier {
-  private final Place place;
+  private final RemoteObject remote;
 
-  Barrier(Place place) {
-    this.place = place;
-  }
-
-  /** The same, changed only while that is held; else {@link MusterException#STALE_TOKEN}. */
-  public Barrier behind(Fence fence) {
-    return new Barrier(place.behind(fence));
-  }
-
-  /** Whether it is raised now, with all that was acknowledged to anybody. */
-  public boolean isRaised() {
-    return place.read().flag("raised");
-  }
-
-  /** Raises it; one that is raised stays so. */
-  public void raise() {
-    var unused = place.change(Call.write("PUT", place.path(), null, false), Precondition.none());
-  }
-
-  /** Lifts it, and all who wait pass; one that is not raised stays so. */
-  public void lift() {
-    var unused = place.change(Call.write("DELETE", place.path(), null, false), Precondition.none());
+  Barrier(RemoteObject remote) {
+    this.remote = remote;
   }
 
   /**
-   * Waits until it is not raised: not at all if it is not. Servers that fail meanwhile are made up
-   * for by others.
+   * Returns a view of this barrier whose changes fail with {@link MusterException#STALE_TOKEN}
+   * unless the fence is still held.
+   */
+  public Barrier behind(Fence fence) {
+    return new Barrier(remote.behind(fence));
+  }
+
+  /** Returns whether the barrier is raised, using a linearizable read. */
+  public boolean isRaised() {
+    return remote.read().flag("raised");
+  }
+
+  /** Raises the barrier. Does nothing if it is already raised. */
+  public void raise() {
+    var unused = remote.update(Call.write("PUT", remote.path(), null, false), Precondition.none());
+  }
+
+  /** Lifts the barrier, which releases all waiting clients. Does nothing if it is not raised. */
+  public void lift() {
+    var unused =
+        remote.update(Call.write("DELETE", remote.path(), null, false), Precondition.none());
+  }
+
+  /**
+   * Waits until the barrier is not raised, failing over between servers as needed.
    *
-   * @param max rounded up to whole seconds
-   * @return whether it was lifted by then
-   * @throws MusterException {@link MusterException#UNAVAILABLE} if no server has answered for the
-   *     operation time-out; {@link MusterException#INTERRUPTED}
+   * @param max the longest wait, rounded up to whole seconds
+   * @return false if the barrier is still raised after that time
+   * @throws MusterException {@link MusterException#UNAVAILABLE} if no server responds within the
+   *     operation timeout, or {@link MusterException#INTERRUPTED}
    */
   public boolean await(Duration max) {
-    return !Waits.until(place.parts(), max, place::read, told -> !told.flag("raised"))
+    return !Waits.until(remote.context(), max, remote::read, body -> !body.flag("raised"))
         .flag("raised");
   }
 }

@@ -1,5 +1,9 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.cache.ResourceSnapshot;
+import dev.muster.client.internal.concurrent.Timer;
+import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Backoff;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,314 +15,320 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds the followers of up to {@link Limits#BATCH_ITEMS_MAX} items by one long poll after the
- * other. One that comes later does not wait for the poll under way: that is given up, and asked
- * anew with what is known by then, so that no answer is missed. Holds no thread; thread-safe.
+ * Watches up to {@link Limits#BATCH_ITEMS_MAX} items with consecutive long polls. Adding an item
+ * cancels the parked poll and starts another from the known revisions, so no change is missed.
+ * Holds no thread; thread-safe.
  */
 final class BatchPoll {
-  private final Setting setting;
-  private final Home home;
+  private final Options options;
+  private final Owner owner;
   private final Backoff backoff;
-  private final Set<Follower> members = new LinkedHashSet<>();
+  private final Set<WatchedResource> members = new LinkedHashSet<>();
   private Phase phase = Phase.IDLE;
 
-  /** Whose answer is awaited or being told; any other is out of date. */
-  private @Nullable BatchQuestion current;
+  /** The request being awaited or delivered. Responses to any other request are ignored. */
+  private @Nullable BatchPollRequest current;
 
-  private @Nullable CompletableFuture<Answer> asking;
-  private Timer.@Nullable Task pausing;
+  private @Nullable CompletableFuture<ApiResponse> inFlight;
+  private Timer.@Nullable Task retryTask;
 
-  /** Whether somebody has come whom the question under way does not ask for. */
-  private boolean asksAgain;
+  /** Whether an item was added that the current request does not include. */
+  private boolean needsRestart;
 
   private boolean closed;
 
-  /** What all polls need. */
-  record Setting(
+  /** The settings and dependencies that all batch polls share. */
+  record Options(
       String namespace,
-      Calls calls,
+      CallExecutor calls,
       Timer timer,
       RandomGenerator random,
       Executor executor,
       int waitSeconds) {}
 
-  /** Where followers go that are better off elsewhere. Called without locks. */
-  interface Home {
-    /** The servers refuse it, and with it all others that it is asked for with. */
-    void refused(Follower follower, BatchPoll from, MusterException refusal);
+  /** Moves items between polls. Called without locks held. */
+  interface Owner {
+    /** Isolates an item that the servers reject, because it fails the whole batch. */
+    void onRejected(WatchedResource watched, BatchPoll from, MusterException rejection);
 
-    /** The servers answered what was asked for this one only. */
-    void answered(Follower follower, BatchPoll by);
+    /** Reports that a poll for only this item succeeded. */
+    void onSuccess(WatchedResource watched, BatchPoll poll);
   }
 
   private enum Phase {
     IDLE,
-    /** A server keeps the question until something changes. */
+    /** The server holds the request until an item changes. */
     PARKED,
-    /** An answer comes at once, or is being told. */
+    /** A response is due immediately or is being delivered. */
     BUSY,
     PAUSING
   }
 
-  BatchPoll(Setting setting, Home home) {
-    this.setting = setting;
-    this.home = home;
-    this.backoff = new Backoff(setting.random, Limits.BACKOFF_MAX_MILLIS);
+  BatchPoll(Options options, Owner owner) {
+    this.options = options;
+    this.owner = owner;
+    this.backoff = new Backoff(options.random, Limits.BACKOFF_MAX_MILLIS);
   }
 
-  /** Takes one more, unless it is full; {@link #wake} asks for it. */
-  synchronized boolean add(Follower follower) {
-    return members.size() < Limits.BATCH_ITEMS_MAX && members.add(follower);
+  /** Adds an item unless the batch is full. Call {@link #wake} to start polling it. */
+  synchronized boolean add(WatchedResource watched) {
+    return members.size() < Limits.BATCH_ITEMS_MAX && members.add(watched);
   }
 
-  /** Whether nobody is left. An answer that is under way for it is in vain. */
-  synchronized boolean remove(Follower follower) {
-    members.remove(follower);
+  /** Removes an item and returns whether the batch is now empty. */
+  synchronized boolean remove(WatchedResource watched) {
+    members.remove(watched);
     return members.isEmpty();
   }
 
   void close() {
-    CompletableFuture<Answer> vain;
+    CompletableFuture<ApiResponse> obsolete;
     synchronized (this) {
       closed = true;
       current = null;
-      if (pausing != null) {
-        pausing.cancel();
+      if (retryTask != null) {
+        retryTask.cancel();
       }
-      vain = asking;
+      obsolete = inFlight;
     }
-    if (vain != null) {
-      vain.cancel(true);
+    if (obsolete != null) {
+      obsolete.cancel(true);
     }
   }
 
-  /** Asks for all that has come, now or as soon as the answer to others, which is due, is here. */
+  /** Restarts the poll with all items: now, or after the response that is due immediately. */
   void wake() {
     synchronized (this) {
       if (phase == Phase.BUSY) {
-        asksAgain = true;
+        needsRestart = true;
         return;
       }
     }
-    ask();
+    poll();
   }
 
-  /** Begins with a pause, as after a question that was refused. */
-  void beginRefused(MusterException refusal) {
-    BatchQuestion refused;
+  /** Starts with a backoff delay, as if a request had just been rejected. */
+  void startAfterRejection(MusterException rejection) {
+    BatchPollRequest rejected;
     synchronized (this) {
-      refused = question();
-      current = refused;
+      rejected = newRequest();
+      current = rejected;
     }
-    failed(refused, refusal);
+    onFailure(rejected, rejection);
   }
 
-  private BatchQuestion question() {
-    return BatchQuestion.of(
-        setting.namespace, members, setting.waitSeconds, setting.timer.nowMillis());
+  private BatchPollRequest newRequest() {
+    return BatchPollRequest.of(
+        options.namespace, members, options.waitSeconds, options.timer.nowMillis());
   }
 
-  /** Asks once; the answer leads to the next question. Not under the lock: it may fail at once. */
-  private void ask() {
-    BatchQuestion question;
-    CompletableFuture<Answer> vain;
+  /** Sends the next poll. Sends outside the lock, because the request may fail synchronously. */
+  private void poll() {
+    BatchPollRequest request;
+    CompletableFuture<ApiResponse> obsolete;
     synchronized (this) {
       if (closed || members.isEmpty()) {
         return;
       }
-      question = question();
-      current = question;
-      phase = question.isLong() ? Phase.PARKED : Phase.BUSY;
-      asksAgain = false;
-      vain = asking;
-      asking = null;
-      if (pausing != null) {
-        pausing.cancel();
+      request = newRequest();
+      current = request;
+      phase = request.isLongPoll() ? Phase.PARKED : Phase.BUSY;
+      needsRestart = false;
+      obsolete = inFlight;
+      inFlight = null;
+      if (retryTask != null) {
+        retryTask.cancel();
       }
     }
-    if (vain != null) {
-      vain.cancel(true);
+    if (obsolete != null) {
+      obsolete.cancel(true);
     }
     var unused =
-        send(question, question)
-            .whenComplete((answer, failure) -> heard(question, answer, failure));
+        send(request, request)
+            .whenComplete((response, failure) -> onResponse(request, response, failure));
   }
 
-  /** Sends a question while another, or itself, is the current one. */
-  private CompletableFuture<Answer> send(BatchQuestion sent, BatchQuestion whileCurrent) {
-    CompletableFuture<Answer> answer = setting.calls.round(sent.call());
-    boolean inVain;
+  /** Sends a request, and cancels it if {@code whileCurrent} is no longer the current one. */
+  private CompletableFuture<ApiResponse> send(
+      BatchPollRequest sent, BatchPollRequest whileCurrent) {
+    CompletableFuture<ApiResponse> response = options.calls.tryEachServer(sent.toCall());
+    boolean isObsolete;
     synchronized (this) {
-      inVain = current != whileCurrent;
-      if (!inVain) {
-        asking = answer;
+      isObsolete = current != whileCurrent;
+      if (!isObsolete) {
+        inFlight = response;
       }
     }
-    if (inVain) {
-      answer.cancel(true);
+    if (isObsolete) {
+      response.cancel(true);
     }
-    return answer;
+    return response;
   }
 
-  /** Whether an answer to it is still of use; no other is asked for until it has been told. */
-  private synchronized boolean takes(BatchQuestion question) {
-    if (current == question) {
+  /**
+   * Returns whether the request is still current, and if so defers new polls until delivery ends.
+   */
+  private synchronized boolean beginDelivery(BatchPollRequest request) {
+    if (current == request) {
       phase = Phase.BUSY;
       return true;
     }
     return false;
   }
 
-  /** Whatever happens to an answer, there is another question: nobody else would ask it. */
-  private void heard(
-      BatchQuestion question, @Nullable Answer answer, @Nullable Throwable unanswered) {
-    if (!takes(question)) {
+  /** Schedules another poll on every path, or the watch would stop silently. */
+  private void onResponse(
+      BatchPollRequest request, @Nullable ApiResponse response, @Nullable Throwable error) {
+    if (!beginDelivery(request)) {
       return;
     }
     try {
-      if (answer == null) {
-        failed(question, Futures.asMuster(unanswered(unanswered)));
-      } else if (answer.status() == 200) {
-        tell(question, answer, news -> next(question, news));
-      } else if (question.items().size() == 1) {
-        failed(question, refusal(answer));
+      if (response == null) {
+        onFailure(request, Futures.toMusterException(error));
+      } else if (response.status() == 200) {
+        deliver(request, response, hasChanges -> pollAgain(request, hasChanges));
+      } else if (request.items().size() == 1) {
+        onFailure(request, toRejection(response));
       } else {
-        oneByOne(question, 0, false, refusal(answer));
+        pollIndividually(request, 0, false, toRejection(response));
       }
     } catch (Throwable e) {
-      disturbed(question, Futures.asMuster(e));
+      onUnusableResponse(request, Futures.toMusterException(e));
     }
   }
 
-  private static Throwable unanswered(@Nullable Throwable failure) {
-    return failure == null ? new IllegalStateException() : failure;
+  private static MusterException toRejection(ApiResponse response) {
+    return MusterException.from(response, MusterException.Outcome.NOT_DONE);
   }
 
-  private static MusterException refusal(Answer answer) {
-    return answer.exception(MusterException.Outcome.NOT_DONE);
-  }
-
-  /** Tells all at the same time: each of them may write to the disk first. */
-  private void tell(BatchQuestion question, Answer answer, Consumer<Boolean> then) {
-    BatchAnswer told = BatchAnswer.of(answer);
-    Answer.demandNotOlder(told.revision(), question.seen());
-    List<CompletableFuture<Boolean>> all = new ArrayList<>();
-    for (BatchQuestion.Item item : question.items()) {
-      Snapshot changed = told.changed().get(item.path());
-      if (changed != null || !told.more()) { // else: nothing was said about it
-        all.add(
+  /** Updates all items in parallel, because each may write to the disk cache first. */
+  private void deliver(BatchPollRequest request, ApiResponse response, Consumer<Boolean> then) {
+    BatchPollResponse batch = BatchPollResponse.of(response);
+    CallExecutor.requireNotOlder(batch.revision(), request.minRevision());
+    List<CompletableFuture<Boolean>> updates = new ArrayList<>();
+    for (BatchPollRequest.Item item : request.items()) {
+      ResourceSnapshot changed = batch.changed().get(item.path());
+      if (changed != null
+          || !batch.more()) { // A truncated response says nothing about omitted items.
+        updates.add(
             CompletableFuture.supplyAsync(
-                () -> tell(item, told.revision(), changed), setting.executor));
+                () -> deliver(item, batch.revision(), changed), options.executor));
       }
     }
     var unused =
-        CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0]))
-            .thenRun(() -> then.accept(all.stream().anyMatch(CompletableFuture::join)))
+        CompletableFuture.allOf(updates.toArray(new CompletableFuture<?>[0]))
+            .thenRun(() -> then.accept(updates.stream().anyMatch(CompletableFuture::join)))
             .exceptionally(
                 e -> {
-                  disturbed(question, Futures.asMuster(e));
+                  onUnusableResponse(request, Futures.toMusterException(e));
                   return null;
                 });
   }
 
-  private static boolean tell(BatchQuestion.Item item, long revision, @Nullable Snapshot changed) {
-    long tag = item.known().tag();
+  private static boolean deliver(
+      BatchPollRequest.Item item, long revision, @Nullable ResourceSnapshot changed) {
+    long tag = item.cursor().etag();
     if (changed == null && tag > 0) {
-      return item.follower().stillIs(tag, tag, revision);
+      return item.watched().confirmUnchanged(tag, tag, revision);
     }
-    return item.follower().saw(changed != null ? changed : Snapshot.absent(revision), true);
+    return item.watched()
+        .update(changed != null ? changed : ResourceSnapshot.absent(revision), true);
   }
 
-  private void next(BatchQuestion question, boolean news) {
+  private void pollAgain(BatchPollRequest request, boolean hasChanges) {
     synchronized (this) {
-      if (current != question) {
+      if (current != request) {
         return;
       }
-      if (news) {
+      if (hasChanges) {
         backoff.reset();
       }
-      long tookMillis = setting.timer.nowMillis() - question.askedMillis();
-      if (!news && tookMillis < Limits.IDLE_POLL_MILLIS_MIN && !asksAgain) {
+      long tookMillis = options.timer.nowMillis() - request.sentMillis();
+      if (!hasChanges && tookMillis < Limits.IDLE_POLL_MILLIS_MIN && !needsRestart) {
         pause(Limits.IDLE_POLL_MILLIS_MIN);
         return;
       }
     }
-    if (question.items().size() == 1) {
-      home.answered(question.items().get(0).follower(), this);
+    if (request.items().size() == 1) {
+      owner.onSuccess(request.items().get(0).watched(), this);
     }
-    ask();
+    poll();
   }
 
   /**
-   * A refusal may be meant for one of many only: each is asked for alone, and who is refused
-   * leaves. If nobody is, it is the question as a whole, which is asked again after a pause.
+   * Polls each item separately to find and isolate those that the servers reject. If none is
+   * rejected, the batch itself was, and it is retried after a delay.
    */
-  private void oneByOne(
-      BatchQuestion question, int index, boolean foundOne, MusterException refusal) {
-    if (!takes(question)) {
+  private void pollIndividually(
+      BatchPollRequest request, int index, boolean foundRejected, MusterException rejection) {
+    if (!beginDelivery(request)) {
       return;
     }
-    if (index == question.items().size()) {
-      if (foundOne) {
-        ask();
+    if (index == request.items().size()) {
+      if (foundRejected) {
+        poll();
       } else {
-        disturbed(question, refusal);
+        onUnusableResponse(request, rejection);
       }
       return;
     }
-    Follower follower = question.items().get(index).follower();
-    BatchQuestion alone =
-        BatchQuestion.of(setting.namespace, List.of(follower), 0, setting.timer.nowMillis());
+    WatchedResource watched = request.items().get(index).watched();
+    BatchPollRequest single =
+        BatchPollRequest.of(options.namespace, List.of(watched), 0, options.timer.nowMillis());
     var unused =
-        send(alone, question)
+        send(single, request)
             .whenComplete(
-                (answer, unanswered) -> {
-                  if (!takes(question)) {
+                (response, error) -> {
+                  if (!beginDelivery(request)) {
                     return;
                   }
                   try {
-                    if (answer == null) {
-                      failed(question, Futures.asMuster(unanswered(unanswered)));
-                    } else if (answer.status() == 200) {
-                      tell(alone, answer, news -> oneByOne(question, index + 1, foundOne, refusal));
+                    if (response == null) {
+                      onFailure(request, Futures.toMusterException(error));
+                    } else if (response.status() == 200) {
+                      deliver(
+                          single,
+                          response,
+                          hasChanges ->
+                              pollIndividually(request, index + 1, foundRejected, rejection));
                     } else {
-                      home.refused(follower, this, refusal(answer));
-                      oneByOne(question, index + 1, true, refusal);
+                      owner.onRejected(watched, this, toRejection(response));
+                      pollIndividually(request, index + 1, true, rejection);
                     }
                   } catch (Throwable e) {
-                    disturbed(question, Futures.asMuster(e));
+                    onUnusableResponse(request, Futures.toMusterException(e));
                   }
                 });
   }
 
-  private void failed(BatchQuestion question, MusterException failure) {
-    pauseAfter(question, failure, follower -> follower.failed(failure));
+  private void onFailure(BatchPollRequest request, MusterException failure) {
+    pauseAfter(request, failure, watched -> watched.markFailed(failure));
   }
 
-  private void disturbed(BatchQuestion question, MusterException failure) {
-    pauseAfter(question, failure, follower -> follower.disturbed(failure));
+  private void onUnusableResponse(BatchPollRequest request, MusterException failure) {
+    pauseAfter(request, failure, watched -> watched.recordUnusableResponse(failure));
   }
 
-  /** Who learns of the failure finds that the pause has begun. */
+  /** Schedules the retry before reporting the failure, so observers always find it scheduled. */
   private void pauseAfter(
-      BatchQuestion question, MusterException failure, Consumer<Follower> telling) {
+      BatchPollRequest request, MusterException failure, Consumer<WatchedResource> notifier) {
     synchronized (this) {
-      if (current != question) {
+      if (current != request) {
         return;
       }
-      if (!asksAgain) {
+      if (!needsRestart) {
         pause(failure.retryAfterMillis());
       }
-      question.items().forEach(item -> telling.accept(item.follower()));
-      if (!asksAgain) {
+      request.items().forEach(item -> notifier.accept(item.watched()));
+      if (!needsRestart) {
         return;
       }
     }
-    ask();
+    poll();
   }
 
   private synchronized void pause(long atLeastMillis) {
     phase = Phase.PAUSING;
-    pausing = setting.timer.after(backoff.nextMillis(atLeastMillis), this::ask);
+    retryTask = options.timer.after(backoff.nextMillis(atLeastMillis), this::poll);
   }
 }

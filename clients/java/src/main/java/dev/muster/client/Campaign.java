@@ -3,31 +3,32 @@ package dev.muster.client;
 import java.util.Optional;
 
 /**
- * Stands for an election, leads when its turn has come, and stands again when it has lost the lead,
- * until it is closed or its session is over. {@link #failure()} tells why it does not stand for
- * now. Thread-safe.
+ * A session's candidacy in an election. The candidate becomes leader when it reaches the front of
+ * the queue, and rejoins the queue after losing leadership, until the campaign is closed or the
+ * session ends. {@link #failure()} reports why it currently cannot join. Thread-safe.
  */
 public interface Campaign extends Subscription {
-  /** What it leads by; empty if it does not, as far as the client knows. */
+  /** Returns the current leadership, or empty if the client does not believe that it leads. */
   Optional<Held> leadership();
 
   /**
-   * Has all see something else of it: at once if it leads, else when it does. Does not block; it is
-   * sent until a server has heard it or the lead is lost.
+   * Changes the value that this candidate publishes: immediately if it leads, otherwise when it is
+   * elected. Does not block. The client retries until a server acknowledges the value or leadership
+   * is lost.
    */
   void proclaim(Proclamation proclamation);
 
   /**
-   * Leads no longer and stands at the end of the queue; does nothing if it does not lead. Returns
-   * when that is acknowledged.
+   * Gives up leadership, waits for the acknowledgement and rejoins at the end of the queue. Does
+   * nothing if this candidate is not the leader.
    *
    * @throws MusterException as {@link Held#release()} does
    */
   void resign();
 
   /**
-   * Stands no longer, and leads no longer if it does, which its listener is told. Does not block.
-   * Again, it does nothing.
+   * Leaves the election. A leader resigns, and its listener is notified. Does not block. Later
+   * calls do nothing.
    */
   @Override
   void close();

@@ -1,19 +1,21 @@
 package dev.muster.client;
 
 /**
- * Is told whether a candidate leads. Runs on the client's listener executor, one call after the
- * other, and each term that it is told of begins and ends in that order. So return soon: as long as
- * {@link #elected} runs, nobody can be told that the lead is lost; what goes on for long asks
- * {@link Held#isHeld()}, and what must not happen after the loss carries {@link Held#fence()}.
+ * Receives a candidate's leadership changes. Callbacks run sequentially on the client's listener
+ * executor, and each {@link #elected} is followed by {@link #lost} before the next.
+ *
+ * <p>Return quickly, because a loss cannot be reported while {@link #elected} runs. Long-running
+ * work should check {@link Held#isHeld()}, and writes that must not happen after a loss should
+ * carry {@link Held#fence()}.
  */
 public interface CandidateListener {
   /**
-   * It leads.
+   * Called when the candidate becomes leader.
    *
-   * @param leadership whose token is the term; to release it is to resign
+   * @param leadership its token is the term, and releasing it resigns
    */
   void elected(Held leadership);
 
-  /** It leads no longer: it has resigned, was forced to, or its session is over. */
+  /** Called when the candidate resigns, is forced to resign or loses its session. */
   void lost();
 }

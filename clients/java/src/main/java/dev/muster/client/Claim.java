@@ -1,5 +1,9 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.codec.Json;
+import dev.muster.client.internal.transport.ApiPaths;
+import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Call;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
@@ -10,15 +14,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a session wants of the servers: locks, the lead in an election, permits, an item of a queue,
- * to be one of those who begin together.
+ * A session's request for locks, leadership, semaphore permits, a queue item or entry to a double
+ * barrier.
  *
- * @param names in order; several only of locks
- * @param json how it is wanted
+ * @param names sorted; only a lock claim can have several
+ * @param json the request body
  */
-record Claim(String namespace, Kind kind, List<String> names, String json) {
-  /** What it is that is claimed. */
-  enum Kind {
+record Claim(String namespace, Primitive primitive, List<String> names, String json) {
+  enum Primitive {
     LOCK("locks", "claims", "token", "?token="),
     ELECTION("elections", "candidates", "term", "?token="),
     SEMAPHORE("semaphores", "claims", "token", "?token="),
@@ -31,58 +34,63 @@ record Claim(String namespace, Kind kind, List<String> names, String json) {
     private final String release;
 
     /**
-     * @param token how the servers call what it is got with
-     * @param release says what is given back, before the token
+     * Describes the API of one type of claim.
+     *
+     * @param token the response field that holds the fencing token
+     * @param release the query of a release request, up to the token's value
      */
-    Kind(String collection, String claims, String token, String release) {
+    Primitive(String collection, String claims, String token, String release) {
       this.collection = collection;
       this.claims = claims;
       this.token = token;
       this.release = release;
     }
 
-    /** Whether a session that has it may get the same again, and may say that it stays in line. */
+    /**
+     * Returns whether a holder may acquire it again, and keep its queue position between requests.
+     */
     boolean isReentrant() {
       return this != QUEUE && this != DOUBLE_BARRIER;
     }
   }
 
-  static final String SECRET = "Muster-Session-Secret";
+  static final String SECRET_HEADER = "Muster-Session-Secret";
 
   /**
-   * Of these names, each once.
+   * Creates a claim on these names, without duplicates.
    *
-   * @throws MusterException {@link MusterException#INVALID_NAME} of what would be several names
+   * @throws MusterException {@link MusterException#INVALID_NAME} if a name is empty or contains a
+   *     comma
    */
-  static Claim of(String namespace, Kind kind, Collection<String> names, String json) {
+  static Claim of(String namespace, Primitive primitive, Collection<String> names, String json) {
     for (String name : names) {
       if (name.isEmpty() || name.indexOf(',') >= 0) {
         throw new MusterException(
-            MusterException.INVALID_NAME, "'" + name + "' is not a valid name for " + what(kind));
+            MusterException.INVALID_NAME,
+            "'" + name + "' is not a valid name for " + collectionOf(primitive));
       }
     }
-    return new Claim(namespace, kind, List.copyOf(new TreeSet<>(names)), json);
+    return new Claim(namespace, primitive, List.copyOf(new TreeSet<>(names)), json);
   }
 
-  private static String what(Kind kind) {
-    return kind.collection;
+  private static String collectionOf(Primitive primitive) {
+    return primitive.collection;
   }
 
-  /** The same, wanted in another way. */
   Claim withJson(String newJson) {
-    return new Claim(namespace, kind, names, newJson);
+    return new Claim(namespace, primitive, names, newJson);
   }
 
-  /** By which fences know them, wherever they are sent to: {@code shop/locks/orders}. */
+  /** Returns the qualified names that fences use, such as {@code shop/locks/orders}. */
   List<String> keys() {
     return names.stream().map(this::key).toList();
   }
 
   private String key(String name) {
-    return namespace + "/" + kind.collection + "/" + name;
+    return namespace + "/" + primitive.collection + "/" + name;
   }
 
-  /** The name in a key. */
+  /** Returns the unqualified name in a key. */
   static String name(String key) {
     return key.substring(key.lastIndexOf('/') + 1);
   }
@@ -91,59 +99,61 @@ record Claim(String namespace, Kind kind, List<String> names, String json) {
     return path(names, session);
   }
 
-  private String path(Collection<String> some, String session) {
-    return Paths.namespace(namespace)
+  private String path(Collection<String> subset, String session) {
+    return ApiPaths.namespace(namespace)
         + "/"
-        + kind.collection
+        + primitive.collection
         + "/"
-        + String.join(",", some.stream().map(name -> Paths.encode(name, "")).toList())
+        + String.join(",", subset.stream().map(name -> ApiPaths.encode(name, "")).toList())
         + "/"
-        + kind.claims
+        + primitive.claims
         + "/"
         + session;
   }
 
   /**
-   * Asks for it.
+   * Creates the acquire request.
    *
-   * @param stay whether the session keeps its place in the queue beyond the request
+   * @param stay whether the session keeps its queue position after the request returns
    */
-  Call ask(String session, int waitSeconds, boolean stay) {
+  Call acquire(String session, int waitSeconds, boolean stay) {
     return Call.claim(
-        path(session) + (stay && kind.isReentrant() ? "?stay=true" : ""),
+        path(session) + (stay && primitive.isReentrant() ? "?stay=true" : ""),
         json.getBytes(StandardCharsets.UTF_8),
         waitSeconds);
   }
 
-  /** Gives up whatever the session holds of it or waits for. */
+  /** Creates a request that releases the claim or leaves its wait queue, whatever the token. */
   Call withdraw(String session) {
     return Call.write("DELETE", path(session), null, true);
   }
 
-  /** Gives back what has this token, and nothing that was got later. */
-  Call release(Collection<String> some, String session, long token) {
-    return Call.write("DELETE", path(some, session) + kind.release + token, null, true);
+  /** Creates a request that releases only the grant with this token, never a later one. */
+  Call release(Collection<String> subset, String session, long token) {
+    return Call.write("DELETE", path(subset, session) + primitive.release + token, null, true);
   }
 
-  /** Has an item of a queue gone for good. */
+  /** Creates a request that permanently removes a queue item. */
   Call acknowledge(String session, long token) {
     return Call.write("DELETE", path(session) + "?token=" + token, null, true);
   }
 
   /**
-   * What was granted, by key.
+   * Returns the granted fencing tokens by key.
    *
-   * @throws MusterException {@link MusterException#INVALID_ANSWER} if the answer does not tell
+   * @throws MusterException {@link MusterException#INVALID_ANSWER} if the response lacks one
    */
-  SortedMap<String, Long> tokens(Answer answer) {
+  SortedMap<String, Long> tokens(ApiResponse response) {
     SortedMap<String, Long> tokens = new TreeMap<>();
     try {
-      Map<String, @Nullable Object> body = Json.object(answer.body());
+      Map<String, @Nullable Object> body = Json.object(response.body());
       for (String name : names) {
         Object token =
-            body.get("tokens") instanceof Map<?, ?> each ? each.get(name) : body.get(kind.token);
+            body.get("tokens") instanceof Map<?, ?> each
+                ? each.get(name)
+                : body.get(primitive.token);
         if (!(token instanceof Long number)) {
-          throw new Json.MalformedException("no " + kind.token + " of '" + name + "'");
+          throw new Json.MalformedException("no " + primitive.token + " of '" + name + "'");
         }
         tokens.put(key(name), number);
       }
@@ -153,7 +163,6 @@ record Claim(String namespace, Kind kind, List<String> names, String json) {
     return tokens;
   }
 
-  /** For people. */
   @Override
   public String toString() {
     return String.join(", ", keys());

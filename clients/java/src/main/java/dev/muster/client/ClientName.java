@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Names of clients, as servers take them. */
+/** Validates and generates client names. */
 final class ClientName {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final Pattern VALID =
@@ -12,7 +12,7 @@ final class ClientName {
 
   private ClientName() {}
 
-  static String checked(String name) {
+  static String validate(String name) {
     if (!VALID.matcher(name).matches()) {
       throw new IllegalArgumentException(
           "a client name must be 1 to "
@@ -22,12 +22,12 @@ final class ClientName {
     return name;
   }
 
-  /** One that no other client has: host, process, chance. */
+  /** Generates a unique name from the hostname, the process id and a random suffix. */
   static String unique() {
     return unique(System.getenv("HOSTNAME"), System.getenv("COMPUTERNAME"));
   }
 
-  /** The system is asked for no name of the host: that may take seconds where there is no DNS. */
+  /** Uses the first non-blank hostname. Avoids a lookup, which can take seconds without DNS. */
   static String unique(@Nullable String... hosts) {
     String host = "java";
     for (String each : hosts) {
@@ -36,8 +36,8 @@ final class ClientName {
         break;
       }
     }
-    String plain = host.replaceAll("[^A-Za-z0-9._-]", "-");
-    return plain.substring(0, Math.min(plain.length(), Limits.CLIENT_NAME_LENGTH_MAX / 2))
+    String sanitized = host.replaceAll("[^A-Za-z0-9._-]", "-");
+    return sanitized.substring(0, Math.min(sanitized.length(), Limits.CLIENT_NAME_LENGTH_MAX / 2))
         + "-"
         + ProcessHandle.current().pid()
         + "-"

@@ -1,25 +1,27 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.cache.ResourceSnapshot;
+import dev.muster.client.internal.codec.Texts;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.Properties;
 
 /** A configuration item as it was at one revision. Immutable. */
 public final class Config {
-  /** Who said so. */
+  /** Where the content came from. */
   public enum Source {
-    /** A server, just now or, for listeners, with nothing newer since. */
+    /** A server returned it, or the watch has confirmed that it is still current. */
     SERVER,
-    /** No server can be asked: it is the last that this machine was told. */
+    /** No server is reachable, and this is the last known content. */
     CACHE
   }
 
   private final String namespace;
   private final String item;
-  private final Snapshot snapshot;
+  private final ResourceSnapshot snapshot;
   private final Source source;
 
-  Config(String namespace, String item, Snapshot snapshot, boolean stale) {
+  Config(String namespace, String item, ResourceSnapshot snapshot, boolean stale) {
     this.namespace = namespace;
     this.item = item;
     this.snapshot = snapshot;
@@ -30,22 +32,22 @@ public final class Config {
     return namespace;
   }
 
-  /** The item's name, as it was asked for. */
+  /** Returns the item's name as it was requested. */
   public String item() {
     return item;
   }
 
-  /** The revision that last modified it: what {@link Precondition#ifRevision} takes. */
+  /** Returns the revision that last modified the item, for {@link Precondition#ifRevision}. */
   public long revision() {
     return snapshot.modified();
   }
 
-  /** The revision of the state that it was read from. */
+  /** Returns the store revision that the item was read at. */
   public long asOfRevision() {
     return snapshot.asOf();
   }
 
-  /** The entity tag: the revision in double quotes. */
+  /** Returns the ETag, which is the revision in double quotes. */
   public String etag() {
     return "\"" + revision() + "\"";
   }
@@ -58,29 +60,29 @@ public final class Config {
     return source;
   }
 
-  /** Whether no server could be asked, so that there may be something newer. */
+  /** Returns whether no server was reachable, so that newer content may exist. */
   public boolean isStale() {
     return source == Source.CACHE;
   }
 
-  /** The content; the array is the caller's. */
+  /** Returns a copy of the content. */
   public byte[] bytes() {
     return snapshot.content().clone();
   }
 
   /**
-   * The content as UTF-8.
+   * Returns the content as text.
    *
-   * @throws IllegalStateException if it is something else
+   * @throws IllegalStateException if it is not valid UTF-8
    */
   public String text() {
-    return Texts.text(snapshot.content(), this, contentType());
+    return Texts.decode(snapshot.content(), this, contentType());
   }
 
   /**
-   * The content as Java properties in UTF-8.
+   * Parses the content as Java properties.
    *
-   * @throws IllegalStateException if it is something else
+   * @throws IllegalStateException if it is not valid UTF-8 or not a properties file
    */
   public Settings settings() {
     Properties properties = new Properties();
@@ -93,7 +95,7 @@ public final class Config {
     return new Settings(toString(), properties);
   }
 
-  /** Names it, without its content. */
+  /** Returns the name and revision, without the content. */
   @Override
   public String toString() {
     return namespace + "/" + item + "@" + revision() + (isStale() ? " (stale)" : "");

@@ -1,37 +1,38 @@
 package dev.muster.client;
 
 /**
- * Is told of an item. All methods of one listener run one after the other, in the order of
- * revisions, on the client's listener executor; they may block, and may call the client. A listener
- * that is slow is told of the latest content, not of each in between. What it throws is logged.
+ * Receives changes to a configuration item. A listener's callbacks run sequentially, in revision
+ * order, on the client's listener executor. They may block and may call the client. A slow listener
+ * skips to the latest content. Exceptions are logged.
  */
 @FunctionalInterface
 public interface ConfigListener {
   /**
-   * The item has this content: at first, if it exists, and then after each change. At the start it
-   * may come from the cache; {@link Config#isStale()} says so.
+   * Called with the initial content, if the item exists, and after each change. The initial content
+   * may come from the cache; see {@link Config#isStale()}.
    */
   void changed(Config config);
 
   /**
-   * The item does not exist as the listening begins; it may come later. By default nothing happens.
+   * Called if the item does not exist when the watch starts. Does nothing by default.
    *
-   * @param revision of the state in which it does not
-   * @param isStale whether no server could be asked: it did not exist when one last was
+   * @param revision the store revision at which the item was absent
+   * @param isStale whether no server was reachable, so that this is the last known state
    */
   default void absent(String item, long revision, boolean isStale) {}
 
   /**
-   * The item does not exist any more. By default nothing happens: the last content stays in effect.
+   * Called when the item is deleted. Does nothing by default, which keeps the last content in
+   * effect.
    *
-   * @param revision of the state in which it does not
-   * @param isStale whether no server answers any more since it was seen to be gone
+   * @param revision the store revision at which the item was absent
+   * @param isStale whether the servers have become unreachable since the deletion was seen
    */
   default void deleted(String item, long revision, boolean isStale) {}
 
   /**
-   * The same content as before, of which {@link Config#isStale()} tells something new: that no
-   * server answers any more, or that one does again.
+   * Called with unchanged content when {@link Config#isStale()} changes, because the servers became
+   * unreachable or reachable again.
    */
   default void staleness(Config config) {}
 }

@@ -1,5 +1,8 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.codec.Texts;
+import dev.muster.client.internal.transport.ApiPaths;
+import dev.muster.client.internal.transport.Call;
 import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,12 +21,12 @@ final class ConfigReports {
   private record Report(long revision, @Nullable String failure) {}
 
   /** A report and the listener it came from. Only that listener can withdraw a failure. */
-  private record Verdict(Report report, WeakReference<Object> reporter) {}
+  private record ListenerReport(Report report, WeakReference<Object> reporter) {}
 
-  private final Muster.Parts parts;
+  private final Muster.ClientContext context;
 
   /** By item. Guarded by this, like the fields below. */
-  private final Map<String, Verdict> latest = new HashMap<>();
+  private final Map<String, ListenerReport> latest = new HashMap<>();
 
   private final Map<String, Report> unsent = new LinkedHashMap<>();
 
@@ -33,12 +36,12 @@ final class ConfigReports {
   private final Set<String> sending = new HashSet<>();
   private CompletableFuture<@Nullable Void> idle = CompletableFuture.completedFuture(null);
 
-  ConfigReports(Muster.Parts parts) {
-    this.parts = parts;
+  ConfigReports(Muster.ClientContext context) {
+    this.context = context;
   }
 
   /** Runs the listener and reports the outcome, unless the content came from the cache. */
-  void changed(ConfigListener listener, Config config) {
+  void deliver(ConfigListener listener, Config config) {
     String failure = null;
     try {
       listener.changed(config);
@@ -47,12 +50,12 @@ final class ConfigReports {
       throw e;
     } finally {
       record(listener, config.item(), config.revision(), failure);
-      confirmed(config);
+      reportIfConfirmed(config);
     }
   }
 
   /** Reports the recorded outcome once a server has confirmed the content. */
-  void confirmed(Config config) {
+  void reportIfConfirmed(Config config) {
     if (!config.isStale()) {
       submit(config.item(), config.revision());
     }
@@ -75,12 +78,12 @@ final class ConfigReports {
     synchronized (this) {
       done = idle.copy();
     }
-    done.completeOnTimeout(null, parts.closeTimeoutMillis(), TimeUnit.MILLISECONDS).join();
+    done.completeOnTimeout(null, context.closeTimeoutMillis(), TimeUnit.MILLISECONDS).join();
   }
 
   private synchronized void record(
       Object reporter, String item, long revision, @Nullable String failure) {
-    Verdict before = latest.get(item);
+    ListenerReport before = latest.get(item);
     boolean anotherFailed =
         before != null
             && before.report.revision == revision
@@ -90,20 +93,21 @@ final class ConfigReports {
       String reason =
           failure == null
               ? null
-              : Texts.cut(failure.isBlank() ? "Rejected" : failure, Limits.OUTPUT_BYTES_MAX);
-      latest.put(item, new Verdict(new Report(revision, reason), new WeakReference<>(reporter)));
+              : Texts.truncate(failure.isBlank() ? "Rejected" : failure, Limits.OUTPUT_BYTES_MAX);
+      latest.put(
+          item, new ListenerReport(new Report(revision, reason), new WeakReference<>(reporter)));
     }
   }
 
   private void submit(String item, long revision) {
     synchronized (this) {
-      Verdict verdict = latest.get(item);
-      if (!parts.reportsConfig() || verdict == null || verdict.report.revision != revision) {
+      ListenerReport recorded = latest.get(item);
+      if (!context.reportsConfig() || recorded == null || recorded.report.revision != revision) {
         return;
       }
       // A queued report is always replaced, or it would arrive last.
-      if (unsent.containsKey(item) || !verdict.report.equals(sent.get(item))) {
-        unsent.put(item, verdict.report);
+      if (unsent.containsKey(item) || !recorded.report.equals(sent.get(item))) {
+        unsent.put(item, recorded.report);
         if (idle.isDone()) {
           idle = new CompletableFuture<>();
         }
@@ -117,14 +121,14 @@ final class ConfigReports {
     for (var next = takeNext(); next != null; next = takeNext()) {
       String item = next.getKey();
       Report report = next.getValue();
-      String path = Paths.report(parts.namespace(), item, report.revision, report.failure);
+      String path = ApiPaths.report(context.namespace(), item, report.revision, report.failure);
       Call call =
-          Call.write("PUT", path, null, true).withHeader("Muster-Client", parts.clientName());
+          Call.write("PUT", path, null, true).withHeader("Muster-Client", context.clientName());
       var unused =
-          parts
+          context
               .calls()
-              .call(call, parts.operationTimeoutMillis())
-              .whenComplete((answer, failed) -> sent(item, report, failed));
+              .callWithRetries(call, context.operationTimeoutMillis())
+              .whenComplete((response, error) -> onResponse(item, report, error));
     }
   }
 
@@ -149,14 +153,14 @@ final class ConfigReports {
         || failure.code().equals(MusterException.CLOSED);
   }
 
-  private void sent(String item, Report report, @Nullable Throwable failed) {
-    if (failed == null || isFinal(Futures.asMuster(failed))) {
+  private void onResponse(String item, Report report, @Nullable Throwable error) {
+    if (error == null || isFinal(Futures.toMusterException(error))) {
       synchronized (this) {
         sending.remove(item);
       }
       send();
     } else {
-      var unused = parts.timer().after(Limits.REPORT_AGAIN_MILLIS, () -> retry(item, report));
+      var unused = context.timer().after(Limits.REPORT_AGAIN_MILLIS, () -> retry(item, report));
     }
   }
 

@@ -1,15 +1,15 @@
 package dev.muster.client;
 
-/** How fresh a read is. */
+/** The consistency level of a read. */
 public enum Consistency {
   /**
-   * What the server that is asked knows: never older than anything this client was told before,
-   * perhaps a few milliseconds behind the newest.
+   * Reads the contacted server's local state. It is never older than anything this client has seen,
+   * but may lag the leader by a few milliseconds.
    */
   LOCAL,
   /**
-   * Everything that was acknowledged to anybody before the read began. Needs a majority of the
-   * servers, and is never answered from the cache.
+   * Reflects every write that was acknowledged before the read began. Requires a quorum and never
+   * uses the cache.
    */
   LINEARIZABLE
 }

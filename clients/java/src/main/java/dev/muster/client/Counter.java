@@ -4,82 +4,82 @@ import dev.muster.client.MusterException.Outcome;
 import java.util.Optional;
 
 /**
- * A whole number of 64 bits that many change at once, and none of their changes is lost; 0 until
- * somebody sets it. Thread-safe.
+ * A distributed 64-bit counter with atomic updates. Its initial value is 0. Thread-safe.
  *
- * <p>Methods block until there is an answer, at most for the operation time-out. Where a change may
- * have been made, but nobody answered, the client does not make it again by itself: the {@link
- * MusterException#outcome()} is UNKNOWN then. Sums beyond 64 bits are {@code counter-overflow}.
+ * <p>Methods block for at most the operation timeout. If an update may have been applied but gets
+ * no response, the client does not repeat it, and the {@link MusterException#outcome()} is UNKNOWN.
+ * An overflow fails with {@code counter-overflow}.
  */
 public final class Counter {
-  private final Place place;
+  private final RemoteObject remote;
 
-  Counter(Place place) {
-    this.place = place;
+  Counter(RemoteObject remote) {
+    this.remote = remote;
   }
 
   /**
-   * What a counter was at one time.
+   * A counter's value at one revision.
    *
-   * @param revision that gave it this value; 0 if it is not set
+   * @param revision the revision that set the value, or 0 if the counter is not set
    */
   public record Count(long value, long revision) {}
 
-  /** The same, changed only while that is held; else {@link MusterException#STALE_TOKEN}. */
+  /**
+   * Returns a view of this counter whose updates fail with {@link MusterException#STALE_TOKEN}
+   * unless the fence is still held.
+   */
   public Counter behind(Fence fence) {
-    return new Counter(place.behind(fence));
+    return new Counter(remote.behind(fence));
   }
 
-  /** What it is now, with all changes that were acknowledged to anybody. */
+  /** Returns the current value, using a linearizable read. */
   public Count get() {
-    return count(place.read());
+    return toCount(remote.read());
   }
 
   /**
-   * Adds to it; a negative number is taken away. As long as all add positive numbers only, each
-   * value is answered to one of them and to nobody else.
-   *
-   * @return what it is by that
+   * Adds a number, which may be negative, and returns the new value. If all clients add only
+   * positive numbers, each returned value is unique.
    */
   public Count add(long number) {
-    return count(place.change("POST", "{\"add\":" + number + "}", Precondition.none()));
+    return toCount(remote.update("POST", "{\"add\":" + number + "}", Precondition.none()));
   }
 
-  /** Sets it, whatever it was. */
+  /** Sets the value unconditionally. */
   public Count set(long value) {
     return set(value, Precondition.none());
   }
 
   /**
-   * Sets it if nobody has changed it since.
+   * Sets the value if the counter has not changed (compare-and-set).
    *
-   * @param seen what it was: of {@link #get}, or of a change
-   * @return what it is by that; empty if somebody has: then nothing has happened
+   * @param expected the result of {@link #get} or of an earlier update
+   * @return the new value, or empty if the counter had changed and was left as it is
    */
-  public Optional<Count> setIfUnchanged(Count seen, long value) {
+  public Optional<Count> setIfUnchanged(Count expected, long value) {
     try {
       return Optional.of(
           set(
               value,
-              seen.revision() == 0
+              expected.revision() == 0
                   ? Precondition.createOnly()
-                  : Precondition.ifRevision(seen.revision())));
-    } catch (MusterException refused) {
-      // After a try that may have been done, the one who has changed it may be this one.
-      if (refused.outcome() == Outcome.NOT_DONE
-          && (refused.code().equals(MusterException.REVISION_CONFLICT)
-              || refused.code().equals(MusterException.ALREADY_EXISTS))) {
+                  : Precondition.ifRevision(expected.revision())));
+    } catch (MusterException e) {
+      // With an unknown outcome, the conflicting change may be this client's own first attempt.
+      if (e.outcome() == Outcome.NOT_DONE
+          && (e.code().equals(MusterException.REVISION_CONFLICT)
+              || e.code().equals(MusterException.ALREADY_EXISTS))) {
         return Optional.empty();
       }
-      throw refused;
+      throw e;
     }
   }
 
   private Count set(long value, Precondition condition) {
-    return count(place.change("PUT", "{\"value\":" + value + "}", condition));
+    return toCount(remote.update("PUT", "{\"value\":" + value + "}", condition));
   }
 
-  private static Count count(Body told) {
-    return new Count(told.number("value"), told.number("revision"));
+  private static Count toCount(JsonBody body) {
+    return new Count(body.number("value"), body.number("revision"));
   }
 }

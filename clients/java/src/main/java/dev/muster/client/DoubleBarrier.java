@@ -4,36 +4,36 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * So many begin together, and end together; each by a session of its own. Asks nobody by itself.
+ * A barrier that lets a fixed number of sessions start and finish a computation together.
  *
- * <p>Methods throw {@link MusterException}: {@link MusterException#UNKNOWN_SESSION} once the
- * session is over, {@link MusterException#CLAIM_DIFFERS} if it is inside already, {@code
- * members-differ} if others say another number, and {@link MusterException#UNAVAILABLE} if no
- * server answers.
+ * <p>Methods throw {@link MusterException} with {@link MusterException#UNKNOWN_SESSION} after the
+ * session ends, {@link MusterException#CLAIM_DIFFERS} if it has already entered, {@code
+ * members-differ} if other sessions use a different member count, and {@link
+ * MusterException#UNAVAILABLE} if no server responds.
  */
 public interface DoubleBarrier {
   /**
-   * Enters, and waits until as many have; empty if that takes longer. Whoever gives up, also by
-   * interrupt ({@link MusterException#INTERRUPTED}), leaves in the background, and counts until the
-   * servers have heard.
+   * Enters the barrier and waits for all members. Returns empty on timeout. After a timeout or an
+   * interrupt ({@link MusterException#INTERRUPTED}), the session leaves in the background and is
+   * counted until the servers receive that request.
    */
   Optional<Round> enter(Duration max);
 
-  /** What those who have entered together are in, until they leave or their sessions are over. */
+  /** The members that entered together. Each stays in it until it leaves or its session ends. */
   interface Round extends AutoCloseable {
-    /** The revision that has opened it: the same for all who are in it. */
+    /** Returns the revision that opened the round, which is the same for all members. */
     long id();
 
     /**
-     * Leaves, and waits until all have.
+     * Leaves the round and waits for all other members to leave.
      *
-     * @param max rounded up to whole seconds
-     * @return whether all have left by then; if not, this one has, and may go on waiting by asking
-     *     again, as long as its session does not enter anew
+     * @param max the longest wait, rounded up to whole seconds
+     * @return whether all members left in time. If not, this member has still left, and can call
+     *     again to keep waiting until its session enters a new round
      */
     boolean leave(Duration max);
 
-    /** Leaves without waiting for the others, unless it has left; returns when that is done. */
+    /** Leaves the round, if it has not already, without waiting for the other members. */
     @Override
     void close();
   }

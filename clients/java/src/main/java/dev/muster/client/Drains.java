@@ -1,14 +1,18 @@
 package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.codec.Json;
+import dev.muster.client.internal.transport.ApiPaths;
+import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Call;
 import java.time.Duration;
 
 /** Starts and cancels drains of service instances. */
 final class Drains {
-  private final Muster.Parts parts;
+  private final Muster.ClientContext context;
 
-  Drains(Muster.Parts parts) {
-    this.parts = parts;
+  Drains(Muster.ClientContext context) {
+    this.context = context;
   }
 
   boolean drain(String service, String id, Duration wait) {
@@ -16,11 +20,11 @@ final class Drains {
       throw new IllegalArgumentException(
           "The drain wait must be 0 to " + Limits.POLL_WAIT_SECONDS_MAX + " seconds: " + wait);
     }
-    Answer response = send("PUT", service, id, (int) wait.toSeconds());
+    ApiResponse response = send("PUT", service, id, (int) wait.toSeconds());
     try {
       return Boolean.TRUE.equals(Json.object(response.body()).get("drained"));
     } catch (Json.MalformedException e) {
-      throw Futures.asMuster(e);
+      throw Futures.toMusterException(e);
     }
   }
 
@@ -28,14 +32,17 @@ final class Drains {
     send("DELETE", service, id, 0);
   }
 
-  private Answer send(String method, String service, String id, int waitSeconds) {
-    String path = Paths.instance(parts.namespace(), service, id) + "/drain";
+  private ApiResponse send(String method, String service, String id, int waitSeconds) {
+    String path = ApiPaths.instance(context.namespace(), service, id) + "/drain";
     Call call = Call.write(method, path, null, true).waiting(waitSeconds);
-    // The close timeout is the shorter one, and a drain usually holds up a shutdown.
-    Answer response =
-        Futures.join(parts.calls().call(call, waitSeconds * 1_000L + parts.closeTimeoutMillis()));
-    if (!response.isDone()) {
-      throw response.exception(Outcome.NOT_DONE);
+    // The close timeout is the shorter one, and a drain usually delays a shutdown.
+    ApiResponse response =
+        Futures.join(
+            context
+                .calls()
+                .callWithRetries(call, waitSeconds * 1_000L + context.closeTimeoutMillis()));
+    if (!response.isSuccess()) {
+      throw MusterException.from(response, Outcome.NOT_DONE);
     }
     return response;
   }

@@ -45,8 +45,8 @@ public record EffectiveConfig(
 
   /** Decodes a response body. Fails if it is malformed or the server withheld a secret layer. */
   static EffectiveConfig decode(byte[] json, boolean isStale) {
-    Body body = Body.of(json);
-    for (Body ignored : body.objects("ignored")) {
+    JsonBody body = JsonBody.of(json);
+    for (JsonBody ignored : body.objects("ignored")) {
       if (isSet(ignored, "withheld") || ignored.text("reason").equals(LEGACY_WITHHELD_REASON)) {
         String detail =
             "The secret item " + ignored.text("item") + " requires the reveal permission";
@@ -58,7 +58,7 @@ public record EffectiveConfig(
     Map<String, Layer> byItem = new HashMap<>();
     layers.forEach(layer -> byItem.put(layer.item(), layer));
     Map<String, Property> properties = new HashMap<>();
-    for (Body property : body.objects("properties")) {
+    for (JsonBody property : body.objects("properties")) {
       Layer layer = byItem.get(property.text("item"));
       if (layer == null) {
         throw new MusterException(
@@ -70,12 +70,12 @@ public record EffectiveConfig(
     return new EffectiveConfig(layers, properties, isStale);
   }
 
-  private static Layer layer(Body json) {
+  private static Layer layer(JsonBody json) {
     return new Layer(
         json.text("item"), json.number("revision"), isSet(json, "rollout"), isSet(json, "secret"));
   }
 
-  private static boolean isSet(Body json, String flag) {
+  private static boolean isSet(JsonBody json, String flag) {
     return json.has(flag) && json.flag(flag);
   }
 }

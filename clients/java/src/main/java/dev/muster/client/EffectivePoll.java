@@ -1,6 +1,12 @@
 package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.cache.ResourceSnapshot;
+import dev.muster.client.internal.codec.Texts;
+import dev.muster.client.internal.concurrent.Timer;
+import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Backoff;
+import dev.muster.client.internal.transport.Call;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -13,11 +19,11 @@ final class EffectivePoll {
       Texts.utf8("{\"layers\":[],\"ignored\":[],\"properties\":[]}");
 
   /** A decoded response, with its raw form for the cache. */
-  record Version(EffectiveConfig config, Snapshot raw) {
+  record Version(EffectiveConfig config, ResourceSnapshot raw) {
     static Version of(long revision, byte[] json) {
       return new Version(
           EffectiveConfig.decode(json, false),
-          new Snapshot(revision, revision, "application/json", json));
+          new ResourceSnapshot(revision, revision, "application/json", json));
     }
   }
 
@@ -29,7 +35,7 @@ final class EffectivePoll {
    */
   record State(@Nullable Version version, @Nullable MusterException failure) {}
 
-  private final Muster.Parts parts;
+  private final Muster.ClientContext context;
   private final String path;
   private final boolean hasRequiredItems;
   private final Runnable onChange;
@@ -40,12 +46,12 @@ final class EffectivePoll {
   private Timer.Task pending = () -> {};
   private boolean closed;
 
-  EffectivePoll(Muster.Parts parts, EffectiveQuery query, Runnable onChange) {
-    this.parts = parts;
-    this.path = query.path(parts.namespace(), parts.labels());
+  EffectivePoll(Muster.ClientContext context, EffectiveQuery query, Runnable onChange) {
+    this.context = context;
+    this.path = query.path(context.namespace(), context.labels());
     this.hasRequiredItems = query.hasRequiredItems();
     this.onChange = onChange;
-    this.backoff = new Backoff(parts.random(), Limits.BACKOFF_MAX_MILLIS);
+    this.backoff = new Backoff(context.random(), Limits.BACKOFF_MAX_MILLIS);
   }
 
   synchronized @Nullable State state() {
@@ -68,38 +74,38 @@ final class EffectivePoll {
     }
     Call call = Call.get(path);
     if (etag != null) {
-      call = call.withHeader("If-None-Match", etag).waiting(parts.pollWaitSeconds());
+      call = call.withHeader("If-None-Match", etag).waiting(context.pollWaitSeconds());
     }
-    long startMillis = parts.timer().nowMillis();
-    CompletableFuture<Answer> response = parts.calls().round(call);
+    long startMillis = context.timer().nowMillis();
+    CompletableFuture<ApiResponse> response = context.calls().tryEachServer(call);
     pending = () -> response.cancel(true);
     var unused =
         response
-            .thenAcceptAsync(answer -> received(answer, startMillis), parts.io())
+            .thenAcceptAsync(reply -> onResponse(reply, startMillis), context.io())
             .exceptionallyAsync(
                 failure -> {
-                  failed(Futures.asMuster(failure));
+                  onFailure(Futures.toMusterException(failure));
                   return null;
                 },
-                parts.io());
+                context.io());
   }
 
-  private synchronized void received(Answer answer, long startMillis) {
+  private synchronized void onResponse(ApiResponse response, long startMillis) {
     Version before = version;
-    boolean isEmpty = Resource.isOutsideOfAnyNamespace(answer) && !hasRequiredItems;
-    if (answer.status() == 200 || isEmpty) {
-      Answer.demandNotOlder(answer.revision(), before == null ? 0 : before.raw().asOf());
-      Version latest = Version.of(answer.revision(), isEmpty ? EMPTY : answer.body());
+    boolean isEmpty = Resource.isUnknownNamespace(response) && !hasRequiredItems;
+    if (response.status() == 200 || isEmpty) {
+      CallExecutor.requireNotOlder(response.revision(), before == null ? 0 : before.raw().asOf());
+      Version latest = Version.of(response.revision(), isEmpty ? EMPTY : response.body());
       if (before == null || !before.config().equals(latest.config())) {
         version = latest;
       }
       publish(null);
-    } else if (answer.status() != 304 || etag == null) {
-      throw answer.exception(Outcome.NOT_DONE);
+    } else if (response.status() != 304 || etag == null) {
+      throw MusterException.from(response, Outcome.NOT_DONE);
     }
     String previousTag = etag;
-    etag = isEmpty ? null : answer.headers().firstValue("ETag").orElse(null);
-    boolean hasWaited = parts.timer().nowMillis() - startMillis >= Limits.IDLE_POLL_MILLIS_MIN;
+    etag = isEmpty ? null : response.headers().firstValue("ETag").orElse(null);
+    boolean hasWaited = context.timer().nowMillis() - startMillis >= Limits.IDLE_POLL_MILLIS_MIN;
     if (etag != null && (hasWaited || !etag.equals(previousTag))) {
       backoff.reset();
       poll();
@@ -108,7 +114,7 @@ final class EffectivePoll {
     }
   }
 
-  private synchronized void failed(MusterException failure) {
+  private synchronized void onFailure(MusterException failure) {
     if (!closed) {
       etag = null; // An unconditional request detects recovery without waiting for a change.
       pause(failure.retryAfterMillis());
@@ -118,12 +124,12 @@ final class EffectivePoll {
 
   private void publish(@Nullable MusterException failure) {
     state = new State(version, failure);
-    parts.io().execute(onChange);
+    context.io().execute(onChange);
   }
 
   private void pause(long minMillis) {
     if (!closed) {
-      pending = parts.timer().after(backoff.nextMillis(minMillis), this::poll);
+      pending = context.timer().after(backoff.nextMillis(minMillis), this::poll);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.transport.ApiPaths;
 import java.util.List;
 
 /** Selects the items that the server merges into an effective configuration. Immutable. */
@@ -52,9 +53,9 @@ public final class EffectiveQuery {
 
   /** Omits unused parameters, because older servers reject the ones they do not know. */
   String path(String namespace, String labels) {
-    return Paths.namespace(namespace)
+    return ApiPaths.namespace(namespace)
         + "/effective/"
-        + Paths.encode(app, "/")
+        + ApiPaths.encode(app, "/")
         + "?resolve=false"
         + parameter("profile", profiles)
         + parameter("labels", labels.isEmpty() ? List.of() : List.of(labels))
@@ -63,6 +64,8 @@ public final class EffectiveQuery {
   }
 
   private static String parameter(String name, List<String> values) {
-    return values.isEmpty() ? "" : "&" + name + "=" + Paths.encode(String.join(",", values), ",/");
+    return values.isEmpty()
+        ? ""
+        : "&" + name + "=" + ApiPaths.encode(String.join(",", values), ",/");
   }
 }

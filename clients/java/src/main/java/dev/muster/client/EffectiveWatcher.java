@@ -3,6 +3,11 @@ package dev.muster.client;
 import dev.muster.client.EffectiveConfig.Layer;
 import dev.muster.client.EffectivePoll.State;
 import dev.muster.client.EffectivePoll.Version;
+import dev.muster.client.internal.cache.DiskCache;
+import dev.muster.client.internal.cache.ResourceSnapshot;
+import dev.muster.client.internal.concurrent.Mailbox;
+import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Call;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -21,7 +26,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   private static final int FORBIDDEN = 403;
   private static final int UNMERGEABLE = 422;
 
-  private final Muster.Parts parts;
+  private final Muster.ClientContext context;
   private final ConfigReports reports;
   private final String path;
   private final Consumer<EffectiveConfig> listener;
@@ -32,25 +37,25 @@ final class EffectiveWatcher implements EffectiveWatch {
   private @Nullable EffectiveConfig accepted;
 
   EffectiveWatcher(
-      Muster.Parts parts,
+      Muster.ClientContext context,
       ConfigReports reports,
       EffectiveQuery query,
       Consumer<EffectiveConfig> listener,
       Consumer<EffectiveWatch> onClose) {
-    this.parts = parts;
+    this.context = context;
     this.reports = reports;
-    this.path = query.path(parts.namespace(), parts.labels());
+    this.path = query.path(context.namespace(), context.labels());
     this.listener = listener;
     this.onClose = onClose;
-    this.mailbox = parts.mailbox(this::state, this::receive);
-    this.poll = new EffectivePoll(parts, query, mailbox::signal);
+    this.mailbox = context.mailbox(this::state, this::receive);
+    this.poll = new EffectivePoll(context, query, mailbox::signal);
   }
 
   void start() {
-    Snapshot cached = readCache();
+    ResourceSnapshot cached = readCache();
     if (cached != null) {
-      parts.calls().saw(cached.asOf());
-      var unused = parts.timer().after(Limits.FIRST_ANSWER_MILLIS_MAX, poll::markOverdue);
+      context.calls().observeRevision(cached.asOf());
+      var unused = context.timer().after(Limits.FIRST_ANSWER_MILLIS_MAX, poll::markOverdue);
     }
     poll.poll();
   }
@@ -143,7 +148,7 @@ final class EffectiveWatcher implements EffectiveWatch {
 
   /** Returns whether the cache had a version to offer. */
   private boolean offerCached() {
-    Snapshot cached = readCache();
+    ResourceSnapshot cached = readCache();
     if (cached != null) {
       offer(EffectiveConfig.decode(cached.content(), true));
     }
@@ -166,34 +171,34 @@ final class EffectiveWatcher implements EffectiveWatch {
     return fetch(path + "&rollouts=false").flatMap(EffectiveWatcher::decode);
   }
 
-  private static Optional<Version> decode(Answer answer) {
+  private static Optional<Version> decode(ApiResponse response) {
     try {
-      return answer.status() == 200
-          ? Optional.of(Version.of(answer.revision(), answer.body()))
+      return response.status() == 200
+          ? Optional.of(Version.of(response.revision(), response.body()))
           : Optional.empty();
-    } catch (MusterException unusable) {
+    } catch (MusterException e) {
       return Optional.empty();
     }
   }
 
   /** Returns empty if no server responds. */
-  private Optional<Answer> fetch(String resource) {
-    return parts
+  private Optional<ApiResponse> fetch(String resource) {
+    return context
         .calls()
-        .round(Call.get(resource), parts.operationTimeoutMillis())
-        .handle((answer, failure) -> Optional.ofNullable(answer))
+        .tryEachServer(Call.get(resource), context.operationTimeoutMillis())
+        .handle((response, failure) -> Optional.ofNullable(response))
         .join();
   }
 
-  private @Nullable Snapshot readCache() {
-    DiskCache cache = parts.cache();
+  private @Nullable ResourceSnapshot readCache() {
+    DiskCache cache = context.cache();
     return cache == null ? null : cache.read(path);
   }
 
   private void writeCache(Version version) {
-    DiskCache cache = parts.cache();
+    DiskCache cache = context.cache();
     if (cache != null) {
-      cache.writeFollowed(path, version.raw());
+      cache.writeWatched(path, version.raw());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.transport.ApiResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,18 +8,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a write carries so that it happens only if whoever writes still holds what it believes to
- * hold: a lock's name and token. Whoever got it later has a greater token, so no write of one that
- * was paused, or cut off, comes after a write of its successor. Immutable, but what it tells
- * changes.
+ * A fencing token together with the name of its lock. A write that carries a fence is applied only
+ * while the lock is still held. Each later holder has a greater token, so a paused or partitioned
+ * holder cannot write after its successor. Immutable, but it becomes stale when the lock is lost.
  *
- * <p>For this client's own writes, see {@link Precondition#behind}; any other request to Muster
- * that changes something carries {@link #value()} in the header {@value #HEADER}. What is no part
- * of Muster can do the same: remember the greatest {@link Held#token()} seen, and refuse smaller
- * ones.
+ * <p>For this client's writes, use {@link Precondition#behind}. Other write requests to Muster can
+ * send {@link #value()} in the {@value #HEADER} header. An external system can do the same by
+ * remembering the greatest {@link Held#token()} and rejecting smaller ones.
  */
 public final class Fence {
-  /** The header of requests that are fenced. */
+  /** The HTTP header that carries a fence. */
   public static final String HEADER = "Muster-Fence";
 
   private final Held held;
@@ -29,15 +28,15 @@ public final class Fence {
     this.tokens = tokens;
   }
 
-  /** With namespace and kind, good for every request: {@code shop/locks/orders=4711}. */
+  /** Returns the fully qualified header value, such as {@code shop/locks/orders=4711}. */
   public String value() {
     return tokens.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue())
         .collect(Collectors.joining(","));
   }
 
-  /** Refuses what servers would refuse, as far as the client knows. */
-  void demandHeld() {
+  /** Fails locally if the client already knows that the fence is stale. */
+  void requireHeld() {
     if (!held.isHeld()) {
       throw new MusterException(
           MusterException.STALE_TOKEN,
@@ -45,18 +44,18 @@ public final class Fence {
     }
   }
 
-  /** A server has refused a write for these fences. */
-  static void refused(List<Fence> fences, Answer answer) {
-    if (answer.code().equals(MusterException.STALE_TOKEN)) {
-      fences.forEach(fence -> fence.held.refused(fence.stale(answer.problem())));
+  /** Marks locks as lost if the response rejects a write for one of these fences. */
+  static void markLostIfStale(List<Fence> fences, ApiResponse response) {
+    if (response.code().equals(MusterException.STALE_TOKEN)) {
+      fences.forEach(fence -> fence.held.markLost(fence.staleTokens(response.problem())));
     }
   }
 
   /**
-   * What of this a problem is about. Tokens are revisions: only what was granted together has the
-   * same, and of that the problem names the one that is lost.
+   * Returns the tokens that an error refers to. Tokens are revisions, so only locks granted
+   * together share one, and the error then names the lost lock.
    */
-  private Map<String, Long> stale(Map<String, @Nullable Object> problem) {
+  private Map<String, Long> staleTokens(Map<String, @Nullable Object> problem) {
     Map<String, Long> stale = new HashMap<>(tokens);
     stale.values().removeIf(token -> !token.equals(problem.get("token")));
     if (stale.size() > 1) {

@@ -1,29 +1,17 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.concurrent.Failures;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 
-/** What futures hide. */
+/** Converts the failures of futures to {@link MusterException}. */
 final class Futures {
   private Futures() {}
 
-  /** What really failed. */
-  static Throwable cause(Throwable failure) {
-    Throwable cause = failure;
-    while (cause instanceof CompletionException || cause instanceof ExecutionException) {
-      Throwable inner = cause.getCause();
-      if (inner == null) {
-        return cause;
-      }
-      cause = inner;
-    }
-    return cause;
-  }
-
-  /** As what callers are told. */
-  static MusterException asMuster(Throwable failure) {
-    Throwable cause = cause(failure);
+  /** Unwraps a failure. An unexpected exception becomes UNAVAILABLE with an unknown outcome. */
+  static MusterException toMusterException(@Nullable Throwable failure) {
+    Throwable cause = failure == null ? new IllegalStateException() : Failures.unwrap(failure);
     return cause instanceof MusterException muster
         ? muster
         : new MusterException(
@@ -37,10 +25,9 @@ final class Futures {
   }
 
   /**
-   * Waits for a result that comes in bounded time.
+   * Waits for a future that has its own timeout.
    *
-   * @throws MusterException what failed, with this call's stack; {@link
-   *     MusterException#INTERRUPTED}
+   * @throws MusterException the future's failure, or {@link MusterException#INTERRUPTED}
    */
   static <T> T join(CompletableFuture<T> future) {
     try {
@@ -57,8 +44,8 @@ final class Futures {
           0,
           e);
     } catch (ExecutionException e) {
-      MusterException failure = asMuster(e);
-      failure.fillInStackTrace(); // where the caller is, not where the answer came in
+      MusterException failure = toMusterException(e);
+      failure.fillInStackTrace(); // Show the caller's stack instead of the I/O thread's.
       throw failure;
     }
   }

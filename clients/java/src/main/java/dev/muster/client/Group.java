@@ -1,37 +1,36 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.cache.ResourceSnapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Who worked together at one revision. Immutable.
+ * The members of a group at one revision. Immutable.
  *
- * @param members by id
- * @param revision the newest change in it; 0 of a group that nobody has joined
- * @param isStale no server could be asked: it is the last that was known
+ * @param members sorted by id
+ * @param revision the revision of the last change, or 0 if the group has never had a member
+ * @param isStale whether no server was reachable, so that this is the last known list
  */
 public record Group(String name, List<Member> members, long revision, boolean isStale) {
-  static Group of(String name, View view) {
-    Snapshot snapshot = view.snapshot();
+  static Group of(String name, ResourceView view) {
+    ResourceSnapshot snapshot = view.snapshot();
     return new Group(name, members(snapshot), snapshot.modified(), view.stale());
   }
 
-  /**
-   * @throws MusterException {@link MusterException#INVALID_ANSWER} if it cannot be read
-   */
-  static List<Member> members(Snapshot snapshot) {
+  /** Decodes the members, or fails with {@link MusterException#INVALID_ANSWER}. */
+  static List<Member> members(ResourceSnapshot snapshot) {
     List<Member> members = new ArrayList<>();
-    for (byte[] page : Pages.of(snapshot)) {
-      Body.of(page).objects("members").forEach(member -> members.add(Member.of(member)));
+    for (byte[] page : PagedListReader.split(snapshot)) {
+      JsonBody.of(page).objects("members").forEach(member -> members.add(Member.of(member)));
     }
     return List.copyOf(members);
   }
 
   /**
-   * The member that has been there for longest: a simple way to agree on one. For work that must
-   * not be done by two, use an election.
+   * Returns the member that joined first, which is a simple way to agree on one member. Use an
+   * election for work that must never run twice at once.
    */
   public Optional<Member> oldest() {
     return members.stream().min(Comparator.comparingLong(Member::joinedRevision));

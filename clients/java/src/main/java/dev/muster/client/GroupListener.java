@@ -1,14 +1,14 @@
 package dev.muster.client;
 
 /**
- * Is told of a group's members; runs as a {@link ConfigListener} does: one call after the other, in
- * order, on the client's listener executor, the latest and not each in between.
+ * Receives changes to a group's members. As with {@link ConfigListener}, callbacks run in order on
+ * the client's listener executor, and a slow listener skips to the latest list.
  */
 @FunctionalInterface
 public interface GroupListener {
-  /** The group, at first and after each change; it may be empty, and at the start stale. */
+  /** Called initially and after each change. The group may be empty, and initially stale. */
   void changed(Group group);
 
-  /** The same as before: no server answers any more, or one does again. */
+  /** Called with an unchanged group when the servers become unreachable or reachable again. */
   default void staleness(Group group) {}
 }

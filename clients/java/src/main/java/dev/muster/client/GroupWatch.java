@@ -1,7 +1,7 @@
 package dev.muster.client;
 
-/** Follows a group; holds the last that was known through outages. Thread-safe. */
+/** A watch on a group that keeps the last known members during an outage. Thread-safe. */
 public interface GroupWatch extends Subscription {
-  /** The latest, from memory, without asking anybody. Empty and stale until anything is known. */
+  /** Returns the latest members from memory. The group is empty and stale until first loaded. */
   Group group();
 }

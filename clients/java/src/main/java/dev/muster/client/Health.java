@@ -2,39 +2,39 @@ package dev.muster.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** How an instance does. */
+/** The health status of an instance. */
 public enum Health {
   PASSING("passing", "pass"),
 
-  /** It passes, and has something to tell. */
+  /** The instance is healthy, but reports a problem. */
   WARNING("warning", "warn"),
 
-  /** No new traffic goes to it, unless its service is protected. */
+  /** The instance gets no new traffic, unless its service is protected. */
   CRITICAL("critical", "fail");
 
-  private final String shown;
-  private final String told;
+  private final String listValue;
+  private final String heartbeatValue;
 
-  Health(String shown, String told) {
-    this.shown = shown;
-    this.told = told;
+  Health(String listValue, String heartbeatValue) {
+    this.listValue = listValue;
+    this.heartbeatValue = heartbeatValue;
   }
 
-  /** As heartbeats say it. */
-  String told() {
-    return told;
+  /** Returns the status as heartbeats send it. */
+  String heartbeatValue() {
+    return heartbeatValue;
   }
 
   /**
-   * As lists show it. Servers that say nothing of it list only what passes; what this client does
-   * not know is nothing that it could call good.
+   * Parses the status in an instance list. Servers that omit it list only passing instances. An
+   * unknown status counts as critical.
    */
-  static Health of(@Nullable Object shown) {
-    if (shown == null) {
+  static Health of(@Nullable Object listValue) {
+    if (listValue == null) {
       return PASSING;
     }
     for (Health health : values()) {
-      if (health.shown.equals(shown)) {
+      if (health.listValue.equals(listValue)) {
         return health;
       }
     }

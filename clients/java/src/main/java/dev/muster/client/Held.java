@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.transport.ApiResponse;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -9,82 +10,84 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a session got: locks, permits, or the lead in an election. Thread-safe.
+ * Locks, semaphore permits or leadership that a session has acquired. Thread-safe.
  *
- * <p>It is held until it is released, or the session is over; what the session got several times,
- * until the last of them is released. An operator may release it by force, which the client learns
- * when it writes. So {@link #isHeld()} is what the client believes, and true may be out of date by
- * the time of the next line. What must not happen without it carries its {@link #fence()}.
+ * <p>They are held until released or until the session ends. After several acquisitions by the same
+ * session, the last release frees them. An operator can also force a release, which the client
+ * detects on its next fenced write. {@link #isHeld()} is therefore only the client's belief and can
+ * be outdated immediately. Protect writes with {@link #fence()}.
  */
 public final class Held implements AutoCloseable {
-  private final KeptSession session;
+  private final DefaultSession session;
   private final Claim claim;
   private final SortedMap<String, Long> tokens;
-  private final @Nullable Answer answer;
+  private final @Nullable ApiResponse response;
   private final AtomicBoolean released = new AtomicBoolean();
 
-  /**
-   * @param answer by which a server has given it; absent if it was held already
-   */
-  Held(KeptSession session, Claim claim, SortedMap<String, Long> tokens, @Nullable Answer answer) {
+  /** Creates a grant. The response is null if the session already held the claim. */
+  Held(
+      DefaultSession session,
+      Claim claim,
+      SortedMap<String, Long> tokens,
+      @Nullable ApiResponse response) {
     this.session = session;
     this.claim = claim;
-    this.answer = answer;
+    this.response = response;
     this.tokens = Collections.unmodifiableSortedMap(tokens);
   }
 
   /**
-   * The fencing token: greater than that of all who held it before. Of an election, the term; of
-   * several locks that were got one after the other, the newest.
+   * Returns the fencing token, which is greater than that of every earlier holder. For an election
+   * it is the term. For locks that were granted at different times it is the newest token.
    */
   public long token() {
     return Collections.max(tokens.values());
   }
 
-  /** The token of each, by name. */
+  /** Returns the fencing token of each lock, by name. */
   public Map<String, Long> tokens() {
     SortedMap<String, Long> byName = new TreeMap<>();
     tokens.forEach((key, token) -> byName.put(Claim.name(key), token));
     return Collections.unmodifiableSortedMap(byName);
   }
 
-  /** Whether the session lives and this was not released, as far as the client knows. */
+  /** Returns whether, as far as the client knows, the session is alive and still holds this. */
   public boolean isHeld() {
     return !released.get() && session.isAlive() && session.holdings().has(tokens);
   }
 
-  /** To be carried by what must happen only while it is held. */
+  /** Returns a fence for writes that must be applied only while this is held. */
   public Fence fence() {
     return new Fence(this, tokens);
   }
 
   /**
-   * Gives it back, and returns when that is acknowledged; at once, without asking anybody, while
-   * the session holds the same by another acquisition. Again, this does nothing.
+   * Releases this acquisition and waits for the acknowledgement. Sends no request if the session
+   * still holds the claim through another acquisition. Later calls do nothing.
    *
-   * @throws MusterException {@link MusterException#UNAVAILABLE} if no server answered within the
-   *     operation time-out. It does not count as held any more then, and goes on being released as
-   *     long as the session lives
+   * @throws MusterException {@link MusterException#UNAVAILABLE} if no server responds within the
+   *     operation timeout. It then counts as released, and the client keeps retrying while the
+   *     session is alive
    */
   public void release() {
-    session.releases().await(claim, giveBack());
+    session.releases().await(claim, releaseAsync());
   }
 
-  /** Begins to give it back; completes once the servers have heard. */
-  CompletableFuture<@Nullable Void> giveBack() {
-    return end()
-        ? session.releases().giveBack(claim, tokens)
+  /** Starts the release. The result completes when a server acknowledges it. */
+  CompletableFuture<@Nullable Void> releaseAsync() {
+    return markReleased()
+        ? session.releases().releaseAsync(claim, tokens)
         : CompletableFuture.completedFuture(null);
   }
 
-  /** As {@link #release()}. */
+  /** Calls {@link #release()}. */
   @Override
   public void close() {
     release();
   }
 
-  /** Has it given back from now on; false if it was. The caller tells the servers. */
-  boolean end() {
+  /** Marks this as released, or returns false if it already was. The caller sends the request. */
+  boolean markReleased() {
     return !released.getAndSet(true);
   }
 
@@ -92,18 +95,18 @@ public final class Held implements AutoCloseable {
     return claim;
   }
 
-  SortedMap<String, Long> byKey() {
+  SortedMap<String, Long> tokensByKey() {
     return tokens;
   }
 
-  /** What else a server has told that has given it. */
-  Body told() {
-    return answer == null ? new Body(Map.of()) : Body.of(answer);
+  /** Returns the body of the response that granted the claim. */
+  JsonBody grantBody() {
+    return response == null ? new JsonBody(Map.of()) : JsonBody.of(response);
   }
 
-  /** A server has said that these of it are not held; the others are, until it is released. */
-  void refused(Map<String, Long> stale) {
-    session.holdings().lost(stale);
+  /** Records that the servers rejected these tokens as stale. The others remain held. */
+  void markLost(Map<String, Long> stale) {
+    session.holdings().markLost(stale);
   }
 
   @Override

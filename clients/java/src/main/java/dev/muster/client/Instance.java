@@ -12,21 +12,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One instance of a service: a process at one place. The servers check the bounds
- * (docs/service-discovery.md lists them).
+ * An instance of a service. The servers validate the fields against the limits in
+ * docs/service-discovery.md.
  *
- * @param id names this process at this place: two that register the same one replace each other
- * @param address as consumers can reach it: an IP address or a host name
- * @param port where it takes traffic if nobody asks for another port
- * @param ports further ones, by name
- * @param weight its share of the traffic relative to the others; 0 takes none
- * @param zone where it is, so that consumers get the nearest first; empty if it does not say
- * @param region what its zone belongs to; empty if it does not say
- * @param version of the software that it runs; empty if it does not say
- * @param ttlSeconds for how long it is fit for traffic without a sign of life; 0 where it needs
- *     none
- * @param graceSeconds after the ttl, until it is removed; {@link #GRACE_AS_TTL} if it does not say
- * @param standing what the servers know of it; nothing that a registration could say
+ * @param id identifies the instance in its service; registering the same id replaces it
+ * @param address the IP address or hostname that consumers connect to
+ * @param port the default port
+ * @param ports additional named ports
+ * @param weight its share of traffic relative to other instances; 0 gets none
+ * @param zone used to sort instances by proximity; empty if not set
+ * @param region the region of the zone; empty if not set
+ * @param version the software version; empty if not set
+ * @param ttlSeconds how long it stays healthy without a heartbeat; 0 if it needs no heartbeats
+ * @param graceSeconds the time from TTL expiry to removal, or {@link #GRACE_AS_TTL}
+ * @param standing the status that the servers report; ignored when registering
  */
 public record Instance(
     String id,
@@ -42,10 +41,10 @@ public record Instance(
     long ttlSeconds,
     long graceSeconds,
     Standing standing) {
-  /** As the servers have it. */
+  /** The servers' default TTL. */
   public static final long TTL_SECONDS_DEFAULT = 15;
 
-  /** The grace is as long as the ttl. */
+  /** Makes the grace period equal to the TTL. */
   public static final long GRACE_AS_TTL = -1;
 
   /** Copies the collections. */
@@ -55,7 +54,7 @@ public record Instance(
     metadata = Collections.unmodifiableMap(new TreeMap<>(metadata));
   }
 
-  /** An instance of weight 1, with the default ttl. */
+  /** Creates an instance with weight 1 and the default TTL. */
   public static Instance of(String id, String address, int port) {
     return new Instance(
         id,
@@ -73,7 +72,7 @@ public record Instance(
         Standing.PASSING);
   }
 
-  /** The number of a named port; empty if it has none of this name. */
+  /** Returns the number of a named port, or empty if there is no such port. */
   public OptionalInt port(String name) {
     return ports.stream()
         .filter(port -> port.name().equals(name))
@@ -81,7 +80,7 @@ public record Instance(
         .findFirst();
   }
 
-  /** With one more named port. */
+  /** Returns a copy with an additional named port. */
   public Instance withPort(String name, int number, String protocol) {
     List<Port> more = new ArrayList<>(ports);
     more.add(new Port(name, number, protocol));
@@ -92,7 +91,6 @@ public record Instance(
     return with(ports, newWeight, zone, region, version, tags, metadata, ttlSeconds, graceSeconds);
   }
 
-  /** Where it is. */
   public Instance withZone(String newZone) {
     return with(ports, weight, newZone, region, version, tags, metadata, ttlSeconds, graceSeconds);
   }
@@ -101,7 +99,6 @@ public record Instance(
     return with(ports, weight, zone, newRegion, version, tags, metadata, ttlSeconds, graceSeconds);
   }
 
-  /** Of the software that it runs. */
   public Instance withVersion(String newVersion) {
     return with(ports, weight, zone, region, newVersion, tags, metadata, ttlSeconds, graceSeconds);
   }
@@ -111,26 +108,28 @@ public record Instance(
         ports, weight, zone, region, version, Set.of(newTags), metadata, ttlSeconds, graceSeconds);
   }
 
-  /** With one more entry. */
+  /** Returns a copy with an additional metadata entry. */
   public Instance withMetadata(String key, String value) {
     Map<String, String> more = new LinkedHashMap<>(metadata);
     more.put(key, value);
     return with(ports, weight, zone, region, version, tags, more, ttlSeconds, graceSeconds);
   }
 
-  /** With another time to live, in whole seconds, at least 2. */
+  /** Returns a copy with this TTL, in whole seconds and at least 2. */
   public Instance withTtl(Duration ttl) {
     return with(
         ports, weight, zone, region, version, tags, metadata, ttl.toSeconds(), graceSeconds);
   }
 
-  /** With another grace, in whole seconds; none removes it as soon as its ttl is over. */
+  /**
+   * Returns a copy with this grace period, in whole seconds. With zero, the instance is removed as
+   * soon as its TTL expires.
+   */
   public Instance withGrace(Duration grace) {
     return with(
         ports, weight, zone, region, version, tags, metadata, ttlSeconds, grace.toSeconds());
   }
 
-  /** As servers know it. */
   Instance withStanding(Standing newStanding) {
     return new Instance(
         id,
@@ -148,7 +147,7 @@ public record Instance(
         newStanding);
   }
 
-  /** What it says of itself, whatever the servers know: the same through its ups and downs. */
+  /** Returns a copy without server-reported status, which stays equal across health changes. */
   public Instance withoutStanding() {
     return withStanding(Standing.PASSING);
   }

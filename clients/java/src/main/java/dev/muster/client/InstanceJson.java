@@ -1,5 +1,7 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.cache.ResourceSnapshot;
+import dev.muster.client.internal.codec.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,11 +14,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Instances as the servers write and read them. */
+/** Encodes and decodes the JSON form of instances. */
 final class InstanceJson {
   private InstanceJson() {}
 
-  /** A registration's body. What an instance does not say is left out: older servers know less. */
+  /** Encodes a registration. Omits unset fields, which older servers may not know. */
   static byte[] encode(Instance instance) {
     StringBuilder json = new StringBuilder(256);
     json.append("{\"address\":").append(Json.quote(instance.address()));
@@ -58,20 +60,20 @@ final class InstanceJson {
     return all.stream().map(encode).collect(Collectors.joining(",", "[", "]"));
   }
 
-  /** A heartbeat's body. */
-  static byte[] report(Health health, String output) {
-    return ("{\"status\":\"" + health.told() + "\"" + member("output", output) + "}")
+  /** Encodes the body of a heartbeat. */
+  static byte[] encodeHealth(Health health, String output) {
+    return ("{\"status\":\"" + health.heartbeatValue() + "\"" + member("output", output) + "}")
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  /** All instances of a snapshot: pages, one a line. */
-  static List<Instance> decode(Snapshot snapshot) {
+  /** Decodes the instances in all pages of a snapshot. */
+  static List<Instance> decode(ResourceSnapshot snapshot) {
     List<Instance> instances = new ArrayList<>();
-    Pages.of(snapshot).forEach(page -> page(page, instances));
+    PagedListReader.split(snapshot).forEach(page -> decodePage(page, instances));
     return List.copyOf(instances);
   }
 
-  private static void page(byte[] json, List<Instance> instances) {
+  private static void decodePage(byte[] json, List<Instance> instances) {
     try {
       if (!(Json.object(json).get("instances") instanceof List<?> list)) {
         throw new Json.MalformedException("a list without 'instances'");
@@ -113,8 +115,8 @@ final class InstanceJson {
             text(fields.get("maintenance"))));
   }
 
-  private static long number(@Nullable Object value, long otherwise) {
-    return value instanceof Number number ? number.longValue() : otherwise;
+  private static long number(@Nullable Object value, long defaultValue) {
+    return value instanceof Number number ? number.longValue() : defaultValue;
   }
 
   private static String text(@Nullable Object value) {

@@ -1,31 +1,33 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.cache.ResourceSnapshot;
+import dev.muster.client.internal.codec.Json;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Who leads in an election.
+ * The leader of an election.
  *
- * @param session of the leader, by id
- * @param owner of that session: the name of the client that opened it
- * @param term greater than that of all leaders before
+ * @param session the id of the leader's session
+ * @param owner the name of the client that opened the session
+ * @param term greater than the term of every earlier leader
  */
 public record Leader(String session, String owner, long term, Proclamation proclamation) {
   /**
-   * Reads it from what servers tell of an election; empty if nobody leads.
+   * Decodes an election's leader, or returns empty if it has none.
    *
-   * @throws MusterException {@link MusterException#INVALID_ANSWER} if it cannot be read
+   * @throws MusterException {@link MusterException#INVALID_ANSWER} if the response is malformed
    */
-  static Optional<Leader> of(Snapshot snapshot) {
-    if (snapshot.content().length == 0) { // there is not even a namespace
+  static Optional<Leader> of(ResourceSnapshot snapshot) {
+    if (snapshot.content().length == 0) { // The namespace does not exist.
       return Optional.empty();
     }
     try {
-      Object told = Json.object(snapshot.content()).get("leader");
-      if (told == null) {
+      Object json = Json.object(snapshot.content()).get("leader");
+      if (json == null) {
         return Optional.empty();
       }
-      if (told instanceof Map<?, ?> leader
+      if (json instanceof Map<?, ?> leader
           && leader.get("session") instanceof String session
           && leader.get("term") instanceof Long term) {
         return Optional.of(

@@ -3,14 +3,14 @@ package dev.muster.client;
 import java.util.Optional;
 
 /**
- * Is told who leads in an election; runs as a {@link ConfigListener} does: one call after the
- * other, in order, on the client's listener executor, the latest and not each in between.
+ * Receives changes to an election's leader. As with {@link ConfigListener}, callbacks run in order
+ * on the client's listener executor, and a slow listener skips to the latest leader.
  */
 @FunctionalInterface
 public interface LeaderListener {
-  /** This one leads, or nobody; at first and after each change, also of what it proclaims. */
+  /** Called initially and when the leader or its proclamation changes. Empty means no leader. */
   void changed(Optional<Leader> leader);
 
-  /** The leader is the same, but no server answers any more, or one does again. */
+  /** Called when the servers become unreachable or reachable again. */
   default void staleness(boolean isStale) {}
 }

@@ -2,11 +2,11 @@ package dev.muster.client;
 
 import java.util.Optional;
 
-/** Follows who leads in an election; holds the last that was known through outages. Thread-safe. */
+/** A watch on an election that keeps the last known leader during an outage. Thread-safe. */
 public interface LeaderWatch extends Subscription {
-  /** The latest, from memory, without asking anybody; empty if nobody leads or nothing is known. */
+  /** Returns the latest leader from memory, or empty if there is none or it is not known yet. */
   Optional<Leader> leader();
 
-  /** Whether no server could be asked since, or yet. */
+  /** Returns whether the servers are unreachable or have not responded yet. */
   boolean isStale();
 }

@@ -1,19 +1,21 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.codec.Json;
+
 /**
  * A member of a group.
  *
  * @param id unique within the group
- * @param session that it is a member by, by id
- * @param data what it says of itself, as JSON: equal to what was sent, if not letter by letter
- * @param joinedRevision by which all who look see who has been there for longest
+ * @param session the id of the member's session
+ * @param data the member's JSON data, equivalent to what it sent but possibly reformatted
+ * @param joinedRevision the revision at which it joined, which orders members by age
  */
 public record Member(String id, String session, String data, long joinedRevision) {
-  static Member of(Body told) {
+  static Member of(JsonBody body) {
     return new Member(
-        told.text("id"),
-        told.text("session"),
-        Json.text(told.members().get("data")),
-        told.number("joinedRevision"));
+        body.text("id"),
+        body.text("session"),
+        Json.serialize(body.members().get("data")),
+        body.number("joinedRevision"));
   }
 }

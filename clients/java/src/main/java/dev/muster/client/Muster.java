@@ -1,6 +1,15 @@
 package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.cache.DiskCache;
+import dev.muster.client.internal.cache.ResourceSnapshot;
+import dev.muster.client.internal.codec.Json;
+import dev.muster.client.internal.concurrent.Mailbox;
+import dev.muster.client.internal.concurrent.SystemTimer;
+import dev.muster.client.internal.concurrent.Timer;
+import dev.muster.client.internal.transport.ApiPaths;
+import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Call;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,26 +24,26 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of one namespace of a Muster cluster: configuration, service discovery and coordination.
- * One for a process is enough: it is thread-safe, and however much it follows takes a handful of
- * threads.
+ * A client for one namespace of a Muster cluster, providing configuration, service discovery and
+ * coordination. It is thread-safe and uses a few threads regardless of the number of watches, so
+ * one per process is enough.
  *
- * <p>Methods block until there is an answer, at most for the operation time-out, and throw {@link
- * MusterException}; {@link IllegalStateException} once the client is closed. Nothing that a server
- * told this client is ever followed by something older, whichever server it asks next.
+ * <p>Methods block for at most the operation timeout. They throw {@link MusterException} on
+ * failure, and {@link IllegalStateException} after the client is closed. Reads are monotonic: the
+ * client never returns an older state than it has already seen, even after switching servers.
  */
 public final class Muster implements AutoCloseable {
-  private final Parts parts;
-  private final Followers followers;
+  private final ClientContext context;
+  private final WatchRegistry watches;
   private final ConfigReports reports;
-  private final Heartbeats heartbeats;
-  private final Sessions sessions;
+  private final InstanceRegistrations registrations;
+  private final SessionManager sessions;
   private volatile boolean closed;
 
-  /** What a client is made of. */
-  record Parts(
+  /** The settings and dependencies that the client's components share. */
+  record ClientContext(
       String namespace,
-      Calls calls,
+      CallExecutor calls,
       @Nullable DiskCache cache,
       Timer timer,
       @Nullable SystemTimer ownTimer,
@@ -48,26 +57,25 @@ public final class Muster implements AutoCloseable {
       long closeTimeoutMillis,
       int pollWaitSeconds) {
 
-    /** A mailbox that the listeners' executor serves. */
+    /** Creates a mailbox that delivers on the listener executor. */
     <T> Mailbox<T> mailbox(Supplier<@Nullable T> source, Mailbox.Receiver<T> receiver) {
-      return new Mailbox<>(listeners, this::afterAPause, source, receiver);
+      return new Mailbox<>(listeners, this::runDelayed, source, receiver);
     }
 
-    /** How long the answer to a call may take, with all retries. */
-    long answerMillis(Call call) {
+    /** Returns the timeout of a call, including retries and its long-poll wait. */
+    long timeoutMillis(Call call) {
       return operationTimeoutMillis + call.waitSeconds() * 1_000L;
     }
 
     /**
-     * Waits for a result, at most for so long. The future itself goes on: what is to be done when
-     * it completes is done then, not when somebody no longer waits.
+     * Waits for a future without cancelling it on timeout, so its dependent actions still run.
      *
-     * @param late says what has not happened by then: the failure is {@link
-     *     MusterException#UNAVAILABLE}, and whether it happens yet is unknown
+     * @param timeoutMessage the message of the timeout, which is {@link
+     *     MusterException#UNAVAILABLE} with an unknown outcome
      */
-    <T> T join(CompletableFuture<T> future, long timeoutMillis, Supplier<String> late) {
+    <T> T join(CompletableFuture<T> future, long timeoutMillis, Supplier<String> timeoutMessage) {
       CompletableFuture<T> waiting = future.copy();
-      Timer.Task clock =
+      Timer.Task timeout =
           timer.after(
               timeoutMillis,
               () ->
@@ -75,7 +83,7 @@ public final class Muster implements AutoCloseable {
                       new MusterException(
                           MusterException.UNAVAILABLE,
                           0,
-                          late.get(),
+                          timeoutMessage.get(),
                           Outcome.UNKNOWN,
                           -1,
                           0,
@@ -83,27 +91,29 @@ public final class Muster implements AutoCloseable {
       try {
         return Futures.join(waiting);
       } finally {
-        clock.cancel();
+        timeout.cancel();
       }
     }
 
-    /** Not on the timer's thread: an executor may run a listener there and then. */
-    private void afterAPause(Runnable task) {
+    /**
+     * Runs the task off the timer thread, because a direct executor would run the listener on it.
+     */
+    private void runDelayed(Runnable task) {
       var unused = timer.after(Limits.LISTENER_REFUSED_MILLIS, () -> io.execute(task));
     }
   }
 
-  Muster(Parts parts) {
-    this.parts = parts;
-    this.followers = new Followers(parts);
-    this.reports = new ConfigReports(parts);
-    this.heartbeats = new Heartbeats(parts);
-    this.sessions = new Sessions(parts, followers);
+  Muster(ClientContext context) {
+    this.context = context;
+    this.watches = new WatchRegistry(context);
+    this.reports = new ConfigReports(context);
+    this.registrations = new InstanceRegistrations(context);
+    this.sessions = new SessionManager(context, watches);
   }
 
   /**
-   * A client of these servers and of the namespace {@value MusterBuilder#NAMESPACE_DEFAULT}, with
-   * all defaults and no cache on disk.
+   * Creates a client for the namespace {@value MusterBuilder#NAMESPACE_DEFAULT}, with default
+   * settings and no disk cache.
    */
   public static Muster connect(URI... servers) {
     MusterBuilder builder = builder();
@@ -115,21 +125,19 @@ public final class Muster implements AutoCloseable {
     return new MusterBuilder();
   }
 
-  /** The name that identifies this client in rollouts and delivery reports. */
+  /** Returns the name that identifies this client in rollouts and delivery reports. */
   public String clientName() {
-    return parts.clientName;
+    return context.clientName;
   }
 
   public String namespace() {
-    return parts.namespace;
+    return context.namespace;
   }
 
-  /** Creates the client's namespace; where it exists, nothing changes. */
+  /** Creates the client's namespace if it does not exist. */
   public void createNamespace() {
-    call(Call.write("PUT", Paths.namespace(parts.namespace), null, true));
+    sendChecked(Call.write("PUT", ApiPaths.namespace(context.namespace), null, true));
   }
-
-  // ---- configuration
 
   /**
    * Reads an item.
@@ -145,47 +153,49 @@ public final class Muster implements AutoCloseable {
                     "item '" + item + "' does not exist in namespace '" + namespace() + "'"));
   }
 
-  /** Reads an item; empty if it does not exist. */
+  /** Reads an item, or returns empty if it does not exist. */
   public Optional<Config> find(String item) {
     return find(item, Consistency.LOCAL);
   }
 
   /**
-   * Reads an item; empty if it does not exist. When no server answers, the last known content is
-   * returned, and {@link Config#isStale()} says so: once all servers have failed, if there is one;
-   * else they are asked until the operation time-out, and then the call fails. It is empty only if
-   * a server says so now.
+   * Reads an item, or returns empty if a server reports that it does not exist.
+   *
+   * <p>If all servers fail, a local read returns the last known content with {@link
+   * Config#isStale()} set. Without known content, it retries until the operation timeout and then
+   * fails.
    */
   public Optional<Config> find(String item, Consistency consistency) {
-    open();
+    requireOpen();
     Resource resource = Resource.item(namespace(), item);
-    View view =
+    ResourceView view =
         consistency == Consistency.LOCAL
-            ? followers.read(resource)
-            : new View(
-                followers.readFresh(resource, parts.timer.countdown(parts.operationTimeoutMillis)),
+            ? watches.read(resource)
+            : new ResourceView(
+                watches.readLinearizable(
+                    resource, context.timer.countdown(context.operationTimeoutMillis)),
                 false);
     return view.snapshot().exists()
         ? Optional.of(new Config(namespace(), item, view.snapshot(), view.stale()))
         : Optional.empty();
   }
 
-  /** Tells the listener what the item is, and of every change from then on. Does not block. */
+  /** Passes an item to the listener, initially and after each change. Does not block. */
   public Subscription listen(String item, ConfigListener listener) {
-    open();
-    return followers.follow(
+    requireOpen();
+    return watches.subscribe(
         Resource.item(namespace(), item),
         (before, latest) -> {
-          Snapshot snapshot = latest.snapshot();
+          ResourceSnapshot snapshot = latest.snapshot();
           if (before != null && before.snapshot().modified() == snapshot.modified()) {
             if (snapshot.exists() && before.stale() != latest.stale()) {
               Config config = new Config(namespace(), item, snapshot, latest.stale());
-              reports.confirmed(config);
+              reports.reportIfConfirmed(config);
               listener.staleness(config);
             }
           } else if (snapshot.exists()) {
             Config config = new Config(namespace(), item, snapshot, latest.stale());
-            reports.changed(listener, config);
+            reports.deliver(listener, config);
           } else if (before == null) {
             listener.absent(item, snapshot.asOf(), latest.stale());
           } else {
@@ -203,8 +213,8 @@ public final class Muster implements AutoCloseable {
    * halts their rollouts. A watch that starts during a canary receives the stable version first.
    */
   public EffectiveWatch watchEffective(EffectiveQuery query, Consumer<EffectiveConfig> listener) {
-    open();
-    return followers.watchEffective(query, listener, reports);
+    requireOpen();
+    return watches.watchEffective(query, listener, reports);
   }
 
   /** Writes an item as UTF-8 text. See {@link #put(String, byte[], String, Precondition)}. */
@@ -213,44 +223,45 @@ public final class Muster implements AutoCloseable {
   }
 
   /**
-   * Writes an item. What certainly was not done is tried again; what may have been done is tried
-   * again only if the precondition makes that safe: {@link Precondition#createOnly()} or {@link
-   * Precondition#ifRevision}. Else the failure's {@link MusterException#outcome()} is UNKNOWN.
+   * Writes an item. The client retries attempts that were certainly not applied. It retries an
+   * attempt with an unknown outcome only with {@link Precondition#createOnly()} or {@link
+   * Precondition#ifRevision}. Otherwise the call fails with an UNKNOWN {@link
+   * MusterException#outcome()}.
    *
-   * @param contentType such as {@code application/yaml}; consumers are told it as it is
+   * @param contentType such as {@code application/yaml}; readers receive it unchanged
    */
   public Written put(String item, byte[] content, String contentType, Precondition precondition) {
-    open();
+    requireOpen();
     if (content.length > Limits.CONTENT_BYTES_MAX) {
       throw new MusterException(
           MusterException.LIMIT_EXCEEDED,
           "an item can have at most " + Limits.CONTENT_BYTES_MAX + " bytes, not " + content.length);
     }
-    LongSupplier left = parts.timer.countdown(parts.operationTimeoutMillis);
+    LongSupplier leftMillis = context.timer.countdown(context.operationTimeoutMillis);
     Resource resource = Resource.item(namespace(), item);
-    Call call = Call.write("PUT", resource.path(), content.clone(), precondition.isOnce());
-    Answer answer = answer(precondition.on(call).withHeader("Content-Type", contentType));
-    if (answer.isDone()) {
-      return new Written(result(answer), answer.etag());
+    Call call = Call.write("PUT", resource.path(), content.clone(), precondition.isRepeatable());
+    ApiResponse response = send(precondition.applyTo(call).withHeader("Content-Type", contentType));
+    if (response.isSuccess()) {
+      return new Written(toResult(response), response.etag());
     }
-    boolean isStale = precondition.isStale(answer);
-    if (!answer.repeated()) {
-      throw answer.exception(Outcome.NOT_DONE);
+    boolean isStale = precondition.detectStaleFence(response);
+    if (!response.isRetry()) {
+      throw MusterException.from(response, Outcome.NOT_DONE);
     }
-    if (isStale) { // whatever an earlier try did, a successor has the say now
-      throw answer.exception(Outcome.UNKNOWN);
+    if (isStale) { // The lock has a new holder, so a read cannot show what an earlier attempt did.
+      throw MusterException.from(response, Outcome.UNKNOWN);
     }
-    // An earlier try may be why the precondition does not hold any more: what is there tells.
-    MusterException unknown = answer.exception(Outcome.UNKNOWN);
+    // An earlier attempt may itself have broken the precondition. Read the item to find out.
+    MusterException unknown = MusterException.from(response, Outcome.UNKNOWN);
     try {
-      Snapshot now = followers.readFresh(resource, left);
-      if (now.exists()
-          && Arrays.equals(now.content(), content)
-          && now.contentType().equals(contentType)) {
-        return new Written(Written.Result.UNCHANGED, now.modified());
+      ResourceSnapshot current = watches.readLinearizable(resource, leftMillis);
+      if (current.exists()
+          && Arrays.equals(current.content(), content)
+          && current.contentType().equals(contentType)) {
+        return new Written(Written.Result.UNCHANGED, current.modified());
       }
-    } catch (MusterException unread) {
-      unknown.addSuppressed(unread);
+    } catch (MusterException e) {
+      unknown.addSuppressed(e);
     }
     throw unknown;
   }
@@ -261,41 +272,39 @@ public final class Muster implements AutoCloseable {
    * @throws MusterException {@link MusterException#UNKNOWN_ITEM} if it does not exist
    */
   public Written delete(String item, Precondition precondition) {
-    open();
-    String path = Paths.item(namespace(), item);
-    Answer answer =
-        answer(precondition.on(Call.write("DELETE", path, null, precondition.isOnce())));
-    if (answer.isDone()
-        || (answer.repeated() && answer.code().equals(MusterException.UNKNOWN_ITEM))) {
-      return new Written(Written.Result.DELETED, Math.max(0, answer.revision()));
+    requireOpen();
+    String path = ApiPaths.item(namespace(), item);
+    ApiResponse response =
+        send(precondition.applyTo(Call.write("DELETE", path, null, precondition.isRepeatable())));
+    if (response.isSuccess()
+        || (response.isRetry() && response.code().equals(MusterException.UNKNOWN_ITEM))) {
+      return new Written(Written.Result.DELETED, Math.max(0, response.revision()));
     }
-    var unused = precondition.isStale(answer);
-    throw answer.exception(answer.repeated() ? Outcome.UNKNOWN : Outcome.NOT_DONE);
+    var unused = precondition.detectStaleFence(response);
+    throw MusterException.from(response, response.isRetry() ? Outcome.UNKNOWN : Outcome.NOT_DONE);
   }
 
-  private static Written.Result result(Answer answer) {
+  private static Written.Result toResult(ApiResponse response) {
     try {
-      Object result = Json.object(answer.body()).get("result");
+      Object result = Json.object(response.body()).get("result");
       return "unchanged".equals(result)
           ? Written.Result.UNCHANGED
-          : answer.status() == 201 ? Written.Result.CREATED : Written.Result.REPLACED;
+          : response.status() == 201 ? Written.Result.CREATED : Written.Result.REPLACED;
     } catch (Json.MalformedException e) {
       throw new MusterException(MusterException.INVALID_ANSWER, String.valueOf(e.getMessage()));
     }
   }
 
-  // ---- discovery
-
   /**
    * Registers an instance and keeps it registered until the registration or the client is closed.
-   * Returns once it is registered; or, while no server answers, after the operation time-out, with
-   * the state PENDING: it goes on trying then.
+   * Blocks until it is registered. If no server responds within the operation timeout, returns a
+   * PENDING registration that keeps retrying.
    *
-   * @throws MusterException if the servers refuse it; nothing more is tried then
+   * @throws MusterException if the servers reject the instance, which is not retried
    */
   public Registration register(String service, Instance instance) {
-    open();
-    return heartbeats.register(service, instance);
+    requireOpen();
+    return registrations.register(service, instance);
   }
 
   /**
@@ -306,138 +315,138 @@ public final class Muster implements AutoCloseable {
    * @throws MusterException if the instance is unknown or no server responds
    */
   public boolean drain(String service, String id, Duration wait) {
-    open();
-    return new Drains(parts).drain(service, id, wait);
+    requireOpen();
+    return new Drains(context).drain(service, id, wait);
   }
 
   /** Cancels an instance's drain, if it has one. Fails like {@link #drain}. */
   public void undrain(String service, String id) {
-    open();
-    new Drains(parts).undrain(service, id);
+    requireOpen();
+    new Drains(context).undrain(service, id);
   }
 
   /**
-   * The instances of a service that are fit for traffic. When no server answers, the last known
-   * ones, which say that they are stale.
+   * Returns the instances of a service that should get traffic. If no server responds, returns the
+   * last known list, marked as stale.
    */
   public ServiceInstances instances(String service) {
     return instances(service, Selection.passing());
   }
 
-  /** The same of those that are selected, in the order that the selection asks for. */
+  /** Returns the selected instances, in the selection's order, like {@link #instances(String)}. */
   public ServiceInstances instances(String service, Selection selection) {
-    open();
+    requireOpen();
     return ServiceInstances.of(
-        service, followers.read(Resource.instances(namespace(), service, selection, parts.calls)));
+        service, watches.read(Resource.instances(namespace(), service, selection, context.calls)));
   }
 
-  /** Follows a service without a listener, for {@link ServiceWatch#instances()}. */
+  /** Watches a service without a listener. Read it with {@link ServiceWatch#instances()}. */
   public ServiceWatch watch(String service) {
     return watch(service, instances -> {});
   }
 
-  /** Tells the listener the instances of a service, and every change from then on. */
+  /** Passes a service's instances to the listener, initially and after each change. */
   public ServiceWatch watch(String service, ServiceListener listener) {
     return watch(service, Selection.passing(), listener);
   }
 
-  /** The same of those that are selected; each selection takes a connection while it waits. */
+  /** Watches the selected instances of a service. Each distinct selection holds a connection. */
   public ServiceWatch watch(String service, Selection selection, ServiceListener listener) {
-    open();
-    return followers.watch(service, selection, listener);
+    requireOpen();
+    return watches.watch(service, selection, listener);
   }
 
-  // ---- coordination
-
   /**
-   * Opens a session, which holds locks, permits and the lead in elections until it is closed, or
-   * lost, or the client is closed.
+   * Opens a session, which holds locks, permits and leadership until it is closed or lost, or the
+   * client is closed.
    *
-   * @param ttl after which others may have what it holds, if it is not heard of: 2 seconds to a
-   *     day, in whole seconds
+   * @param ttl how long the session survives without a heartbeat: 2 seconds to a day, in whole
+   *     seconds
    */
   public Session openSession(Duration ttl) {
-    open();
+    requireOpen();
     return sessions.open(ttl);
   }
 
-  /** Follows who leads in an election without a listener, for {@link LeaderWatch#leader()}. */
+  /** Watches an election without a listener. Read it with {@link LeaderWatch#leader()}. */
   public LeaderWatch leaderOf(String election) {
     return leaderOf(election, leader -> {});
   }
 
-  /** Tells the listener who leads in an election, and of every change from then on. */
+  /** Passes an election's leader to the listener, initially and after each change. */
   public LeaderWatch leaderOf(String election, LeaderListener listener) {
-    open();
-    return followers.leaderOf(election, listener);
+    requireOpen();
+    return watches.leaderOf(election, listener);
   }
 
-  /** A counter. Asks nobody. */
+  /** Returns a handle to a counter, without sending a request. */
   public Counter counter(String name) {
-    open();
-    return new Counter(Place.of(parts, "counters", name));
+    requireOpen();
+    return new Counter(RemoteObject.of(context, "counters", name));
   }
 
-  /** A queue, to add to it; {@link Session#consumer} takes from it. Asks nobody. */
+  /**
+   * Returns a handle for adding to a queue, without sending a request. Use {@link Session#consumer}
+   * to take items.
+   */
   public WorkQueue queue(String name) {
-    open();
-    return new WorkQueue(Place.of(parts, "queues", name));
+    requireOpen();
+    return new WorkQueue(RemoteObject.of(context, "queues", name));
   }
 
-  /** A barrier. Asks nobody. */
+  /** Returns a handle to a barrier, without sending a request. */
   public Barrier barrier(String name) {
-    open();
-    return new Barrier(Place.of(parts, "barriers", name));
+    requireOpen();
+    return new Barrier(RemoteObject.of(context, "barriers", name));
   }
 
-  /** Who is in a group. When no server answers, the last that was known, which says so. */
+  /** Returns a group's members, or the last known list marked as stale if no server responds. */
   public Group group(String name) {
-    open();
-    return Group.of(name, followers.read(Resource.group(namespace(), name, parts.calls)));
+    requireOpen();
+    return Group.of(name, watches.read(Resource.group(namespace(), name, context.calls)));
   }
 
-  /** Tells the listener who is in a group, and of every change from then on. Does not block. */
+  /** Passes a group's members to the listener, initially and after each change. Does not block. */
   public GroupWatch watchGroup(String name, GroupListener listener) {
-    open();
-    Resource resource = Resource.group(namespace(), name, parts.calls);
-    return FollowedGroup.of(followers, resource, name, listener);
+    requireOpen();
+    Resource resource = Resource.group(namespace(), name, context.calls);
+    return DefaultGroupWatch.of(watches, resource, name, listener);
   }
 
-  // ---- the rest
-
-  private Answer call(Call call) {
-    Answer answer = answer(call);
-    if (!answer.isDone()) {
-      throw answer.exception(Outcome.NOT_DONE);
+  private ApiResponse sendChecked(Call call) {
+    ApiResponse response = send(call);
+    if (!response.isSuccess()) {
+      throw MusterException.from(response, Outcome.NOT_DONE);
     }
-    return answer;
+    return response;
   }
 
-  private Answer answer(Call call) {
-    CompletableFuture<Answer> answer = parts.calls.call(call, parts.operationTimeoutMillis);
-    return Futures.join(answer);
+  private ApiResponse send(Call call) {
+    CompletableFuture<ApiResponse> response =
+        context.calls.callWithRetries(call, context.operationTimeoutMillis);
+    return Futures.join(response);
   }
 
-  private void open() {
+  private void requireOpen() {
     if (closed) {
       throw new IllegalStateException("this client is closed");
     }
   }
 
   /**
-   * Ends all subscriptions and sessions and deregisters all instances; returns when that is
-   * acknowledged, or after the close time-out. Calls of other threads that are under way then fail
-   * with {@link MusterException#CLOSED}. Again, it does nothing.
+   * Closes all subscriptions and sessions and deregisters all instances. Waits for the
+   * acknowledgements, up to the close timeout. In-flight calls on other threads then fail with
+   * {@link MusterException#CLOSED}. Later calls do nothing.
    */
   @Override
   public void close() {
     closed = true;
-    followers.close();
+    watches.close();
     sessions.close();
-    heartbeats.close();
-    parts.calls.close(); // before the timer, which would have ended what is under way
-    if (parts.ownTimer != null) {
-      parts.ownTimer.close();
+    registrations.close();
+    context.calls.close(); // Must precede the timer, because in-flight calls rely on its timeouts.
+    if (context.ownTimer != null) {
+      context.ownTimer.close();
     }
   }
 }

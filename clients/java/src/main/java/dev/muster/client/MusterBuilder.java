@@ -1,5 +1,12 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.cache.DiskCache;
+import dev.muster.client.internal.concurrent.SystemTimer;
+import dev.muster.client.internal.concurrent.Threads;
+import dev.muster.client.internal.concurrent.Timer;
+import dev.muster.client.internal.transport.ApiPaths;
+import dev.muster.client.internal.transport.HttpTransport;
+import dev.muster.client.internal.transport.ServerSelector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -18,9 +25,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of a client; the defaults are those of {@link Limits}. Used by one thread. */
+/** Builds a {@link Muster} client. The defaults are in {@link Limits}. Not thread-safe. */
 public final class MusterBuilder {
-  /** The namespace where none is named. */
+  /** The default namespace. */
   public static final String NAMESPACE_DEFAULT = "default";
 
   private static final Pattern LABEL_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/-]{0,62}");
@@ -51,8 +58,8 @@ public final class MusterBuilder {
   }
 
   /**
-   * Adds a server: {@code http://10.0.0.1:8080}, without a path, or with the one under which a
-   * proxy has Muster.
+   * Adds a server, such as {@code http://10.0.0.1:8080}. Include a path only if a proxy serves
+   * Muster under one.
    */
   public MusterBuilder server(URI server) {
     String scheme = server.getScheme();
@@ -71,7 +78,7 @@ public final class MusterBuilder {
     return this;
   }
 
-  /** The namespace of all items and services of this client; {@value #NAMESPACE_DEFAULT}. */
+  /** Sets the namespace for all operations. The default is {@value #NAMESPACE_DEFAULT}. */
   public MusterBuilder namespace(String newNamespace) {
     namespace = newNamespace;
     return this;
@@ -84,16 +91,15 @@ public final class MusterBuilder {
    * stable name, such as the pod's, keeps the client in the same canary group across restarts.
    */
   public MusterBuilder clientName(String name) {
-    clientName = ClientName.checked(name);
+    clientName = ClientName.validate(name);
     return this;
   }
 
   /**
-   * Says something of this client, such as its zone or its version: operators give some clients a
-   * new configuration first, and pick them by it.
+   * Adds a label, such as the client's zone or version. Rollouts select clients by their labels.
    *
-   * @param name letters, digits, {@code .}, {@code _}, {@code -} and {@code /} of ASCII
-   * @param value the same, and {@code :} and {@code @}
+   * @param name ASCII letters, digits, {@code .}, {@code _}, {@code -} and {@code /}
+   * @param value the same characters, plus {@code :} and {@code @}
    */
   public MusterBuilder label(String name, String value) {
     if (!LABEL_NAME.matcher(name).matches() || !LABEL_VALUE.matcher(value).matches()) {
@@ -108,26 +114,27 @@ public final class MusterBuilder {
     return this;
   }
 
-  /** The token that servers let this client in by. */
+  /** Sets the bearer token that the client authenticates with. */
   public MusterBuilder token(String newToken) {
     return token(() -> newToken);
   }
 
   /**
-   * As {@link #token(String)}, for one that is replaced from time to time.
+   * Sets a supplier for a bearer token that is rotated.
    *
-   * @param newToken asked at each request, on any thread; shall not take long
+   * @param newToken called for each request, on any thread; it must return quickly
    */
   public MusterBuilder token(Supplier<String> newToken) {
-    token = newToken;
+    token = newToken == null ? null : () -> validateToken(newToken.get().strip());
     return this;
   }
 
   /**
-   * Where the last known contents are kept for times when no server answers, also for the next
-   * start of this program. It is made where it does not exist, readable by its owner only, and
-   * belongs to one cluster: what this cluster told is the least that will be read. Without it,
-   * contents outlast an outage in memory only, as far as they are listened to.
+   * Enables a disk cache of last known values, which the client uses during outages, including
+   * after a restart. Without it, only watched values survive an outage, in memory.
+   *
+   * <p>The directory is created if needed, accessible only to its owner. Use it for one cluster
+   * only, because the cached revisions become the minimum for later reads.
    */
   public MusterBuilder cacheDirectory(Path directory) {
     cacheDirectory = directory;
@@ -135,42 +142,41 @@ public final class MusterBuilder {
   }
 
   /**
-   * Runs the listeners; by default {@link Limits#LISTENER_THREADS} daemon threads do. It is not
-   * shut down by the client.
+   * Sets the executor that runs listeners. The client never shuts it down. The default is a pool of
+   * {@link Limits#LISTENER_THREADS} daemon threads.
    */
   public MusterBuilder listenerExecutor(Executor executor) {
     listenerExecutor = executor;
     return this;
   }
 
-  /** To connect to one server. */
+  /** Sets the timeout for connecting to one server. */
   public MusterBuilder connectTimeout(Duration timeout) {
     connectTimeoutMillis = millis("connectTimeout", timeout);
     return this;
   }
 
-  /** One request to one server; for long polls, on top of their wait. */
+  /** Sets the timeout of one request to one server. A long poll's wait is added to it. */
   public MusterBuilder requestTimeout(Duration timeout) {
     requestTimeoutMillis = millis("requestTimeout", timeout);
     return this;
   }
 
-  /** One call of a method, with all of its retries. */
+  /** Sets the timeout of one method call, including retries. */
   public MusterBuilder operationTimeout(Duration timeout) {
     operationTimeoutMillis = millis("operationTimeout", timeout);
     return this;
   }
 
-  /** How long closing may take. */
+  /** Sets how long closing waits for acknowledgements. */
   public MusterBuilder closeTimeout(Duration timeout) {
     closeTimeoutMillis = millis("closeTimeout", timeout);
     return this;
   }
 
   /**
-   * How long a server may wait with the answer to a long poll: 1 to {@link
-   * Limits#POLL_WAIT_SECONDS_MAX} seconds. Changes are told at once; this bounds how long a
-   * connection that died silently goes unnoticed.
+   * Sets how long a server may hold a long poll: 1 to {@link Limits#POLL_WAIT_SECONDS_MAX} seconds.
+   * Changes always arrive immediately. This bounds how long a dead connection goes unnoticed.
    */
   public MusterBuilder pollWait(Duration wait) {
     if (wait.toSeconds() < 1 || wait.toSeconds() > Limits.POLL_WAIT_SECONDS_MAX) {
@@ -189,13 +195,13 @@ public final class MusterBuilder {
     return timeout.toMillis();
   }
 
-  /** For tests that script every request and timer. */
+  /** Disables delivery reports, for tests that script every request and timer. */
   MusterBuilder withoutReports() {
     reportsConfig = false;
     return this;
   }
 
-  /** For tests: the client's time and its dice. */
+  /** Replaces the timer and the random generator, for tests. */
   MusterBuilder with(Timer newTimer, RandomGenerator newRandom) {
     timer = newTimer;
     random = newRandom;
@@ -203,20 +209,20 @@ public final class MusterBuilder {
   }
 
   /**
-   * Makes the client. Nothing is asked of any server yet, so this works while none is there.
+   * Creates the client. Sends no request, so it succeeds even if the servers are down.
    *
-   * @throws UncheckedIOException if the cache directory cannot be made or read
+   * @throws UncheckedIOException if the cache directory cannot be created or read
    */
   public Muster build() {
     if (servers.isEmpty()) {
       throw new IllegalArgumentException(
           "at least one server is required, for example http://10.0.0.1:8080");
     }
-    Paths.namespace(namespace);
+    ApiPaths.namespace(namespace);
     SystemTimer ownTimer = timer == null ? new SystemTimer() : null;
     Timer usedTimer = ownTimer == null ? timer : ownTimer;
     if (usedTimer == null) {
-      throw new AssertionError("one of both is there");
+      throw new AssertionError("no timer was configured or created");
     }
     DiskCache cache = null;
     if (cacheDirectory != null) {
@@ -229,11 +235,12 @@ public final class MusterBuilder {
     List<URI> addresses = new ArrayList<>(servers);
     Executor io = Threads.pool("muster-client-io", Limits.IO_THREADS);
     String usedName = clientName == null ? ClientName.unique() : clientName;
-    Http http = new Http(io, usedTimer, connectTimeoutMillis, usedName, labels(), token);
-    Calls calls =
-        new Calls(
+    HttpTransport http =
+        new HttpTransport(io, usedTimer, connectTimeoutMillis, usedName, labels(), token);
+    CallExecutor calls =
+        new CallExecutor(
             http,
-            new Servers(addresses, usedTimer, random),
+            new ServerSelector(addresses, usedTimer, random),
             usedTimer,
             random,
             requestTimeoutMillis);
@@ -242,7 +249,7 @@ public final class MusterBuilder {
             ? Threads.pool("muster-client-listener", Limits.LISTENER_THREADS)
             : listenerExecutor;
     return new Muster(
-        new Muster.Parts(
+        new Muster.ClientContext(
             namespace,
             calls,
             cache,
@@ -257,5 +264,16 @@ public final class MusterBuilder {
             operationTimeoutMillis,
             closeTimeoutMillis,
             pollWaitSeconds));
+  }
+
+  /** Validates a token here, because the JDK client would include it in its error message. */
+  private static String validateToken(String token) {
+    if (!token.chars().allMatch(c -> c > ' ' && c <= '~')) {
+      throw new MusterException(
+          MusterException.INVALID_TOKEN,
+          "the token must contain only visible ASCII characters; check for a line"
+              + " break or a space");
+    }
+    return token;
   }
 }

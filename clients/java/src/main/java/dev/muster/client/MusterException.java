@@ -1,81 +1,83 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.transport.ApiResponse;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Muster refused, or could not answer. Programs decide by {@link #code()}: a code of the
- * servers ({@code revision-conflict}, {@code unknown-namespace}; docs/errors.md lists them), or one
- * of the client's own, which are constants here.
+ * A request that Muster rejected or could not complete. Branch on {@link #code()}, which is either
+ * a server error code (such as {@code revision-conflict}; see docs/errors.md) or one of the
+ * client's own. The constants cover the client's codes and the common server codes.
  */
 public final class MusterException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** No server could be reached, or none was able to answer. */
+  /** No server was reachable or able to serve the request. */
   public static final String UNAVAILABLE = "unavailable";
 
-  /** An answer that cannot be one of Muster's, or that is too large. */
+  /** The response is malformed, too large or not from Muster. */
   public static final String INVALID_ANSWER = "invalid-answer";
 
-  /** A list changed again and again while its pages were read. */
+  /** A list kept changing while its pages were read. */
   public static final String LIST_CHANGED = "list-changed";
 
   /** The thread was interrupted; its interrupt flag is set. */
   public static final String INTERRUPTED = "interrupted";
 
-  /** The client was closed meanwhile. */
+  /** The client was closed during the call. */
   public static final String CLOSED = "closed";
 
-  /** More than one of {@link Limits} allows, found before anything was sent. */
+  /** The call exceeds one of the {@link Limits}. No request was sent. */
   public static final String LIMIT_EXCEEDED = "limit-exceeded";
 
   /**
-   * The servers' code: the token is nobody's. Also told by the client, with status 0, of one that
-   * cannot be sent.
+   * The server does not know the token. With status 0, the token has invalid characters and was not
+   * sent.
    */
   public static final String INVALID_TOKEN = "invalid-token";
 
-  /** The servers' code: the item does not exist. */
+  /** The item does not exist. */
   public static final String UNKNOWN_ITEM = "unknown-item";
 
-  /** The servers' code: another revision than the one demanded is there. */
+  /** The item's revision differs from the one in the precondition. */
   public static final String REVISION_CONFLICT = "revision-conflict";
 
-  /** The servers' code: it was to be created and exists. */
+  /** A create-only write found an existing item. */
   public static final String ALREADY_EXISTS = "already-exists";
 
-  /** The servers' code: a name that cannot be one; found by the client, too. */
+  /** The server or the client found an invalid name. */
   public static final String INVALID_NAME = "invalid-name";
 
   /**
-   * The servers' code: the session has ended. Also told by the client, with status 0, once it can
-   * no longer know that the session lives, and once it was closed.
+   * The session has ended. With status 0, the client closed it or could not renew it within its
+   * TTL.
    */
   public static final String UNKNOWN_SESSION = "unknown-session";
 
-  /** The servers' code: the session holds it, or waits for it, in another way. */
+  /** The session already holds or awaits the claim with different parameters. */
   public static final String CLAIM_DIFFERS = "claim-differs";
 
-  /** The servers' code: the session neither holds it nor waits for it. */
+  /** The session neither holds nor awaits the claim. */
   public static final String NOT_HELD = "not-held";
 
   /**
-   * The servers' code: whoever got this token does not hold what it is of any more. Also told by
-   * the client, with status 0 and without asking, of what it knows it has lost or released.
+   * The fencing token is no longer held. With status 0, the client already knew that and sent no
+   * request.
    */
   public static final String STALE_TOKEN = "stale-token";
 
-  /** The servers' code: a queue has as many items as it may. */
+  /** The queue has reached its item limit. */
   public static final String QUEUE_FULL = "queue-full";
 
-  /** The servers' code: another session that lives is this member of the group. */
+  /** Another live session uses this member id in the group. */
   public static final String MEMBER_TAKEN = "member-taken";
 
-  /** What became of a write. For reads it is always {@link #NOT_DONE}. */
+  /** The outcome of a failed write. For reads it is always {@link #NOT_DONE}. */
   public enum Outcome {
-    /** It did not happen and never will. */
+    /** The write was not applied and never will be. */
     NOT_DONE,
-    /** It may have happened, or may yet: read, then decide. */
+    /** The write may have been applied, or may still be. Read the state before retrying. */
     UNKNOWN
   }
 
@@ -103,7 +105,7 @@ public final class MusterException extends RuntimeException {
     this.retryAfterMillis = retryAfterMillis;
   }
 
-  /** Nothing was done. */
+  /** Creates a client-side error for a request that was not applied. */
   MusterException(String code, String detail) {
     this(code, 0, detail, Outcome.NOT_DONE, -1, 0, null);
   }
@@ -114,39 +116,60 @@ public final class MusterException extends RuntimeException {
         + detail;
   }
 
-  /** Stable; for programs. */
+  /** Returns the stable, machine-readable error code. */
   public String code() {
     return code;
   }
 
-  /** The HTTP status; 0 if there was no answer. */
+  /** Returns the HTTP status, or 0 if there was no response. */
   public int status() {
     return status;
   }
 
-  /** For people: what was wrong. */
+  /** Returns a human-readable description. */
   public String detail() {
     return detail;
   }
 
-  /** What became of the write that failed. */
+  /** Returns whether the failed write may have been applied. */
   public Outcome outcome() {
     return outcome;
   }
 
-  /** Of a {@link #REVISION_CONFLICT}: the revision that is there; 0 if nothing is. */
+  /**
+   * Returns the current revision after a {@link #REVISION_CONFLICT}, or 0 if the item is absent.
+   */
   public OptionalLong actual() {
     return actual < 0 ? OptionalLong.empty() : OptionalLong.of(actual);
   }
 
-  /** How long no server wants to be asked again; 0 if they did not say. */
+  /** Returns how long until any server accepts a retry, or 0 if they sent no Retry-After. */
   long retryAfterMillis() {
     return retryAfterMillis;
   }
 
-  /** The same failure of a write that may have happened. */
-  MusterException ofUnknownOutcome(String what) {
+  /** Returns a copy with an unknown outcome and an explanation appended to the detail. */
+  MusterException withUnknownOutcome(String explanation) {
     return new MusterException(
-        code, status, detail + "; " + what, Outcome.UNKNOWN, actual, retryAfterMillis, this);
+        code, status, detail + "; " + explanation, Outcome.UNKNOWN, actual, retryAfterMillis, this);
+  }
+
+  /** Converts an error response. */
+  static MusterException from(ApiResponse response, Outcome outcome) {
+    Map<String, @Nullable Object> problem = response.problem();
+    String code = response.code();
+    return new MusterException(
+        code.isEmpty() ? INVALID_ANSWER : code,
+        response.status(),
+        problem.get("detail") instanceof String detail
+            ? detail
+            : response.server()
+                + " returned status "
+                + response.status()
+                + " without an error description",
+        outcome,
+        problem.get("actual") instanceof Long actual ? actual : -1,
+        response.retryAfterMillis(),
+        null);
   }
 }

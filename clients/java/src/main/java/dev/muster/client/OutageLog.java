@@ -4,11 +4,11 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
 /**
- * Says what cannot be followed and when it can again, without a thousand lines for the thousand
- * items that one outage concerns. Thread-safe.
+ * Logs watch failures and recoveries, with a limit so that one outage does not produce a warning
+ * for every watched item. Thread-safe.
  */
 final class OutageLog {
-  /** So many warnings in an outage; it lasts until everything is followed again. */
+  /** Warnings per outage. An outage lasts until every watch has recovered. */
   static final int WARNINGS_MAX = 10;
 
   private static final Logger LOG = System.getLogger(OutageLog.class.getName());
@@ -16,17 +16,17 @@ final class OutageLog {
   private int failing;
   private int warnings;
 
-  /** Something that was followed, or is to be, cannot be from now on. */
-  synchronized void begins() {
+  /** Records that a watch has started failing. */
+  synchronized void onFailure() {
     failing++;
   }
 
-  /** It can be again, or nobody follows it any more. */
-  synchronized void ends(String what) {
-    LOG.log(Level.DEBUG, "Resumed or stopped watching " + what);
+  /** Records that a failing watch has recovered or been closed. */
+  synchronized void onRecovery(String path) {
+    LOG.log(Level.DEBUG, "Resumed or stopped watching " + path);
     failing--;
     if (failing == 0) {
-      LOG.log(Level.INFO, "No watch is failing any more; the last was " + what);
+      LOG.log(Level.INFO, "No watch is failing any more; the last was " + path);
       warnings = 0;
     }
   }

@@ -1,9 +1,10 @@
 package dev.muster.client;
 
 /**
- * A further port of an instance, with a name that consumers ask for it by.
+ * An additional, named port of an instance.
  *
- * @param name 1 to 15 of {@code a-z 0-9 -}, such as {@code grpc}; unique within the instance
- * @param protocol what is spoken there, such as {@code grpc}; empty if that is not said
+ * @param name 1 to 15 characters from {@code a-z 0-9 -}, such as {@code grpc}; unique within the
+ *     instance
+ * @param protocol such as {@code grpc}; empty if not set
  */
 public record Port(String name, int number, String protocol) {}

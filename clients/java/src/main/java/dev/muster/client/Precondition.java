@@ -1,13 +1,15 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must be so for a write to happen. Some make a write repeatable: {@link #createOnly} and
- * {@link #ifRevision}. Immutable.
+ * A condition that must hold for a write to be applied. {@link #createOnly} and {@link #ifRevision}
+ * also make the write safe to retry. Immutable.
  */
 public final class Precondition {
   private static final Precondition NONE = new Precondition(null, "", false, List.of());
@@ -17,33 +19,36 @@ public final class Precondition {
 
   private final @Nullable String header;
   private final String value;
-  private final boolean once;
+  private final boolean isRepeatable;
   private final List<Fence> fences;
 
-  private Precondition(@Nullable String header, String value, boolean once, List<Fence> fences) {
+  private Precondition(
+      @Nullable String header, String value, boolean isRepeatable, List<Fence> fences) {
     this.header = header;
     this.value = value;
-    this.once = once;
+    this.isRepeatable = isRepeatable;
     this.fences = fences;
   }
 
-  /** None: the last writer wins. */
+  /** Requires nothing, so the last writer wins. */
   public static Precondition none() {
     return NONE;
   }
 
-  /** The item does not exist; else {@link MusterException#ALREADY_EXISTS}. */
+  /**
+   * Requires that the item does not exist, or fails with {@link MusterException#ALREADY_EXISTS}.
+   */
   public static Precondition createOnly() {
     return CREATE;
   }
 
-  /** The item exists. */
+  /** Requires that the item exists. */
   public static Precondition exists() {
     return EXISTS;
   }
 
   /**
-   * This revision was the last to modify it ({@link Config#revision()}); else {@link
+   * Requires that this is the item's {@link Config#revision()}, or fails with {@link
    * MusterException#REVISION_CONFLICT}.
    */
   public static Precondition ifRevision(long revision) {
@@ -51,26 +56,27 @@ public final class Precondition {
   }
 
   /**
-   * This, and besides whoever writes holds what the fence is of; else {@link
-   * MusterException#STALE_TOKEN}. What the client knows it does not hold is not even sent.
+   * Returns a copy that also requires the fence to be held, or fails with {@link
+   * MusterException#STALE_TOKEN}. If the client knows that the fence is stale, it sends no request.
    */
   public Precondition behind(Fence fence) {
     List<Fence> all = new ArrayList<>(fences);
     all.add(fence);
-    return new Precondition(header, value, once, List.copyOf(all));
+    return new Precondition(header, value, isRepeatable, List.copyOf(all));
   }
 
-  /** Whether a write can take effect only once, however often it is sent. */
-  boolean isOnce() {
-    return once;
+  /** Returns whether the write is applied at most once, however often it is sent. */
+  boolean isRepeatable() {
+    return isRepeatable;
   }
 
   /**
-   * @throws MusterException {@link MusterException#STALE_TOKEN} if the client knows that servers
-   *     would refuse it
+   * Adds the headers to a call.
+   *
+   * @throws MusterException {@link MusterException#STALE_TOKEN} if a fence is known to be stale
    */
-  Call on(Call call) {
-    fences.forEach(Fence::demandHeld);
+  Call applyTo(Call call) {
+    fences.forEach(Fence::requireHeld);
     Call conditional = header == null ? call : call.withHeader(header, value);
     return fences.isEmpty()
         ? conditional
@@ -78,9 +84,11 @@ public final class Precondition {
             Fence.HEADER, fences.stream().map(Fence::value).collect(Collectors.joining(",")));
   }
 
-  /** Whether this is why a server has refused a write: somebody else may hold what it is behind. */
-  boolean isStale(Answer answer) {
-    Fence.refused(fences, answer);
-    return answer.code().equals(MusterException.STALE_TOKEN);
+  /**
+   * Returns whether the write was rejected for a stale fence, and if so marks that lock as lost.
+   */
+  boolean detectStaleFence(ApiResponse response) {
+    Fence.markLostIfStale(fences, response);
+    return response.code().equals(MusterException.STALE_TOKEN);
   }
 }

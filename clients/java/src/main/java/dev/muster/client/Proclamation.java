@@ -1,10 +1,11 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.codec.Json;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a candidate tells of itself, for all who follow the leader. Immutable. */
+/** The value that an election's leader publishes to observers. Immutable. */
 public final class Proclamation {
   private static final Proclamation NONE = new Proclamation("", null);
 
@@ -16,58 +17,60 @@ public final class Proclamation {
     this.data = data;
   }
 
-  /** Nothing. */
+  /** Returns an empty proclamation. */
   public static Proclamation none() {
     return NONE;
   }
 
-  /** Where it can be reached, in whatever form those who follow understand. */
+  /**
+   * Creates a proclamation with the candidate's address, in any format that observers understand.
+   */
   public static Proclamation of(String address) {
     return new Proclamation(address, null);
   }
 
-  /** What it understands of what servers tell. */
-  static Proclamation of(@Nullable Object told) {
-    return told instanceof Map<?, ?> body
+  /** Decodes a proclamation from a response, ignoring unknown fields. */
+  static Proclamation of(@Nullable Object json) {
+    return json instanceof Map<?, ?> body
         ? new Proclamation(
             body.get("address") instanceof String address ? address : "", body.get("data"))
         : NONE;
   }
 
   /**
-   * With whatever else those who follow want to know.
+   * Returns a copy with JSON data.
    *
-   * @param json any JSON value; with the address, servers keep up to 32 KiB
-   * @throws IllegalArgumentException if it is none
+   * @param json any JSON value of up to 32 KiB, including the address
+   * @throws IllegalArgumentException if it is not valid JSON
    */
   public Proclamation withJson(String json) {
     return new Proclamation(address, Json.value(json));
   }
 
-  /** The same with a text. */
+  /** Returns a copy whose data is a string. */
   public Proclamation withText(String text) {
     return new Proclamation(address, text);
   }
 
-  /** Empty if it does not say. */
+  /** Returns the address, or an empty string if it is not set. */
   public String address() {
     return address;
   }
 
-  /** The data as JSON: equal to what was proclaimed, if not letter by letter. */
+  /** Returns the data as JSON, equivalent to what was published but possibly reformatted. */
   public Optional<String> data() {
-    return data == null ? Optional.empty() : Optional.of(Json.text(data));
+    return data == null ? Optional.empty() : Optional.of(Json.serialize(data));
   }
 
-  /** The data if it is a text. */
+  /** Returns the data if it is a string. */
   public Optional<String> text() {
     return data instanceof String text ? Optional.of(text) : Optional.empty();
   }
 
-  /** As it is sent. */
+  /** Returns the request body. */
   String json() {
     return (address.isEmpty() ? "{" : "{\"address\":" + Json.quote(address))
-        + (data == null ? "" : (address.isEmpty() ? "" : ",") + "\"data\":" + Json.text(data))
+        + (data == null ? "" : (address.isEmpty() ? "" : ",") + "\"data\":" + Json.serialize(data))
         + "}";
   }
 

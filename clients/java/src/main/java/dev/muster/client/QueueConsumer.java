@@ -4,24 +4,23 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Takes items of a queue for one session: the oldest first, each by one session at a time. A
- * session holds one item of a queue at a time; for several at once, open several sessions. Asks
- * nobody by itself.
+ * Takes items from a queue for one session, oldest first. An item is held by one session at a time,
+ * and a session holds one item per queue. Open several sessions to process items in parallel.
  *
- * <p>Methods throw {@link MusterException}: {@link MusterException#UNKNOWN_SESSION} once the
- * session is over, {@link MusterException#CLAIM_DIFFERS} while it holds an item of this queue, and
- * {@link MusterException#UNAVAILABLE} if no server answers. What was given to the session by a
- * request that was given up is put back in the background.
+ * <p>Methods throw {@link MusterException} with {@link MusterException#UNKNOWN_SESSION} after the
+ * session ends, {@link MusterException#CLAIM_DIFFERS} while it holds an item from this queue, and
+ * {@link MusterException#UNAVAILABLE} if no server responds. An item granted to an abandoned
+ * request is returned to the queue in the background.
  */
 public interface QueueConsumer {
-  /** Takes the oldest item that nobody holds; empty if there is none. */
+  /** Takes the oldest available item, or returns empty if there is none. */
   Optional<QueueItem> tryTake();
 
   /**
-   * The same, once there is one; empty if none comes in time. Interrupting the thread gives up
-   * ({@link MusterException#INTERRUPTED}).
+   * Waits for an item, and returns empty on timeout. An interrupt fails the call with {@link
+   * MusterException#INTERRUPTED}.
    *
-   * @param max rounded up to whole seconds
+   * @param max the longest wait, rounded up to whole seconds
    */
   Optional<QueueItem> take(Duration max);
 }

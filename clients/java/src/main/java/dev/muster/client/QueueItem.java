@@ -1,28 +1,27 @@
 package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.codec.Texts;
 import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An item of a queue that a session holds until it is acknowledged or given back, or the session is
- * over: then another gets it, at its old place. So an item is delivered at least once: whoever dies
- * between doing the work and acknowledging it has another one do it again. Thread-safe.
+ * A queue item that a session holds until it acknowledges the item. If the item is closed first or
+ * the session ends, it returns to its original position. Delivery is therefore at least once: if a
+ * consumer dies before acknowledging, another repeats the work. Thread-safe.
  */
 public final class QueueItem implements AutoCloseable {
-  private final KeptSession session;
+  private final DefaultSession session;
   private final Held held;
   private final long id;
   private final String contentType;
   private final byte[] content;
   private @Nullable CompletableFuture<?> acknowledged;
 
-  /**
-   * @param told what a server answered that has given it to the session
-   */
-  QueueItem(KeptSession session, Held held, Body told) {
-    Body item = told.object("item");
+  /** Decodes the item from the response that granted it. */
+  QueueItem(DefaultSession session, Held held, JsonBody body) {
+    JsonBody item = body.object("item");
     this.session = session;
     this.held = held;
     this.id = item.number("id");
@@ -30,7 +29,7 @@ public final class QueueItem implements AutoCloseable {
     this.content = content(item);
   }
 
-  private static byte[] content(Body item) {
+  private static byte[] content(JsonBody item) {
     if (!item.has("contentBase64")) {
       return Texts.utf8(item.text("content"));
     }
@@ -41,7 +40,7 @@ public final class QueueItem implements AutoCloseable {
     }
   }
 
-  /** Greater than that of all items before it. */
+  /** Returns the id, which is greater than that of every earlier item. */
   public long id() {
     return id;
   }
@@ -50,80 +49,81 @@ public final class QueueItem implements AutoCloseable {
     return contentType;
   }
 
-  /** The content; the array is the caller's. */
+  /** Returns a copy of the content. */
   public byte[] bytes() {
     return content.clone();
   }
 
   /**
-   * The content as UTF-8.
+   * Returns the content as text.
    *
-   * @throws IllegalStateException if it is something else
+   * @throws IllegalStateException if it is not valid UTF-8
    */
   public String text() {
-    return Texts.text(content, this, contentType);
+    return Texts.decode(content, this, contentType);
   }
 
   /**
-   * Of one queue, each is greater than all before: where the work is written, refuse smaller ones,
-   * and a consumer that was taken for dead does no harm.
+   * Returns the fencing token, which increases with each delivery from the queue. A system that
+   * stores the results can reject smaller tokens to exclude a consumer whose session has expired.
    */
   public long token() {
     return held.token();
   }
 
-  /** Whether the session lives and has neither acknowledged it nor given it back. */
+  /** Returns whether the session is alive and has neither acknowledged nor returned the item. */
   public boolean isHeld() {
     return held.isHeld();
   }
 
   /**
-   * Says that it is done, and returns when that is acknowledged: it is gone then. Again, it does
-   * nothing more.
+   * Removes the item from the queue and waits for the server to confirm. Later calls send no
+   * further request.
    *
-   * @throws MusterException {@link MusterException#UNKNOWN_SESSION} if the session is over, and
-   *     {@link MusterException#STALE_TOKEN} if it was given back: another one does it again; {@link
-   *     MusterException#UNAVAILABLE} if no server answered within the operation time-out: it goes
-   *     on being acknowledged as long as the session lives
+   * @throws MusterException {@link MusterException#UNKNOWN_SESSION} if the session has ended, or
+   *     {@link MusterException#STALE_TOKEN} if the item was returned; in both cases it is
+   *     redelivered. {@link MusterException#UNAVAILABLE} if no server responds within the operation
+   *     timeout; the client then keeps retrying while the session is alive
    */
   public void acknowledge() {
     CompletableFuture<?> done;
     synchronized (this) {
       if (acknowledged == null) {
-        session.demandAlive();
-        acknowledged = beginToAcknowledge();
+        session.requireAlive();
+        acknowledged = acknowledgeAsync();
       }
       done = acknowledged;
     }
     var unused = session.releases().await(this, done);
   }
 
-  private CompletableFuture<?> beginToAcknowledge() {
-    if (!held.end()) {
+  private CompletableFuture<?> acknowledgeAsync() {
+    if (!held.markReleased()) {
       throw new MusterException(
           MusterException.STALE_TOKEN, this + " was already returned to the queue");
     }
     return session
         .releases()
-        .end(held.claim(), held.byKey(), held.claim().acknowledge(session.id(), held.token()))
+        .releaseWith(
+            held.claim(), held.tokensByKey(), held.claim().acknowledge(session.id(), held.token()))
         .handle(
-            (answer, sessionOver) -> {
-              if (answer == null) {
-                throw Futures.asMuster(sessionOver)
-                    .ofUnknownOutcome("the item was either acknowledged or will be redelivered");
+            (response, sessionEnded) -> {
+              if (response == null) {
+                throw Futures.toMusterException(sessionEnded)
+                    .withUnknownOutcome("the item was either acknowledged or will be redelivered");
               }
-              // Stale is what was acknowledged by a request whose answer was lost: nobody else can
-              // have it as long as the session lives.
-              if (!answer.isDone() && !answer.code().equals(MusterException.STALE_TOKEN)) {
-                throw answer.exception(Outcome.NOT_DONE);
+              // A stale token means that an earlier attempt succeeded and its response was lost,
+              // because no other consumer can get the item while the session is alive.
+              if (!response.isSuccess() && !response.code().equals(MusterException.STALE_TOKEN)) {
+                throw MusterException.from(response, Outcome.NOT_DONE);
               }
-              return answer;
+              return response;
             });
   }
 
   /**
-   * Puts it back to its place, for whoever takes next, unless it was acknowledged; returns when
-   * that is done. Again, it does nothing.
+   * Returns the item to its position in the queue, unless it was acknowledged, and waits for the
+   * server to confirm. Later calls do nothing.
    *
    * @throws MusterException as {@link Held#release()} does
    */
@@ -132,7 +132,7 @@ public final class QueueItem implements AutoCloseable {
     held.release();
   }
 
-  /** Names it, without its content. */
+  /** Returns the id and token, without the content. */
   @Override
   public String toString() {
     return "item " + id + " of " + held;

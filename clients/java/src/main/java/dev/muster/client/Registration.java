@@ -1,21 +1,20 @@
 package dev.muster.client;
 
 /**
- * An instance that the client keeps registered: it renews the lease after a third of it, registers
- * again when the servers have forgotten the instance, and after an outage. Thread-safe.
+ * An instance that the client keeps registered. The client renews the lease after a third of its
+ * TTL, and registers again if the servers have removed the instance, for example after an outage.
+ * Thread-safe.
  */
 public interface Registration extends AutoCloseable {
-  /** Where it stands. */
+  /** The state of a registration. */
   enum State {
-    /**
-     * Not listed, or perhaps not any more: no server answers, or they refuse; it is tried again.
-     */
+    /** The instance may not be registered, because requests fail. The client keeps retrying. */
     PENDING,
-    /** Listed, as far as the last answer and the lease go. */
+    /** The last heartbeat succeeded and the lease has not expired. */
     REGISTERED,
-    /** Another process has registered the same id later. This one keeps quiet from then on. */
+    /** Another process has since registered the same id. This registration has stopped. */
     REPLACED,
-    /** Given up by {@link #close()}. */
+    /** Ended by {@link #close()}. */
     CLOSED
   }
 
@@ -26,16 +25,16 @@ public interface Registration extends AutoCloseable {
   State state();
 
   /**
-   * Says how the instance does. Does not block: servers are told at once what is another health
-   * than before, and again when they have forgotten it. An instance that says nothing passes.
+   * Sets the instance's health, which is passing by default. Does not block. The client sends a
+   * changed status immediately, and again after re-registering.
    *
-   * @param output for people; servers keep the beginning
+   * @param output a human-readable description, truncated if it is too long
    */
   void report(Health health, String output);
 
   /**
-   * Deregisters and returns when that is acknowledged, or after the client's close time-out: then
-   * the lease runs out by itself. Again, it does nothing.
+   * Deregisters the instance and waits for the acknowledgement. After the close timeout, it returns
+   * and leaves the lease to expire. Later calls do nothing.
    */
   @Override
   void close();

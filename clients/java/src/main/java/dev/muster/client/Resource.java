@@ -1,103 +1,114 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.cache.ResourceSnapshot;
+import dev.muster.client.internal.transport.ApiPaths;
+import dev.muster.client.internal.transport.ApiResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is read, followed and cached: an item, the instances of a service, an election, a
+ * A resource that can be read, watched and cached: an item, a service's instances, an election or a
  * group.
  *
- * @param path below {@code /api/v1/}, with its query; also its name in the cache
- * @param item the name of the item, as it was asked for; empty for anything else
- * @param absence the code of the problem that says that it does not exist; empty if it always does
- * @param reader makes a snapshot of a 200
+ * @param path below {@code /api/v1/}, with the query; also the cache key
+ * @param item the item's name as requested, or empty for other resources
+ * @param notFoundCode the error code that means it does not exist, or empty if it always exists
+ * @param reader converts a 200 response to a snapshot
  */
-record Resource(String path, String item, String absence, Reader reader) {
+record Resource(String path, String item, String notFoundCode, Reader reader) {
   private static final String UNKNOWN_NAMESPACE = "unknown-namespace";
 
-  /** Makes a snapshot of an answer, perhaps by asking for more. */
+  /** Converts a response to a snapshot, fetching further pages if needed. */
   @FunctionalInterface
   interface Reader {
     /**
-     * Fails if the answer, or one to what is asked for more, cannot be read.
+     * Reads the response, and fails if any page is invalid.
      *
-     * @param leftMillis how much time is left for that
+     * @param leftMillis the time remaining for further requests
      */
-    CompletableFuture<Snapshot> read(Answer answer, LongSupplier leftMillis);
+    CompletableFuture<ResourceSnapshot> read(ApiResponse response, LongSupplier leftMillis);
   }
 
   static Resource item(String namespace, String item) {
     return new Resource(
-        Paths.item(namespace, item),
+        ApiPaths.item(namespace, item),
         item,
         MusterException.UNKNOWN_ITEM,
-        (answer, leftMillis) ->
-            answer.etag() > 0
-                ? CompletableFuture.completedFuture(Snapshot.of(answer))
-                : CompletableFuture.failedFuture(untagged(answer)));
+        (response, leftMillis) ->
+            response.etag() > 0
+                ? CompletableFuture.completedFuture(ResourceSnapshot.of(response))
+                : CompletableFuture.failedFuture(missingEtag(response)));
   }
 
-  static Resource instances(String namespace, String service, Selection selection, Calls calls) {
+  static Resource instances(
+      String namespace, String service, Selection selection, CallExecutor calls) {
     return list(
-        Paths.instances(namespace, service) + "?" + selection.query(), calls, InstanceJson::decode);
+        ApiPaths.instances(namespace, service) + "?" + selection.query(),
+        calls,
+        InstanceJson::decode);
   }
 
-  static Resource group(String namespace, String group, Calls calls) {
+  static Resource group(String namespace, String group, CallExecutor calls) {
     return list(
-        Paths.named(namespace, "groups", group) + "?limit=" + Limits.INSTANCE_PAGE_SIZE,
+        ApiPaths.named(namespace, "groups", group) + "?limit=" + Limits.INSTANCE_PAGE_SIZE,
         calls,
         Group::members);
   }
 
-  private static Resource list(String path, Calls calls, Consumer<Snapshot> check) {
+  private static Resource list(String path, CallExecutor calls, Consumer<ResourceSnapshot> check) {
     return new Resource(
         path,
         "",
         "",
-        (answer, leftMillis) ->
-            answer.etag() >= 0
-                ? new Pages(calls, path, leftMillis, check).read(answer)
-                : CompletableFuture.failedFuture(untagged(answer)));
+        (response, leftMillis) ->
+            response.etag() >= 0
+                ? new PagedListReader(calls, path, leftMillis, check).read(response)
+                : CompletableFuture.failedFuture(missingEtag(response)));
   }
 
   static Resource election(String namespace, String election) {
     return new Resource(
-        Paths.election(namespace, election),
+        ApiPaths.election(namespace, election),
         "",
         "",
-        (answer, leftMillis) ->
-            answer.etag() >= 0
-                ? CompletableFuture.completedFuture(Snapshot.of(answer))
-                : CompletableFuture.failedFuture(untagged(answer)));
+        (response, leftMillis) ->
+            response.etag() >= 0
+                ? CompletableFuture.completedFuture(ResourceSnapshot.of(response))
+                : CompletableFuture.failedFuture(missingEtag(response)));
   }
 
-  /** Without its revision nothing could be told of content, nor whether it is the same later. */
-  private static MusterException untagged(Answer answer) {
+  /** Returns the error for a missing ETag, without which changes could not be detected. */
+  private static MusterException missingEtag(ApiResponse response) {
     return new MusterException(
-        MusterException.INVALID_ANSWER, answer.server() + " returned content without a valid ETag");
+        MusterException.INVALID_ANSWER,
+        response.server() + " returned content without a valid ETag");
   }
 
   /**
-   * Whether this may be answered when nobody can be asked. That there was no item is none: it may
-   * be there by now, and nothing would say that this is old.
+   * Returns whether a read may return this snapshot during an outage. A missing item does not
+   * qualify: it may exist by now, and an empty result cannot be marked as stale.
    */
-  boolean isAnswer(@Nullable Snapshot known) {
-    return known != null && (known.exists() || absence.isEmpty());
+  boolean isUsableOffline(@Nullable ResourceSnapshot known) {
+    return known != null && (known.exists() || notFoundCode.isEmpty());
   }
 
   boolean isItem() {
     return !item.isEmpty();
   }
 
-  /** Whether the answer says that it does not exist: a fact, not a failure. */
-  boolean isAbsent(Answer answer) {
-    return answer.status() == 404 && !absence.isEmpty() && answer.code().equals(absence);
+  /**
+   * Returns whether the response means that the resource does not exist, which is not a failure.
+   */
+  boolean isAbsent(ApiResponse response) {
+    return response.status() == 404
+        && !notFoundCode.isEmpty()
+        && response.code().equals(notFoundCode);
   }
 
-  /** Nor can anything be waited for where there is no namespace. */
-  static boolean isOutsideOfAnyNamespace(Answer answer) {
-    return answer.status() == 404 && answer.code().equals(UNKNOWN_NAMESPACE);
+  /** Returns whether the namespace does not exist, in which case a poll cannot wait. */
+  static boolean isUnknownNamespace(ApiResponse response) {
+    return response.status() == 404 && response.code().equals(UNKNOWN_NAMESPACE);
   }
 }

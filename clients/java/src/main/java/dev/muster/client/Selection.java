@@ -1,12 +1,13 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.transport.ApiPaths;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Which instances of a service are asked for, and in which order. Immutable; the servers check what
- * it says, and keep what does not fit to themselves: of what changes there nobody is told.
+ * A filter and order for the instances of a service. The servers validate and apply it, and do not
+ * notify watches of changes to other instances. Immutable.
  *
  * <pre>{@code
  * Selection.passing().withTags("v2").where("!tag.canary").near("eu-1a", "eu-1").spillBelow(3)
@@ -22,58 +23,58 @@ public final class Selection {
     this.parameters = parameters;
   }
 
-  /** Those that new traffic goes to, by id. */
+  /** Selects the instances that should get new traffic, sorted by id. */
   public static Selection passing() {
     return PASSING;
   }
 
-  /** Those, and those that pass with a warning. */
+  /** Selects the passing instances and those with a warning. */
   public static Selection passingOrWarning() {
     return ALL.with("health", "warning");
   }
 
-  /** All, also those that no traffic goes to: critical, drained, in maintenance. */
+  /** Selects all instances, including those that are critical, draining or in maintenance. */
   public static Selection all() {
     return ALL;
   }
 
-  /** Those that have all of these tags. */
+  /** Requires all of these tags. */
   public Selection withTags(String... tags) {
     return with("tag", String.join(",", List.of(tags)));
   }
 
   /**
-   * Those that meet a selector, such as {@code version in (2.0, 2.1), !tag.canary}: see
+   * Requires a match with a selector, such as {@code version in (2.0, 2.1), !tag.canary}. See
    * docs/service-discovery.md.
    */
   public Selection where(String selector) {
     return with("where", selector);
   }
 
-  /** Those that have a port of this name. */
+  /** Requires a port with this name. */
   public Selection withPort(String name) {
     return with("port", name);
   }
 
   /**
-   * The nearest first: those of the consumer's zone, then of its region, then the rest.
+   * Sorts by proximity: the consumer's zone first, then its region, then the rest.
    *
-   * @param zone where the consumer is; empty if it does not know
-   * @param region empty if it does not know
+   * @param zone the consumer's zone, or empty if unknown
+   * @param region the consumer's region, or empty if unknown
    */
   public Selection near(String zone, String region) {
     return with("zone", zone).with("region", region);
   }
 
-  /** What is farther is left out as long as the nearer are at least this many. */
+  /** Omits farther instances unless there are fewer than {@code count} nearer ones. */
   public Selection spillBelow(int count) {
     return with("spillBelow", Integer.toString(count));
   }
 
   /**
-   * At most so many, always the same ones for this name, spread evenly over all consumers.
+   * Limits the result to a stable subset for this consumer. Subsets spread consumers evenly.
    *
-   * @param consumer names whoever asks; best what outlives a restart
+   * @param consumer the consumer's name, ideally stable across restarts
    */
   public Selection subset(int count, String consumer) {
     return with("subset", Integer.toString(count)).with("client", consumer);
@@ -89,12 +90,12 @@ public final class Selection {
     return new Selection(more);
   }
 
-  /** As a query, which never is empty and goes on with {@code &}. */
+  /** Returns the query string. It is never empty, so callers can append {@code &}. */
   String query() {
     StringBuilder query = new StringBuilder();
     parameters.forEach(
         (name, value) ->
-            query.append(name).append('=').append(Paths.encode(value, "")).append('&'));
+            query.append(name).append('=').append(ApiPaths.encode(value, "")).append('&'));
     return query.append("limit=").append(Limits.INSTANCE_PAGE_SIZE).toString();
   }
 

@@ -4,15 +4,17 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Permits of which so many are there as were set of the semaphore. A session has one claim of them:
- * acquiring the same number again takes no more, answers the same token, and has them given back
- * when the last {@link Held} is released; another number is {@link MusterException#CLAIM_DIFFERS}.
- * Errors are those of {@link Lock}; also {@code unknown-semaphore} and {@code invalid-permits}.
+ * A distributed semaphore, which must already exist with a configured number of permits.
+ *
+ * <p>A session has one claim per semaphore. Acquiring the same number of permits again takes no
+ * more and returns the same token, and the permits are freed when the last {@link Held} is
+ * released. A different number fails with {@link MusterException#CLAIM_DIFFERS}. Other errors are
+ * those of {@link Lock}, plus {@code unknown-semaphore} and {@code invalid-permits}.
  */
 public interface Semaphore {
-  /** Acquires permits now; empty if there are not enough, or others wait. */
+  /** Acquires permits without waiting. Returns empty if too few are free or others are waiting. */
   Optional<Held> tryAcquire(int permits);
 
-  /** Acquires permits once those are through who came before, as {@link Lock#acquire} does. */
+  /** Waits for permits in arrival order, as {@link Lock#acquire} does. */
   Optional<Held> acquire(int permits, Duration max);
 }

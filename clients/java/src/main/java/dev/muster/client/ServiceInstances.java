@@ -5,23 +5,23 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * The instances of a service that were asked for, as they were at one revision. Immutable.
+ * The selected instances of a service at one revision. Immutable.
  *
- * @param instances the nearest first where that was asked for, those of one distance by id
- * @param revision the newest change in the list; 0 for a service that nobody has registered
- * @param isStale no server could be asked: it is the last that was known
+ * @param instances sorted by proximity if requested, then by id
+ * @param revision the revision of the last change, or 0 if the service was never registered
+ * @param isStale whether no server was reachable, so that this is the last known list
  */
 public record ServiceInstances(
     String service, List<Instance> instances, long revision, boolean isStale) {
 
-  static ServiceInstances of(String service, View view) {
+  static ServiceInstances of(String service, ResourceView view) {
     return new ServiceInstances(
         service, InstanceJson.decode(view.snapshot()), view.snapshot().modified(), view.stale());
   }
 
   /**
-   * One of them at random, each as likely as its weight says, however near it is: see {@link
-   * Selection#spillBelow}. Empty if there is none with a weight.
+   * Picks a random instance in proportion to its weight, or returns empty if none has a positive
+   * weight. Ignores proximity; use {@link Selection#spillBelow} for that.
    */
   public Optional<Instance> pick(RandomGenerator random) {
     long total = 0;

@@ -1,14 +1,14 @@
 package dev.muster.client;
 
 /**
- * Is told of a service's instances; runs as a {@link ConfigListener} does: one call after the
- * other, in order, on the client's listener executor, the latest list and not each in between.
+ * Receives changes to a service's instances. As with {@link ConfigListener}, callbacks run in order
+ * on the client's listener executor, and a slow listener skips to the latest list.
  */
 @FunctionalInterface
 public interface ServiceListener {
-  /** The list, at first and after each change; it may be empty, and at the start stale. */
+  /** Called initially and after each change. The list may be empty, and initially stale. */
   void changed(ServiceInstances instances);
 
-  /** The same list as before: no server answers any more, or one does again. */
+  /** Called with an unchanged list when the servers become unreachable or reachable again. */
   default void staleness(ServiceInstances instances) {}
 }

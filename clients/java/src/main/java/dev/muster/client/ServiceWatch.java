@@ -1,9 +1,7 @@
 package dev.muster.client;
 
-/** Follows a service; holds the last list through outages. Thread-safe. */
+/** A watch on a service that keeps the last known instances during an outage. Thread-safe. */
 public interface ServiceWatch extends Subscription {
-  /**
-   * The latest list, from memory, without asking anybody. Empty and stale until anything is known.
-   */
+  /** Returns the latest list from memory. It is empty and stale until first loaded. */
   ServiceInstances instances();
 }

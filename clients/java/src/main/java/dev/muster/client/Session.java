@@ -4,79 +4,78 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * A session, which holds locks, permits and the lead in elections for as long as it lives. The
- * client keeps it alive in the background; what it holds is given to others when it is closed, or
- * was not heard of for its time to live. Thread-safe.
+ * A session that holds locks, permits and leadership. The client sends its heartbeats in the
+ * background. The servers release everything it holds when it is closed or its TTL expires.
+ * Thread-safe.
  *
- * <p>It is lost as soon as its time to live has passed since the client sent the last sign of life
- * that a server has acknowledged, be it that no server can be reached or that the process was
- * paused; and when a server says that it has ended. Once lost, it is never alive again: open
- * another one. Time is that of {@link System#nanoTime()}; where that stands still while a machine
- * is suspended, the loss is noticed with the next sign of life.
+ * <p>The session is lost when a server reports that it has ended, or when the TTL has passed since
+ * the last acknowledged heartbeat was sent, for example during an outage or a process pause. A lost
+ * session never recovers, so open a new one. Time is measured with {@link System#nanoTime()}. If
+ * that stops while the machine is suspended, the next heartbeat detects the loss.
  */
 public interface Session extends AutoCloseable {
-  /** By which the servers know it. */
+  /** Returns the id that the servers assigned. */
   String id();
 
   Duration ttl();
 
-  /** Whether it is neither lost nor closed, by this moment's clock. Asks nobody. */
+  /** Returns whether the session is neither lost nor closed, by the local clock. */
   boolean isAlive();
 
   /**
-   * Has it told when the session is lost; at once if it is. It is told once, on the client's
-   * listener executor, and not of a session that is closed.
+   * Adds a listener that runs once, on the client's listener executor, when the session is lost or
+   * if it already is. Closing the session does not call it.
    *
-   * @param listener takes the reason: {@link MusterException#UNKNOWN_SESSION}
+   * @param listener receives the cause, such as {@link MusterException#UNKNOWN_SESSION}
    */
   void onLost(Consumer<MusterException> listener);
 
-  /** A lock of the client's namespace. Asks nobody. */
+  /** Returns a handle to a lock, without sending a request. */
   Lock lock(String name);
 
   /**
-   * Several locks of the client's namespace, which are acquired all or none, in one revision:
-   * whoever takes several that way is in no deadlock with others. Asks nobody.
+   * Returns a handle to several locks, without sending a request. They are acquired atomically,
+   * which avoids deadlocks between sessions.
    */
   Lock locks(String... names);
 
-  /** A semaphore of the client's namespace; it must have been set. Asks nobody. */
+  /** Returns a handle to an existing semaphore, without sending a request. */
   Semaphore semaphore(String name);
 
-  /** Takes items of a queue of the client's namespace. Asks nobody. */
+  /** Returns a consumer for a queue, without sending a request. */
   QueueConsumer consumer(String queue);
 
   /**
-   * A double barrier of the client's namespace. Asks nobody.
+   * Returns a handle to a double barrier, without sending a request.
    *
-   * @param members how many begin together, this one included: 1 to 1,000, and for all the same
+   * @param members the number of sessions including this one: 1 to 1,000, and the same for all
    */
   DoubleBarrier doubleBarrier(String name, int members);
 
   /**
-   * Joins a group of the client's namespace; returns when that is acknowledged.
+   * Joins a group and waits for the acknowledgement.
    *
-   * @param id unique within the group; a process that was restarted gets its own back when its old
-   *     session has ended
-   * @param json what it says of itself: any JSON value; servers keep up to 32 KiB
-   * @throws MusterException {@link MusterException#MEMBER_TAKEN}; else as {@link Membership} says
+   * @param id unique within the group; a restarted process can reuse its id after its old session
+   *     ends
+   * @param json the data to publish: any JSON value of up to 32 KiB
+   * @throws MusterException {@link MusterException#MEMBER_TAKEN}, or an error described in {@link
+   *     Membership}
    */
   Membership join(String group, String id, String json);
 
   /**
-   * Stands for an election of the client's namespace until the campaign is closed or the session is
-   * over. Does not block.
+   * Campaigns in an election until the campaign is closed or the session ends. Does not block.
    *
-   * @param proclamation what all see of it once it leads
-   * @throws IllegalStateException if this session stands for it already
+   * @param proclamation the value to publish as leader
+   * @throws IllegalStateException if this session is already a candidate in the election
    */
   Campaign campaign(String election, Proclamation proclamation, CandidateListener listener);
 
   /**
-   * Ends it, with all that it holds and waits for; returns when that is acknowledged, or after the
-   * client's close time-out: then its time to live runs out by itself. Campaigns are told that they
-   * have lost; who waits fails with {@link MusterException#UNKNOWN_SESSION}. Again, it does
-   * nothing.
+   * Ends the session, which releases everything it holds or awaits, and waits for the
+   * acknowledgement. After the close timeout, it returns and leaves the TTL to expire. Leaders are
+   * notified of their loss, and waiting calls fail with {@link MusterException#UNKNOWN_SESSION}.
+   * Later calls do nothing.
    */
   @Override
   void close();

@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The properties of an item, with their types. A value that is there and is not of the type asked
- * for is an {@link IllegalArgumentException} that names item, key and value: a typing error must
- * not silently become the default.
+ * Typed access to the properties in an item. A value of the wrong type throws an {@link
+ * IllegalArgumentException} that names the item, key and value, so that a typo does not silently
+ * select the default.
  */
 public final class Settings {
   private final String origin;
@@ -27,27 +27,27 @@ public final class Settings {
     return Optional.ofNullable(properties.getProperty(key));
   }
 
-  public String getString(String key, String otherwise) {
-    return properties.getProperty(key, otherwise);
+  public String getString(String key, String defaultValue) {
+    return properties.getProperty(key, defaultValue);
   }
 
-  public int getInt(String key, int otherwise) {
-    return typed(key, otherwise, Integer::parseInt, "a 32-bit integer");
+  public int getInt(String key, int defaultValue) {
+    return convert(key, defaultValue, Integer::parseInt, "a 32-bit integer");
   }
 
-  public long getLong(String key, long otherwise) {
-    return typed(key, otherwise, Long::parseLong, "a 64-bit integer");
+  public long getLong(String key, long defaultValue) {
+    return convert(key, defaultValue, Long::parseLong, "a 64-bit integer");
   }
 
-  public double getDouble(String key, double otherwise) {
-    return typed(key, otherwise, Double::parseDouble, "a number");
+  public double getDouble(String key, double defaultValue) {
+    return convert(key, defaultValue, Double::parseDouble, "a number");
   }
 
-  /** {@code true} or {@code false}, nothing else. */
-  public boolean getBoolean(String key, boolean otherwise) {
-    return typed(
+  /** Returns a boolean property, which must be exactly {@code true} or {@code false}. */
+  public boolean getBoolean(String key, boolean defaultValue) {
+    return convert(
         key,
-        otherwise,
+        defaultValue,
         text -> {
           if (text.equals("true") || text.equals("false")) {
             return text.equals("true");
@@ -57,16 +57,16 @@ public final class Settings {
         "true or false");
   }
 
-  private <T> T typed(String key, T otherwise, Function<String, T> parse, String what) {
+  private <T> T convert(String key, T defaultValue, Function<String, T> parse, String expected) {
     String text = properties.getProperty(key);
     if (text == null) {
-      return otherwise;
+      return defaultValue;
     }
     try {
       return parse.apply(text.trim());
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "'" + key + "' in " + origin + " is '" + text + "', not " + what, e);
+          "'" + key + "' in " + origin + " is '" + text + "', not " + expected, e);
     }
   }
 }

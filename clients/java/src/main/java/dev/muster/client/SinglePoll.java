@@ -1,36 +1,39 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.cache.ResourceSnapshot;
+import dev.muster.client.internal.concurrent.Timer;
+import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Backoff;
+import dev.muster.client.internal.transport.Call;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Feeds one follower by long polls of its own. Holds no thread; thread-safe. */
+/** Watches one resource with its own long polls. Holds no thread; thread-safe. */
 final class SinglePoll {
-  private final Follower follower;
+  private final WatchedResource watched;
   private final Resource resource;
-  private final Calls calls;
+  private final CallExecutor calls;
   private final Timer timer;
   private final Backoff backoff;
   private final Executor io;
   private final int waitSeconds;
-  private @Nullable CompletableFuture<Answer> polling;
-  private Timer.@Nullable Task pausing;
+  private @Nullable CompletableFuture<ApiResponse> inFlight;
+  private Timer.@Nullable Task retryTask;
   private long polledMillis;
   private boolean closed;
 
-  /**
-   * @param io where it goes on after listeners
-   */
+  /** Creates the poll. It resumes on {@code io} after waiting for the listeners. */
   SinglePoll(
-      Follower follower,
-      Calls calls,
+      WatchedResource watched,
+      CallExecutor calls,
       Timer timer,
       RandomGenerator random,
       Executor io,
       int waitSeconds) {
-    this.follower = follower;
-    this.resource = follower.resource();
+    this.watched = watched;
+    this.resource = watched.resource();
     this.calls = calls;
     this.timer = timer;
     this.backoff = new Backoff(random, Limits.BACKOFF_MAX_MILLIS);
@@ -40,91 +43,93 @@ final class SinglePoll {
 
   synchronized void close() {
     closed = true;
-    if (pausing != null) {
-      pausing.cancel();
+    if (retryTask != null) {
+      retryTask.cancel();
     }
-    if (polling != null) {
-      polling.cancel(true);
+    if (inFlight != null) {
+      inFlight.cancel(true);
     }
   }
 
-  /** Asks once; the answer leads to the next question. Not under the lock: it may fail at once. */
-  private void ask(Follower.Known known) {
+  /** Sends one poll. Sends outside the lock, because the request may fail synchronously. */
+  private void send(WatchedResource.Cursor cursor) {
     synchronized (this) {
       if (closed) {
         return;
       }
       polledMillis = timer.nowMillis();
     }
-    CompletableFuture<Answer> poll = calls.round(question(known));
+    CompletableFuture<ApiResponse> poll = calls.tryEachServer(toCall(cursor));
     synchronized (this) {
-      polling = poll;
+      inFlight = poll;
       if (closed) {
         poll.cancel(true);
       }
     }
-    var unused = poll.whenComplete((answer, failure) -> heard(known, answer, failure));
+    var unused = poll.whenComplete((response, failure) -> onResponse(cursor, response, failure));
   }
 
-  private Call question(Follower.Known known) {
-    return known.tag() == Follower.Known.NOTHING
+  private Call toCall(WatchedResource.Cursor cursor) {
+    return cursor.etag() == WatchedResource.Cursor.UNKNOWN_ETAG
         ? Call.get(resource.path())
-        : Call.poll(resource.path(), known.tag(), known.current() ? waitSeconds : 0);
+        : Call.poll(resource.path(), cursor.etag(), cursor.isCurrent() ? waitSeconds : 0);
   }
 
-  /** Whatever happens to an answer, there is another question: nobody else would ask it. */
-  private void heard(
-      Follower.Known asked, @Nullable Answer answer, @Nullable Throwable unanswered) {
+  /** Schedules another poll on every path, or the watch would stop silently. */
+  private void onResponse(
+      WatchedResource.Cursor cursor, @Nullable ApiResponse response, @Nullable Throwable error) {
     try {
-      if (answer == null) {
-        failed(Futures.asMuster(unanswered == null ? new IllegalStateException() : unanswered));
+      if (response == null) {
+        onFailure(Futures.toMusterException(error));
       } else {
-        heard(asked, answer);
+        onResponse(cursor, response);
       }
     } catch (Throwable e) {
-      disturbed(Futures.asMuster(e));
+      onUnusableResponse(Futures.toMusterException(e));
     }
   }
 
-  private void heard(Follower.Known asked, Answer answer) {
-    if (answer.status() == 200) {
+  private void onResponse(WatchedResource.Cursor cursor, ApiResponse response) {
+    if (response.status() == 200) {
       var unused =
           resource
               .reader()
-              .read(answer, () -> Long.MAX_VALUE)
-              .thenAccept(snapshot -> saw(asked, snapshot, true))
+              .read(response, () -> Long.MAX_VALUE)
+              .thenAccept(snapshot -> onSnapshot(cursor, snapshot, true))
               .exceptionally(
-                  unreadable -> {
-                    heard(asked, null, unreadable);
+                  error -> {
+                    onResponse(cursor, null, error);
                     return null;
                   });
-    } else if (answer.status() == 304) {
-      Answer.demandNotOlder(answer.revision(), asked.asOf());
-      next(follower.stillIs(asked.tag(), answer.etag(), answer.revision()), true);
-    } else if (Resource.isOutsideOfAnyNamespace(answer)) {
-      saw(asked, Snapshot.absent(answer.revision()), false);
+    } else if (response.status() == 304) {
+      CallExecutor.requireNotOlder(response.revision(), cursor.asOf());
+      pollAgain(
+          watched.confirmUnchanged(cursor.etag(), response.etag(), response.revision()), true);
+    } else if (Resource.isUnknownNamespace(response)) {
+      onSnapshot(cursor, ResourceSnapshot.absent(response.revision()), false);
     } else {
-      failed(answer.exception(MusterException.Outcome.NOT_DONE));
+      onFailure(MusterException.from(response, MusterException.Outcome.NOT_DONE));
     }
   }
 
-  private void saw(Follower.Known asked, Snapshot snapshot, boolean mayWait) {
+  private void onSnapshot(
+      WatchedResource.Cursor cursor, ResourceSnapshot snapshot, boolean mayWait) {
     try {
-      Answer.demandNotOlder(snapshot.asOf(), asked.asOf());
-      next(follower.saw(snapshot, mayWait), mayWait);
+      CallExecutor.requireNotOlder(snapshot.asOf(), cursor.asOf());
+      pollAgain(watched.update(snapshot, mayWait), mayWait);
     } catch (MusterException e) {
-      disturbed(e);
+      onUnusableResponse(e);
     }
   }
 
-  private void next(boolean news, boolean mayWait) {
+  private void pollAgain(boolean hasChanges, boolean mayWait) {
     synchronized (this) {
       boolean tooSoon = timer.nowMillis() - polledMillis < Limits.IDLE_POLL_MILLIS_MIN;
-      if (!mayWait || (!news && tooSoon)) {
+      if (!mayWait || (!hasChanges && tooSoon)) {
         pause(Limits.IDLE_POLL_MILLIS_MIN);
         return;
       }
-      if (news) {
+      if (hasChanges) {
         backoff.reset();
       }
     }
@@ -132,52 +137,51 @@ final class SinglePoll {
   }
 
   /**
-   * Asks for what comes after what is known now. The tag of a poll tells the servers what this
-   * client has: who drains an instance stops it then. So a list counts only when the listeners have
-   * taken it over, within bounds.
+   * Polls for the next change, after a bounded wait for the listeners. The poll's ETag confirms to
+   * the servers that this client uses the list, and a draining instance may stop once it does.
    */
   void poll() {
-    Follower.Known known = follower.known();
-    CompletableFuture<@Nullable Void> told = known.telling().over();
+    WatchedResource.Cursor cursor = watched.cursor();
+    CompletableFuture<@Nullable Void> delivered = cursor.delivery().done();
     long leftMillis =
-        known.telling().sinceMillis() + Limits.LISTENERS_MILLIS_MAX - timer.nowMillis();
-    if (told.isDone() || leftMillis <= 0) {
-      ask(known);
+        cursor.delivery().sinceMillis() + Limits.LISTENERS_MILLIS_MAX - timer.nowMillis();
+    if (delivered.isDone() || leftMillis <= 0) {
+      send(cursor);
       return;
     }
-    CompletableFuture<@Nullable Void> late = new CompletableFuture<>();
-    Timer.Task clock;
+    CompletableFuture<@Nullable Void> timedOut = new CompletableFuture<>();
+    Timer.Task timeout;
     synchronized (this) {
       if (closed) {
         return;
       }
-      clock = timer.after(leftMillis, () -> late.complete(null));
-      pausing = clock;
+      timeout = timer.after(leftMillis, () -> timedOut.complete(null));
+      retryTask = timeout;
     }
     var unused =
-        CompletableFuture.anyOf(told, late)
+        CompletableFuture.anyOf(delivered, timedOut)
             .handleAsync(
                 (any, failure) -> {
-                  clock.cancel();
-                  ask(known);
+                  timeout.cancel();
+                  send(cursor);
                   return null;
                 },
                 io);
   }
 
-  private synchronized void failed(MusterException failure) {
-    pause(failure.retryAfterMillis()); // who learns of the failure finds that this has begun
-    follower.failed(failure);
+  private synchronized void onFailure(MusterException failure) {
+    pause(failure.retryAfterMillis()); // Observers of the failure must find the retry scheduled.
+    watched.markFailed(failure);
   }
 
-  private synchronized void disturbed(MusterException failure) {
+  private synchronized void onUnusableResponse(MusterException failure) {
     pause(failure.retryAfterMillis());
-    follower.disturbed(failure);
+    watched.recordUnusableResponse(failure);
   }
 
   private synchronized void pause(long atLeastMillis) {
     if (!closed) {
-      pausing = timer.after(backoff.nextMillis(atLeastMillis), this::poll);
+      retryTask = timer.after(backoff.nextMillis(atLeastMillis), this::poll);
     }
   }
 }

@@ -1,13 +1,14 @@
 package dev.muster.client;
 
 /**
- * What the servers know of an instance, beside what that says of itself.
+ * The status that the servers report for an instance.
  *
- * @param isKept it is served though it is critical: too many of its service fell silent at once
- * @param isDraining somebody has taken it out of traffic, so that it can leave
- * @param maintenance why its host gets no traffic; empty if nothing of that kind is the case
+ * @param isKept whether it gets traffic despite being critical, because too many instances of its
+ *     service stopped sending heartbeats at once
+ * @param isDraining whether it was taken out of traffic so that it can shut down
+ * @param maintenance the reason its host is in maintenance, or empty if it is not
  */
 public record Standing(Health health, boolean isKept, boolean isDraining, String maintenance) {
-  /** Of an instance that there is nothing to say about. */
+  /** The status of a healthy instance that is neither draining nor in maintenance. */
   public static final Standing PASSING = new Standing(Health.PASSING, false, false, "");
 }

@@ -2,15 +2,15 @@ package dev.muster.client;
 
 import java.util.Optional;
 
-/** What a listener is told by, until it is closed. */
+/** An active watch that notifies a listener until it is closed. */
 public interface Subscription extends AutoCloseable {
   /**
-   * Why the servers could not be asked, or what they refuse, at the last try; empty once one has
-   * answered, and before the first has. It is tried again in any case.
+   * Returns why the last request failed, or empty if it succeeded or none has finished yet. The
+   * client always retries.
    */
   Optional<MusterException> failure();
 
-  /** Nothing more is delivered; a delivery that is under way goes on. Again, it does nothing. */
+  /** Stops further callbacks. A callback in progress continues. Later calls do nothing. */
   @Override
   void close();
 }

@@ -1,58 +1,64 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.concurrent.Timer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
-/** Waits on the caller's thread until servers say that something is so. */
+/** Long-polls for a condition on the caller's thread. */
 final class Waits {
   private Waits() {}
 
   /**
-   * How long somebody wants to wait.
+   * Converts a caller's wait to bounded milliseconds.
    *
-   * @throws IllegalArgumentException if that is not at all
+   * @throws IllegalArgumentException if it is not positive
    */
   static long millis(Duration max) {
     if (max.isNegative() || max.isZero()) {
       throw new IllegalArgumentException("the wait must be positive, not " + max);
     }
-    Duration most = Duration.ofMillis(Limits.CLAIM_MILLIS_MAX);
-    return max.compareTo(most) > 0 ? most.toMillis() : Math.max(1, max.toMillis());
+    Duration limit = Duration.ofMillis(Limits.CLAIM_MILLIS_MAX);
+    return max.compareTo(limit) > 0 ? limit.toMillis() : Math.max(1, max.toMillis());
   }
 
   /**
-   * Asks again and again until it is so, or the time is up.
+   * Polls until the condition holds or the time is up.
    *
-   * @param ask asks once; takes for how many seconds a server may wait until it is so
-   * @return the last answer
+   * @param poll sends one request, given the seconds that the server may wait
+   * @return the last response
    */
-  static Body until(Muster.Parts parts, Duration max, IntFunction<Body> ask, Predicate<Body> isSo) {
-    Timer timer = parts.timer();
+  static JsonBody until(
+      Muster.ClientContext context,
+      Duration max,
+      IntFunction<JsonBody> poll,
+      Predicate<JsonBody> condition) {
+    Timer timer = context.timer();
     long endMillis = timer.nowMillis() + millis(max);
     while (true) {
-      long askedMillis = timer.nowMillis();
-      Body told = ask.apply(seconds(endMillis - askedMillis, parts.pollWaitSeconds()));
+      long sentMillis = timer.nowMillis();
+      JsonBody body = poll.apply(seconds(endMillis - sentMillis, context.pollWaitSeconds()));
       long nowMillis = timer.nowMillis();
-      if (isSo.test(told) || nowMillis >= endMillis) {
-        return told;
+      if (condition.test(body) || nowMillis >= endMillis) {
+        return body;
       }
-      if (nowMillis - askedMillis < Limits.IDLE_POLL_MILLIS_MIN) { // it did not wait
+      if (nowMillis - sentMillis
+          < Limits.IDLE_POLL_MILLIS_MIN) { // The server did not hold the request.
         pause(Math.min(Limits.IDLE_POLL_MILLIS_MIN, endMillis - nowMillis));
       }
     }
   }
 
-  /** How long a server may wait of the time that is left, which is rounded up. */
+  /** Returns the wait for one request: the remaining time rounded up, within the limits. */
   static int seconds(long leftMillis, int pollWaitSeconds) {
-    long left = leftMillis / 1_000 + (leftMillis % 1_000 == 0 ? 0 : 1);
-    int most = Math.min(pollWaitSeconds, Limits.CLAIM_WAIT_SECONDS_MAX);
-    return (int) Math.max(1, Math.min(left, most));
+    long leftSeconds = leftMillis / 1_000 + (leftMillis % 1_000 == 0 ? 0 : 1);
+    int limit = Math.min(pollWaitSeconds, Limits.CLAIM_WAIT_SECONDS_MAX);
+    return (int) Math.max(1, Math.min(leftSeconds, limit));
   }
 
-  /** Not by the client's timer: that stops when the client is closed, and somebody waits here. */
+  /** Sleeps without the client's timer, which stops when the client is closed. */
   private static void pause(long millis) {
     var unused =
         Futures.join(

@@ -1,19 +1,25 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.codec.Texts;
+import dev.muster.client.internal.transport.Call;
+
 /**
- * A queue of what has to be done by one of several: who does it takes it by {@link
- * Session#consumer}. Thread-safe.
+ * The producer side of a distributed work queue. Consumers use {@link Session#consumer}.
+ * Thread-safe.
  */
 public final class WorkQueue {
-  private final Place place;
+  private final RemoteObject remote;
 
-  WorkQueue(Place place) {
-    this.place = place;
+  WorkQueue(RemoteObject remote) {
+    this.remote = remote;
   }
 
-  /** The same, added to only while that is held; else {@link MusterException#STALE_TOKEN}. */
+  /**
+   * Returns a view of this queue whose additions fail with {@link MusterException#STALE_TOKEN}
+   * unless the fence is still held.
+   */
   public WorkQueue behind(Fence fence) {
-    return new WorkQueue(place.behind(fence));
+    return new WorkQueue(remote.behind(fence));
   }
 
   /** Adds an item of UTF-8 text. See {@link #add(byte[], String)}. */
@@ -22,12 +28,12 @@ public final class WorkQueue {
   }
 
   /**
-   * Adds an item behind all others. Where it may have been added, but nobody answered, the client
-   * does not add it again by itself: the {@link MusterException#outcome()} is UNKNOWN then.
+   * Appends an item. If the request may have been applied but gets no response, the client does not
+   * retry it, and the {@link MusterException#outcome()} is UNKNOWN.
    *
-   * @param contentType such as {@code application/json}; whoever takes the item is told it
-   * @return its id: ids grow
-   * @throws MusterException {@link MusterException#QUEUE_FULL}; {@link
+   * @param contentType such as {@code application/json}; the consumer receives it
+   * @return the item's id; ids increase
+   * @throws MusterException {@link MusterException#QUEUE_FULL}, or {@link
    *     MusterException#LIMIT_EXCEEDED} if the content is too large
    */
   public long add(byte[] content, String contentType) {
@@ -39,9 +45,9 @@ public final class WorkQueue {
               + " bytes, not "
               + content.length);
     }
-    Call call = Call.write("POST", place.path() + "/items", content.clone(), false);
-    return place
-        .change(call.withHeader("Content-Type", contentType), Precondition.none())
+    Call call = Call.write("POST", remote.path() + "/items", content.clone(), false);
+    return remote
+        .update(call.withHeader("Content-Type", contentType), Precondition.none())
         .number("id");
   }
 }

@@ -1,16 +1,16 @@
 package dev.muster.client;
 
 /**
- * What became of a write that was acknowledged: it is on the disks of a majority.
+ * The result of an acknowledged write, which is durable on a majority of the servers.
  *
- * @param revision that last modified the item; for a deletion, that deleted it
+ * @param revision the revision that last modified the item, or that deleted it
  */
 public record Written(Result result, long revision) {
-  /** What the write did. */
+  /** The effect of the write. */
   public enum Result {
     CREATED,
     REPLACED,
-    /** It was so already; nobody was woken. */
+    /** The item already had this content, so no watch was notified. */
     UNCHANGED,
     DELETED
   }

@@ -14,20 +14,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class CampaignTest extends CoordinatedTest implements CandidateListener {
+class CampaignTest extends SessionFixture implements CandidateListener {
   private static final String ELECTION = "/api/v1/namespaces/shop/elections/scheduler";
 
-  private final List<String> told = new CopyOnWriteArrayList<>();
+  private final List<String> events = new CopyOnWriteArrayList<>();
   private Session session;
 
   @Override
   public void elected(Held leadership) {
-    told.add("elected " + leadership.token());
+    events.add("elected " + leadership.token());
   }
 
   @Override
   public void lost() {
-    told.add("lost");
+    events.add("lost");
   }
 
   @BeforeEach
@@ -35,11 +35,11 @@ class CampaignTest extends CoordinatedTest implements CandidateListener {
     session = open();
   }
 
-  private static FakeServer.Told leads(long term) {
+  private static FakeServer.Response leads(long term) {
     return FakeServer.json(200, term, "{\"leads\":true,\"term\":" + term + "}");
   }
 
-  private static FakeServer.Told seen(long revision, String session, long term) {
+  private static FakeServer.Response election(long revision, String session, long term) {
     return FakeServer.json(
         200,
         revision,
@@ -53,129 +53,132 @@ class CampaignTest extends CoordinatedTest implements CandidateListener {
   }
 
   private Campaign elected(long term) throws InterruptedException {
-    server.tell(leads(term));
+    server.enqueue(leads(term));
     Campaign campaign = campaign();
-    awaitAsked("GET", "elections", 1);
-    tell("GET", "elections", seen(term, "a1", term));
-    awaitAsked("GET", "elections", 2);
+    awaitRequests("GET", "elections", 1);
+    respond("GET", "elections", election(term, "a1", term));
+    awaitRequests("GET", "elections", 2);
     return campaign;
   }
 
   @Test
-  void standsUntilItLeads() throws Exception {
+  void campaignsUntilElected() throws Exception {
     Campaign campaign = campaign();
-    FakeServer.Asked asked = server.asked(1);
-    assertEquals(ELECTION + "/candidates/a1?stay=true", asked.path());
-    assertEquals("{\"address\":\"a:1\"}", asked.body());
-    timer.pass(30_000 - 20_000);
-    server.tell(FakeServer.json(202, 20, "{\"leads\":false,\"position\":1}"));
-    awaitAsked("PUT", "candidates", 2);
+    FakeServer.Request request = server.awaitRequest(1);
+    assertEquals(ELECTION + "/candidates/a1?stay=true", request.path());
+    assertEquals("{\"address\":\"a:1\"}", request.body());
+    timer.jump(30_000 - 20_000);
+    server.enqueue(FakeServer.json(202, 20, "{\"leads\":false,\"position\":1}"));
+    awaitRequests("PUT", "candidates", 2);
     assertTrue(campaign.leadership().isEmpty());
-    server.tell(leads(21));
-    Await.until("elected", () -> told.equals(List.of("elected 21")));
+    server.enqueue(leads(21));
+    Await.until("elected", () -> events.equals(List.of("elected 21")));
     assertEquals(
         "shop/elections/scheduler=21", campaign.leadership().orElseThrow().fence().value());
     assertThrows(IllegalStateException.class, this::campaign);
   }
 
   @Test
-  void isToldWhenItIsForcedOutAndStandsAgain() throws Exception {
+  void rejoinsAfterForcedResignation() throws Exception {
     Campaign campaign = elected(21);
     Held first = campaign.leadership().orElseThrow();
-    tell("GET", "elections", seen(22, "b2", 22));
-    Await.until("lost", () -> told.equals(List.of("elected 21", "lost")));
+    respond("GET", "elections", election(22, "b2", 22));
+    Await.until("lost", () -> events.equals(List.of("elected 21", "lost")));
     assertFalse(first.isHeld());
-    awaitAsked("PUT", "candidates", 2);
-    tell("PUT", "candidates", leads(23));
-    Await.until("again", () -> told.equals(List.of("elected 21", "lost", "elected 23")));
+    awaitRequests("PUT", "candidates", 2);
+    respond("PUT", "candidates", leads(23));
+    Await.until("re-elected", () -> events.equals(List.of("elected 21", "lost", "elected 23")));
   }
 
   @Test
-  void whatIsSeenFromBeforeTheTermIsNoLoss() throws Exception {
-    server.tell(leads(21));
+  void ignoresLeaderFromBeforeItsTerm() throws Exception {
+    server.enqueue(leads(21));
     campaign();
-    awaitAsked("GET", "elections", 1);
-    tell("GET", "elections", seen(20, "b2", 19));
-    awaitAsked("GET", "elections", 2);
-    tell("GET", "elections", seen(21, "a1", 21));
-    awaitAsked("GET", "elections", 3);
-    assertEquals(List.of("elected 21"), told);
+    awaitRequests("GET", "elections", 1);
+    respond("GET", "elections", election(20, "b2", 19));
+    awaitRequests("GET", "elections", 2);
+    respond("GET", "elections", election(21, "a1", 21));
+    awaitRequests("GET", "elections", 3);
+    assertEquals(List.of("elected 21"), events);
   }
 
   @Test
   void resigningGoesToTheEndOfTheQueue() throws Exception {
     Campaign campaign = elected(21);
     CompletableFuture<?> resigning = CompletableFuture.runAsync(campaign::resign, threads);
-    awaitAsked("DELETE", "candidates/a1?token=21", 1);
-    assertEquals(1, asked("PUT", "candidates").size(), "not before that is done");
-    tell("DELETE", "candidates", done());
+    awaitRequests("DELETE", "candidates/a1?token=21", 1);
+    assertEquals(
+        1,
+        requests("PUT", "candidates").size(),
+        "must not rejoin before the resignation is acknowledged");
+    respond("DELETE", "candidates", ok());
     resigning.get();
-    awaitAsked("PUT", "candidates", 2);
-    Await.until("lost", () -> told.equals(List.of("elected 21", "lost")));
+    awaitRequests("PUT", "candidates", 2);
+    Await.until("lost", () -> events.equals(List.of("elected 21", "lost")));
   }
 
   @Test
   void closingResignsOrLeavesTheQueue() throws Exception {
     Campaign leading = elected(21);
     leading.close();
-    awaitAsked("DELETE", "candidates/a1?token=21", 1);
-    tell("DELETE", "candidates", done());
-    Await.until("lost", () -> told.equals(List.of("elected 21", "lost")));
-    assertEquals(1, asked("PUT", "candidates").size());
+    awaitRequests("DELETE", "candidates/a1?token=21", 1);
+    respond("DELETE", "candidates", ok());
+    Await.until("lost", () -> events.equals(List.of("elected 21", "lost")));
+    assertEquals(1, requests("PUT", "candidates").size());
 
     Campaign waiting = campaign();
-    awaitAsked("PUT", "candidates", 2);
+    awaitRequests("PUT", "candidates", 2);
     waiting.close();
-    awaitAsked("DELETE", "candidates", 2);
-    assertEquals(ELECTION + "/candidates/a1", asked("DELETE", "candidates").get(1).path());
+    awaitRequests("DELETE", "candidates", 2);
+    assertEquals(ELECTION + "/candidates/a1", requests("DELETE", "candidates").get(1).path());
   }
 
   @Test
-  void isLostWithItsSession() throws Exception {
+  void losesLeadershipWithSession() throws Exception {
     Campaign campaign = elected(21);
     server.always(FakeServer.hangUp());
     timer.advance(TTL_MILLIS);
     assertTrue(campaign.leadership().isEmpty());
-    Await.until("lost", () -> told.equals(List.of("elected 21", "lost")));
+    Await.until("lost", () -> events.equals(List.of("elected 21", "lost")));
     assertEquals(MusterException.UNKNOWN_SESSION, campaign.failure().orElseThrow().code());
-    int asked = asked("PUT", "candidates").size();
+    int requestCount = requests("PUT", "candidates").size();
     timer.advance(60_000);
-    assertEquals(asked, asked("PUT", "candidates").size());
+    assertEquals(requestCount, requests("PUT", "candidates").size());
   }
 
   @Test
-  void proclaimsNowOrOnceItLeads() throws Exception {
+  void publishesProclamationOnceElected() throws Exception {
     Campaign campaign = campaign();
-    awaitAsked("PUT", "candidates", 1);
+    awaitRequests("PUT", "candidates", 1);
     campaign.proclaim(Proclamation.of("a:2").withText("later"));
-    tell("PUT", "candidates", leads(21));
-    awaitAsked("PUT", "proclamation", 1);
-    FakeServer.Asked first = asked("PUT", "proclamation").get(0);
+    respond("PUT", "candidates", leads(21));
+    awaitRequests("PUT", "proclamation", 1);
+    FakeServer.Request first = requests("PUT", "proclamation").get(0);
     assertTrue(first.path().endsWith("/candidates/a1/proclamation?token=21"), first.path());
     assertEquals("{\"address\":\"a:2\",\"data\":\"later\"}", first.body());
     campaign.proclaim(Proclamation.none().withJson("{\"n\": [1, 2.5, null, true]}"));
-    assertEquals(1, asked("PUT", "proclamation").size(), "one after the other");
-    tell("PUT", "proclamation", done());
-    awaitAsked("PUT", "proclamation", 2);
+    assertEquals(1, requests("PUT", "proclamation").size(), "proclamations must be sequential");
+    respond("PUT", "proclamation", ok());
+    awaitRequests("PUT", "proclamation", 2);
     assertEquals(
-        "{\"data\":{\"n\":[1,2.5,null,true]}}", asked("PUT", "proclamation").get(1).body());
+        "{\"data\":{\"n\":[1,2.5,null,true]}}", requests("PUT", "proclamation").get(1).body());
   }
 
   @Test
-  void whatServersRefuseIsToldAndTriedAgain() throws Exception {
-    server.tell(FakeServer.problem(404, "unknown-namespace", ""));
+  void reportsAndRetriesRejection() throws Exception {
+    server.enqueue(FakeServer.problem(404, "unknown-namespace", ""));
     Campaign campaign = campaign();
-    Await.until("refused", () -> campaign.failure().isPresent());
+    Await.until("the rejection", () -> campaign.failure().isPresent());
     assertEquals("unknown-namespace", campaign.failure().orElseThrow().code());
-    Await.until("it pauses", () -> timer.delays().contains(51L));
-    server.tell(leads(21));
+    Await.until("a retry is scheduled", () -> timer.delays().contains(51L));
+    server.enqueue(leads(21));
     timer.advance(51);
-    Await.until("elected", () -> told.equals(List.of("elected 21")));
+    Await.until("elected", () -> events.equals(List.of("elected 21")));
     assertTrue(campaign.failure().isEmpty());
   }
 
   @Test
-  void whoFollowsIsToldOfEachLeader() throws Exception {
+  void watchReportsEachLeader() throws Exception {
     List<String> leaders = new CopyOnWriteArrayList<>();
     LeaderWatch watch =
         client.leaderOf(
@@ -184,21 +187,21 @@ class CampaignTest extends CoordinatedTest implements CandidateListener {
                 leaders.add(
                     leader.map(l -> l.session() + "@" + l.term() + l.proclamation()).orElse("-")));
     assertTrue(watch.isStale());
-    tell(
+    respond(
         "GET",
         "elections",
         FakeServer.json(200, 0, "{\"name\":\"scheduler\"}").with("Muster-Revision", "5"));
-    Await.until("nobody", () -> leaders.equals(List.of("-")));
-    awaitAsked("GET", "elections", 2);
-    assertEquals("\"0\"", asked("GET", "elections").get(1).header("If-None-Match"));
-    tell("GET", "elections", seen(21, "b2", 21));
+    Await.until("no leader", () -> leaders.equals(List.of("-")));
+    awaitRequests("GET", "elections", 2);
+    assertEquals("\"0\"", requests("GET", "elections").get(1).header("If-None-Match"));
+    respond("GET", "elections", election(21, "b2", 21));
     String first = "b2@21{\"address\":\"a:1\",\"data\":[1,\"x\"]}";
     Await.until("a leader", () -> leaders.equals(List.of("-", first)));
-    awaitAsked("GET", "elections", 3);
-    tell("GET", "elections", seen(22, "b2", 21)); // somebody else stands
-    awaitAsked("GET", "elections", 4);
-    tell("GET", "elections", seen(23, "c3", 23));
-    Await.until("the next", () -> leaders.size() == 3);
+    awaitRequests("GET", "elections", 3);
+    respond("GET", "elections", election(22, "b2", 21)); // Another candidate joined.
+    awaitRequests("GET", "elections", 4);
+    respond("GET", "elections", election(23, "c3", 23));
+    Await.until("the next leader", () -> leaders.size() == 3);
     Leader leader = watch.leader().orElseThrow();
     assertEquals("c3", leader.session());
     assertEquals("me", leader.owner());
@@ -208,7 +211,7 @@ class CampaignTest extends CoordinatedTest implements CandidateListener {
   }
 
   @Test
-  void proclamationsAreChecked() {
+  void validatesProclamations() {
     for (String json : List.of("", "{", "1,\"a\":2", "x")) {
       assertThrows(IllegalArgumentException.class, () -> Proclamation.none().withJson(json));
     }

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whoever drains an instance waits for this client, by its name, until it has confirmed. */
+/** The client's name, which servers use to track drain confirmations. */
 @Timeout(60)
 class ClientNameTest {
   @Test
-  void aWatchConfirmsUnderItsNameWhatItHandsOut() throws Exception {
+  void watchConfirmsRevisionUnderClientName() throws Exception {
     try (FakeServer server = new FakeServer();
         Muster client =
             Muster.builder()
@@ -25,31 +25,31 @@ class ClientNameTest {
                 .label("version", "2.1")
                 .build()) {
       ServiceWatch watch = client.watch("cart");
-      assertEquals("frontend-1", server.asked(0).header("Muster-Client"));
-      assertEquals("version=2.1,zone=eu-1a", server.asked(0).header("Muster-Labels"));
-      server.tell(FakeServer.json(200, 12, "{\"service\":\"cart\",\"instances\":[]}"));
-      FakeServer.Asked next = server.asked(1);
+      assertEquals("frontend-1", server.awaitRequest(0).header("Muster-Client"));
+      assertEquals("version=2.1,zone=eu-1a", server.awaitRequest(0).header("Muster-Labels"));
+      server.enqueue(FakeServer.json(200, 12, "{\"service\":\"cart\",\"instances\":[]}"));
+      FakeServer.Request next = server.awaitRequest(1);
       assertEquals("frontend-1", next.header("Muster-Client"));
       assertEquals("\"12\"", next.header("If-None-Match"));
-      assertEquals(12, watch.instances().revision(), "what it confirms it hands out by then");
+      assertEquals(12, watch.instances().revision(), "a confirmed list must already be in use");
       server.always(FakeServer.json(200, 13, "{\"service\":\"cart\",\"instances\":[]}"));
     }
   }
 
   @Test
-  void clientsMakeNamesOfTheirOwn() {
+  void generatesUniqueValidNames() {
     String name = ClientName.unique();
-    assertEquals(name, ClientName.checked(name));
+    assertEquals(name, ClientName.validate(name));
     assertNotEquals(name, ClientName.unique());
     assertTrue(
         ClientName.unique(null, "cart 7/".repeat(100)).startsWith("cart-7-cart-7-"), "the host");
-    ClientName.checked(ClientName.unique("cart 7/".repeat(100)));
+    ClientName.validate(ClientName.unique("cart 7/".repeat(100)));
     assertTrue(ClientName.unique(null, "").startsWith("java-"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "with space", "a/b", "ä"})
-  void aNameThatServersRefuseIsRefused(String name) {
+  void rejectsInvalidName(String name) {
     assertThrows(IllegalArgumentException.class, () -> Muster.builder().clientName(name));
   }
 }

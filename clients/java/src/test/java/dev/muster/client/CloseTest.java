@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Nobody waits for a client that is closed. With the client's own timer, which ends with it. */
+/** Closing the client ends all blocked calls. Uses the real timer, which stops with the client. */
 @Timeout(60)
 class CloseTest {
   private final FakeServer server = new FakeServer();
@@ -26,20 +26,20 @@ class CloseTest {
 
   private MusterException failureOf(Runnable call, int requests) throws InterruptedException {
     CompletableFuture<Void> running = CompletableFuture.runAsync(call);
-    server.asked(requests - 1);
+    server.awaitRequest(requests - 1);
     client.close();
     return (MusterException) assertThrows(ExecutionException.class, running::get).getCause();
   }
 
   @Test
-  void aReadThatAServerDoesNotAnswerEnds() throws Exception {
+  void failsPendingRead() throws Exception {
     MusterException failure = failureOf(() -> client.get("a"), 1);
     assertEquals(MusterException.CLOSED, failure.code());
     assertEquals(Outcome.NOT_DONE, failure.outcome());
   }
 
   @Test
-  void aWriteThatAServerDoesNotAnswerMayHaveHappened() throws Exception {
+  void failsPendingWriteWithUnknownOutcome() throws Exception {
     MusterException failure =
         failureOf(() -> client.put("a", "x", "text/plain", Precondition.none()), 1);
     assertEquals(MusterException.CLOSED, failure.code());
@@ -47,19 +47,19 @@ class CloseTest {
   }
 
   @Test
-  void whoPausesBeforeTheNextTryEnds() throws Exception {
+  void failsCallDuringBackoff() throws Exception {
     server.always(FakeServer.problem(503, "unavailable", "").with("Retry-After", "5"));
     assertEquals(MusterException.CLOSED, failureOf(() -> client.instances("cart"), 1).code());
   }
 
   @Test
-  void whoWaitsForTheNextPageEnds() throws Exception {
-    server.tell(FakeServer.json(200, 12, "{\"instances\":[],\"next\":\"c1\"}"));
+  void failsPendingPageRead() throws Exception {
+    server.enqueue(FakeServer.json(200, 12, "{\"instances\":[],\"next\":\"c1\"}"));
     assertEquals(MusterException.CLOSED, failureOf(() -> client.instances("cart"), 2).code());
   }
 
   @Test
-  void whoRegistersEnds() throws Exception {
+  void failsPendingRegistration() throws Exception {
     Instance instance = Instance.of("cart-1", "10.0.0.1", 8080);
     assertEquals(
         MusterException.CLOSED, failureOf(() -> client.register("cart", instance), 1).code());
@@ -67,20 +67,20 @@ class CloseTest {
 
   @Test
   void aRegistrationCanBeClosedAfterItsClient() throws Exception {
-    server.tell(
+    server.enqueue(
         FakeServer.json(201, 12, "{\"session\":\"7b\"}").with("Muster-Lease-Seconds", "0.1"));
     Registration registration = client.register("cart", Instance.of("cart-1", "10.0.0.1", 8080));
-    server.asked(1); // the renewal, which is not answered, so that nothing comes after it
+    server.awaitRequest(1); // The renewal gets no response, so it blocks later requests.
     client.close();
     registration.close();
     assertEquals(Registration.State.CLOSED, registration.state());
   }
 
   @Test
-  void nothingIsAskedOfAClosedClient() {
+  void closedClientSendsNoRequests() {
     client.close();
     assertThrows(IllegalStateException.class, () -> client.get("a"));
     assertThrows(IllegalStateException.class, () -> client.listen("a", config -> {}));
-    assertEquals(0, server.asked().size());
+    assertEquals(0, server.requests().size());
   }
 }

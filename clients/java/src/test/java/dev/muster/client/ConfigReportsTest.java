@@ -2,7 +2,7 @@ package dev.muster.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.client.FakeServer.Asked;
+import dev.muster.client.FakeServer.Request;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Timeout;
 /** Delivery reports for item listeners. */
 @Timeout(60)
 class ConfigReportsTest {
-  private static final FakeServer.Told KEPT = FakeServer.json(200, 8, "{}");
+  private static final FakeServer.Response ACKNOWLEDGED = FakeServer.json(200, 8, "{}");
 
   @Test
-  void tellsWhatListenersTookOverAndWhatTheyThrew() throws Exception {
+  void reportsListenerSuccessAndFailure() throws Exception {
     try (FakeServer server = new FakeServer();
         Muster client =
             Muster.builder()
@@ -29,19 +29,24 @@ class ConfigReportsTest {
               throw new IllegalStateException("no pool");
             }
           });
-      client.listen("a", config -> {}); // another one's success hides nothing
-      server.tellWhoever(Asked::isBatch, FakeServer.item(7, "good"));
-      awaitReport(server, "that it has it", "a?revision=7");
-      server.tellWhoever(Asked::isBatch, changed(9, "bad"));
+      // This listener's success must not hide the other's failure.
+      client.listen("a", config -> {});
+      server.respondTo(Request::isBatch, FakeServer.item(7, "good"));
+      awaitReport(server, "the success report", "a?revision=7");
+      server.respondTo(Request::isBatch, changed(9, "bad"));
       String failure = "a?revision=9&failed=java.lang.IllegalStateException%3A%20no%20pool";
-      awaitReport(server, "why, whoever else succeeds", failure);
-      Asked report = server.asked().stream().filter(ConfigReportsTest::isReport).findAny().get();
+      awaitReport(server, "the failure report", failure);
+      Request report =
+          server.requests().stream().filter(ConfigReportsTest::isReport).findAny().get();
       assertEquals("PUT cart-1", report.method() + " " + report.header("Muster-Client"));
-      server.tellNow(ConfigReportsTest::isReport, KEPT);
-      server.tellWhoever(Asked::isBatch, changed(12, "better"));
-      awaitReport(server, "and that it is well", "a?revision=12");
-      assertEquals(failure, reports(server).get(reports(server).size() - 2), "the last word");
-      server.always(KEPT);
+      server.tryRespondTo(ConfigReportsTest::isReport, ACKNOWLEDGED);
+      server.respondTo(Request::isBatch, changed(12, "better"));
+      awaitReport(server, "the recovery report", "a?revision=12");
+      assertEquals(
+          failure,
+          reports(server).get(reports(server).size() - 2),
+          "the last report for revision 9");
+      server.always(ACKNOWLEDGED);
     }
   }
 
@@ -50,16 +55,17 @@ class ConfigReportsTest {
     try (FakeServer server = new FakeServer();
         Muster client = Muster.connect(server.uri())) {
       client.listen("a", config -> {});
-      server.tellWhoever(Asked::isBatch, FakeServer.item(7, "good"));
+      server.respondTo(Request::isBatch, FakeServer.item(7, "good"));
       awaitReport(server, "the report", "a?revision=7");
-      Asked report = server.asked().stream().filter(ConfigReportsTest::isReport).findAny().get();
-      assertEquals(server.asked(0).header("Muster-Client"), report.header("Muster-Client"));
+      Request report =
+          server.requests().stream().filter(ConfigReportsTest::isReport).findAny().get();
+      assertEquals(server.awaitRequest(0).header("Muster-Client"), report.header("Muster-Client"));
     }
   }
 
-  /** A content is taken back before anybody was told that it came. */
+  /** A revision is rolled back before its report has been sent. */
   @Test
-  void theLastWordIsAboutWhatItHas() throws Exception {
+  void lastReportNamesCurrentRevision() throws Exception {
     AtomicInteger changes = new AtomicInteger();
     try (FakeServer server = new FakeServer();
         Muster client =
@@ -69,25 +75,25 @@ class ConfigReportsTest {
                 .clientName("cart-1")
                 .build()) {
       client.listen("a", config -> changes.incrementAndGet());
-      server.tellWhoever(Asked::isBatch, FakeServer.item(7, "good"));
-      Await.until("it speaks of the first", () -> reports(server).size() == 1);
-      server.tellWhoever(Asked::isBatch, changed(9, "bad"));
-      Await.until("it has the second", () -> changes.get() == 2);
-      server.tellWhoever(Asked::isBatch, FakeServer.polled(12, FakeServer.changed("a", 7, "good")));
-      Await.until("it has the first again", () -> changes.get() == 3);
+      server.respondTo(Request::isBatch, FakeServer.item(7, "good"));
+      Await.until("revision 7 is reported", () -> reports(server).size() == 1);
+      server.respondTo(Request::isBatch, changed(9, "bad"));
+      Await.until("revision 9 is delivered", () -> changes.get() == 2);
+      server.respondTo(Request::isBatch, FakeServer.batch(12, FakeServer.changed("a", 7, "good")));
+      Await.until("revision 7 is delivered again", () -> changes.get() == 3);
       Await.until(
-          "it speaks of the first again",
+          "revision 7 is reported again",
           () -> {
-            server.tellNow(ConfigReportsTest::isReport, KEPT);
-            List<String> said = reports(server);
-            return said.size() > 1 && said.get(said.size() - 1).equals("a?revision=7");
+            server.tryRespondTo(ConfigReportsTest::isReport, ACKNOWLEDGED);
+            List<String> sent = reports(server);
+            return sent.size() > 1 && sent.get(sent.size() - 1).equals("a?revision=7");
           });
-      server.always(KEPT);
+      server.always(ACKNOWLEDGED);
     }
   }
 
   @Test
-  void saysAgainWhatNoServerTookDown() throws Exception {
+  void retriesUnacknowledgedReport() throws Exception {
     ManualTimer timer = new ManualTimer();
     try (FakeServer server = new FakeServer();
         Muster client =
@@ -97,44 +103,45 @@ class ConfigReportsTest {
                 .clientName("cart-1")
                 .build()) {
       client.listen("a", config -> {});
-      server.tellWhoever(Asked::isBatch, FakeServer.item(7, "good"));
+      server.respondTo(Request::isBatch, FakeServer.item(7, "good"));
       Await.until(
-          "it gives up for a while",
+          "a retry is scheduled",
           () -> {
-            server.tellNow(ConfigReportsTest::isReport, FakeServer.problem(503, "unavailable", ""));
+            server.tryRespondTo(
+                ConfigReportsTest::isReport, FakeServer.problem(503, "unavailable", ""));
             timer.advance(100);
             return timer.delays().contains(Limits.REPORT_AGAIN_MILLIS);
           });
-      int asked = reports(server).size();
+      int requestCount = reports(server).size();
       timer.advance(Limits.REPORT_AGAIN_MILLIS);
-      Await.until("it says it again", () -> reports(server).size() > asked);
-      assertEquals("a?revision=7", reports(server).get(asked));
-      server.always(KEPT);
+      Await.until("the report is retried", () -> reports(server).size() > requestCount);
+      assertEquals("a?revision=7", reports(server).get(requestCount));
+      server.always(ACKNOWLEDGED);
     }
   }
 
-  private static void awaitReport(FakeServer server, String what, String report)
+  private static void awaitReport(FakeServer server, String description, String report)
       throws InterruptedException {
     Await.until(
-        what,
+        description,
         () -> {
-          server.tellNow(ConfigReportsTest::isReport, KEPT);
+          server.tryRespondTo(ConfigReportsTest::isReport, ACKNOWLEDGED);
           return reports(server).contains(report);
         });
   }
 
-  private static FakeServer.Told changed(long revision, String content) {
-    return FakeServer.polled(revision, FakeServer.changed("a", revision, content));
+  private static FakeServer.Response changed(long revision, String content) {
+    return FakeServer.batch(revision, FakeServer.changed("a", revision, content));
   }
 
-  private static boolean isReport(Asked asked) {
-    return asked.path().contains("/reports/");
+  private static boolean isReport(Request request) {
+    return request.path().contains("/reports/");
   }
 
   private static List<String> reports(FakeServer server) {
-    return server.asked().stream()
+    return server.requests().stream()
         .filter(ConfigReportsTest::isReport)
-        .map(asked -> asked.path().replaceFirst(".*/reports/", ""))
+        .map(request -> request.path().replaceFirst(".*/reports/", ""))
         .toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.codec.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -9,15 +10,15 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
 
-/** Somebody with curl, who knows nothing of the client. */
+/** Sends plain HTTP requests, bypassing the client under test. */
 public record Curl(URI server) {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   /**
-   * Sends it and answers whatever comes.
+   * Sends a request and returns the response, whatever its status.
    *
-   * @param headers names and values
+   * @param headers alternating names and values
    */
   public HttpResponse<String> send(String method, String path, String body, String... headers) {
     HttpRequest.Builder request =
@@ -37,11 +38,11 @@ public record Curl(URI server) {
   }
 
   public Map<String, Object> get(String path) {
-    HttpResponse<String> answer = send("GET", path, "");
+    HttpResponse<String> response = send("GET", path, "");
     try {
-      return Json.object(answer.body().getBytes(java.nio.charset.StandardCharsets.UTF_8));
+      return Json.object(response.body().getBytes(java.nio.charset.StandardCharsets.UTF_8));
     } catch (Json.MalformedException e) {
-      throw new AssertionError(answer.statusCode() + " " + answer.body(), e);
+      throw new AssertionError(response.statusCode() + " " + response.body(), e);
     }
   }
 }

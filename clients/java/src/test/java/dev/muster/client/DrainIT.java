@@ -28,9 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real servers that take the requests of many threads, balanced by {@link ServiceInstances#pick}:
- * one that was drained is sent none any more from the moment on that the drain is confirmed, though
- * some who send learn of it late.
+ * Many threads send requests to real backends chosen by {@link ServiceInstances#pick}. Once a drain
+ * is confirmed, the backend must get no more requests, even though one consumer is slow.
  */
 class DrainIT {
   private static final int BACKENDS = 4;
@@ -38,7 +37,7 @@ class DrainIT {
   private static final int CALLERS_EACH = 4;
   private static final int REQUESTS_EACH = 50;
 
-  /** So late one of the consumers is told: long enough to be sent to who is not waited for. */
+  /** The slow consumer's delay: long enough to hit a backend whose drain did not wait for it. */
   private static final long LATE_MILLIS = 500;
 
   private final HttpClient http =
@@ -50,7 +49,7 @@ class DrainIT {
   @TempDir private Path directory;
   private MusterNode node;
 
-  /** The id of the instance that nobody may pick any more; empty for none. */
+  /** The id of the instance that must not be picked, or empty. */
   private volatile String drained = "";
 
   private volatile boolean ended;
@@ -73,7 +72,7 @@ class DrainIT {
   }
 
   @Test
-  void nobodyIsSentRequestsOnceItsDrainIsConfirmed() throws Exception {
+  void drainedInstanceGetsNoRequests() throws Exception {
     List<Backend> backends = new ArrayList<>();
     Muster provider = client(node.uri());
     provider.createNamespace();
@@ -82,10 +81,10 @@ class DrainIT {
       backends.add(backend);
       provider.register("web", Instance.of(backend.id, "127.0.0.1", backend.port()));
     }
-    SlowLine line = new SlowLine(node.uri(), LATE_MILLIS);
-    toClose.add(line);
+    DelayingProxy proxy = new DelayingProxy(node.uri(), LATE_MILLIS);
+    toClose.add(proxy);
     for (int i = 0; i < CONSUMERS; i++) {
-      ServiceWatch watch = client(i == 0 ? line.uri() : node.uri()).watch("web");
+      ServiceWatch watch = client(i == 0 ? proxy.uri() : node.uri()).watch("web");
       Await.until("all are discovered", () -> watch.instances().instances().size() == BACKENDS);
       for (int j = 0; j < CALLERS_EACH; j++) {
         callers.add(new Caller(watch));
@@ -95,18 +94,18 @@ class DrainIT {
 
     for (Backend backend : backends) {
       awaitRequests(backend, "before its drain");
-      String answer = send(drain(backend).header("Prefer", "wait=30").PUT(nothing()));
+      String response = send(drain(backend).header("Prefer", "wait=30").PUT(noBody()));
       drained = backend.id;
-      assertTrue(answer.contains("\"drained\":true"), answer);
-      awaitOfEach(1); // those that were under way at that moment
+      assertTrue(response.contains("\"drained\":true"), response);
+      awaitRequestsPerCaller(1); // Let the in-flight requests finish.
       long before = backend.requests.get();
-      awaitOfEach(REQUESTS_EACH);
-      assertEquals(before, backend.requests.get(), backend.id + " was sent requests: " + answer);
+      awaitRequestsPerCaller(REQUESTS_EACH);
+      assertEquals(before, backend.requests.get(), backend.id + " was sent requests: " + response);
       assertEquals(List.of(), List.copyOf(violations));
 
       drained = "";
       send(drain(backend).DELETE());
-      awaitRequests(backend, "after its drain was taken back");
+      awaitRequests(backend, "after its drain was cancelled");
     }
     assertEquals(List.of(), List.copyOf(violations));
   }
@@ -116,8 +115,8 @@ class DrainIT {
     Await.until(backend.id + " is sent requests " + when, () -> backend.requests.get() > before);
   }
 
-  /** Waits until each caller has ended so many more requests, all but the first begun since. */
-  private void awaitOfEach(int requests) throws Exception {
+  /** Waits until each caller has finished this many more requests. */
+  private void awaitRequestsPerCaller(int requests) throws Exception {
     long[] until = callers.stream().mapToLong(caller -> caller.done.get() + requests).toArray();
     Await.until(
         requests + " requests of each caller; failed: " + violations,
@@ -139,16 +138,16 @@ class DrainIT {
   }
 
   private String send(HttpRequest.Builder request) throws Exception {
-    var answer = http.send(request.build(), BodyHandlers.ofString());
-    assertEquals(200, answer.statusCode(), answer.body());
-    return answer.body();
+    var response = http.send(request.build(), BodyHandlers.ofString());
+    assertEquals(200, response.statusCode(), response.body());
+    return response.body();
   }
 
-  private static HttpRequest.BodyPublisher nothing() {
+  private static HttpRequest.BodyPublisher noBody() {
     return HttpRequest.BodyPublishers.noBody();
   }
 
-  /** A server that counts what it is sent. */
+  /** A server that counts its requests. */
   private final class Backend {
     final String id;
     final AtomicLong requests = new AtomicLong();
@@ -179,7 +178,7 @@ class DrainIT {
     }
   }
 
-  /** Picks an instance and sends it a request, again and again. */
+  /** Repeatedly picks an instance and sends it a request. */
   private final class Caller extends Thread {
     final AtomicLong done = new AtomicLong();
     private final ServiceWatch watch;
@@ -192,7 +191,8 @@ class DrainIT {
     @Override
     public void run() {
       while (!ended) {
-        String forbidden = drained; // read first: whoever is picked then must not be this one
+        // Read before picking, so that the pick follows the confirmation.
+        String forbidden = drained;
         Instance instance = watch.instances().pick(ThreadLocalRandom.current()).orElseThrow();
         if (instance.id().equals(forbidden)) {
           violations.add(forbidden + " was picked after its drain was confirmed");
@@ -204,7 +204,7 @@ class DrainIT {
                   .statusCode();
           assertEquals(204, status);
         } catch (Exception | AssertionError failed) {
-          violations.add(instance.id() + " did not answer: " + failed);
+          violations.add(instance.id() + " did not respond: " + failed);
         }
         done.incrementAndGet();
       }

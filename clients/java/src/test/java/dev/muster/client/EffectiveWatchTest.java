@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.muster.client.FakeServer.Told;
+import dev.muster.client.FakeServer.Response;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The wire behaviour of an effective configuration watch. */
 @Timeout(60)
-class EffectiveWatchTest extends ServedTest {
+class EffectiveWatchTest extends ClientFixture {
   private final List<String> accepted = new CopyOnWriteArrayList<>();
 
   private EffectiveWatch watch() {
@@ -26,7 +26,7 @@ class EffectiveWatchTest extends ServedTest {
         });
   }
 
-  private static Told version(long clusterRevision, long itemRevision, String retries) {
+  private static Response version(long clusterRevision, long itemRevision, String retries) {
     String json =
         """
         {"layers":[{"item":"a.yaml","revision":%d}],"ignored":[],
@@ -35,17 +35,18 @@ class EffectiveWatchTest extends ServedTest {
         .with("ETag", "\"v" + itemRevision + "\"");
   }
 
-  private void respond(String expectedTag, Told response) throws InterruptedException {
-    server.tellWhoever(
-        asked ->
-            asked.method().equals("GET")
-                && Objects.equals(expectedTag, asked.header("If-None-Match")),
+  private void respond(String expectedEtag, Response response) throws InterruptedException {
+    server.respondTo(
+        request ->
+            request.method().equals("GET")
+                && Objects.equals(expectedEtag, request.header("If-None-Match")),
         response);
   }
 
   private void expectReport(String query) throws InterruptedException {
-    server.tellWhoever(
-        asked -> asked.path().endsWith("/reports/a.yaml?" + query), FakeServer.json(200, 1, "{}"));
+    server.respondTo(
+        request -> request.path().endsWith("/reports/a.yaml?" + query),
+        FakeServer.json(200, 1, "{}"));
   }
 
   @Test
@@ -60,7 +61,7 @@ class EffectiveWatchTest extends ServedTest {
     assertEquals(List.of("3", "3"), accepted);
     assertEquals(
         "/api/v1/namespaces/shop/effective/cart?resolve=false&profile=prod,eu",
-        server.asked(0).path());
+        server.awaitRequest(0).path());
   }
 
   @Test
@@ -102,9 +103,9 @@ class EffectiveWatchTest extends ServedTest {
 
   @Test
   void startsOnStableIfACanaryIncludesAForbiddenItem() throws Exception {
-    server.tell(FakeServer.problem(403, "not-allowed", ""), version(9, 7, "3"));
+    server.enqueue(FakeServer.problem(403, "not-allowed", ""), version(9, 7, "3"));
     watch().ready().get();
-    assertEquals(server.asked(0).path() + "&rollouts=false", server.asked(1).path());
+    assertEquals(server.awaitRequest(0).path() + "&rollouts=false", server.awaitRequest(1).path());
     assertEquals(List.of("3"), accepted);
   }
 

@@ -21,13 +21,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A server that answers what it was told to, in that order, and what it was told last from then on;
- * and remembers what it was asked. Requests for which nothing is told wait until something is. What
- * it is told of an item it tells a poll for many items of each of them, in the form of such polls.
+ * A scripted HTTP server that records its requests. It sends the queued responses in order, then
+ * the default response. A request with neither waits until one is provided. An item response to a
+ * batch poll is converted to the batch format and applied to every polled item.
  */
 final class FakeServer implements AutoCloseable {
-  /** What it was asked. */
-  record Asked(String method, String path, Headers headers, String body) {
+  /** A recorded request. */
+  record Request(String method, String path, Headers headers, String body) {
     private static final Pattern ITEM =
         Pattern.compile("\"name\":\"([^\"]*)\",\"revision\":(\\d+)");
 
@@ -39,7 +39,7 @@ final class FakeServer implements AutoCloseable {
       return path.equals("/api/v1/poll");
     }
 
-    /** The items that a poll for many asks for, with the revisions that it has. */
+    /** Returns the items and revisions in a batch poll. */
     Map<String, Long> items() {
       Map<String, Long> items = new TreeMap<>();
       ITEM.matcher(body).results().forEach(m -> items.put(m.group(1), Long.valueOf(m.group(2))));
@@ -47,30 +47,30 @@ final class FakeServer implements AutoCloseable {
     }
   }
 
-  /** What it shall answer; status 0 closes the connection without an answer. */
-  record Told(int status, Map<String, String> headers, String body) {
-    Told with(String name, String value) {
+  /** A scripted response. Status 0 closes the connection without responding. */
+  record Response(int status, Map<String, String> headers, String body) {
+    Response with(String name, String value) {
       Map<String, String> more = new TreeMap<>(headers);
       more.put(name, value);
-      return new Told(status, more, body);
+      return new Response(status, more, body);
     }
 
-    /** The same in the form that was asked for. */
-    Told to(Asked asked) {
+    /** Converts an item response to the batch format if the request is a batch poll. */
+    Response adaptTo(Request request) {
       String tag = headers.getOrDefault("ETag", "").replace("\"", "");
-      if (!asked.isBatch() || tag.isEmpty() || "application/json".equals(type())) {
+      if (!request.isBatch() || tag.isEmpty() || "application/json".equals(type())) {
         return this;
       }
       List<String> changed = new ArrayList<>();
-      asked
+      request
           .items()
           .forEach(
               (name, revision) -> {
                 if (status != 304 && revision != Long.parseLong(tag)) {
-                  changed.add(status == 404 ? gone(name) : changed(name, tag, type(), body));
+                  changed.add(status == 404 ? deletedItem(name) : changed(name, tag, type(), body));
                 }
               });
-      return polled(Long.parseLong(headers.get("Muster-Revision")), false, changed);
+      return batch(Long.parseLong(headers.get("Muster-Revision")), false, changed);
     }
 
     private String type() {
@@ -78,16 +78,16 @@ final class FakeServer implements AutoCloseable {
     }
   }
 
-  private record Waiting(Asked asked, CompletableFuture<Told> answer) {}
+  private record PendingRequest(Request requests, CompletableFuture<Response> response) {}
 
   private static final int BACKLOG = 1_024;
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final HttpServer server;
-  private final Queue<Told> told = new ArrayDeque<>();
-  private final Queue<Waiting> waiting = new ArrayDeque<>();
-  private final List<Asked> asked = new ArrayList<>();
-  private Told always;
+  private final Queue<Response> queued = new ArrayDeque<>();
+  private final Queue<PendingRequest> waiting = new ArrayDeque<>();
+  private final List<Request> requests = new ArrayList<>();
+  private Response always;
 
   FakeServer() {
     try {
@@ -105,9 +105,9 @@ final class FakeServer implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  /** Content of an item. */
-  static Told item(long revision, String content) {
-    return new Told(
+  /** Creates a response with an item's content. */
+  static Response item(long revision, String content) {
+    return new Response(
         200,
         Map.of(
             "ETag", "\"" + revision + "\"",
@@ -116,8 +116,8 @@ final class FakeServer implements AutoCloseable {
         content);
   }
 
-  static Told json(int status, long revision, String json) {
-    return new Told(
+  static Response json(int status, long revision, String json) {
+    return new Response(
         status,
         Map.of(
             "ETag", "\"" + revision + "\"",
@@ -126,8 +126,8 @@ final class FakeServer implements AutoCloseable {
         json);
   }
 
-  /** An answer to a poll for many items. */
-  static Told polled(long revision, boolean more, List<String> changed) {
+  /** Creates a response to a batch poll. */
+  static Response batch(long revision, boolean more, List<String> changed) {
     return json(
         200,
         revision,
@@ -135,8 +135,8 @@ final class FakeServer implements AutoCloseable {
             .formatted(revision, String.join(",", changed), more));
   }
 
-  static Told polled(long revision, String... changed) {
-    return polled(revision, false, List.of(changed));
+  static Response batch(long revision, String... changed) {
+    return batch(revision, false, List.of(changed));
   }
 
   private static String changed(String item, String revision, String type, String content) {
@@ -149,111 +149,118 @@ final class FakeServer implements AutoCloseable {
     return changed(item, "" + revision, "text/plain", content);
   }
 
-  static String gone(String item) {
+  static String deletedItem(String item) {
     return "{\"namespace\":\"default\",\"name\":\"%s\",\"revision\":0,\"deleted\":true}"
         .formatted(item);
   }
 
-  static Told unchanged(long etag, long revision) {
-    return new Told(304, Map.of("ETag", "\"" + etag + "\"", "Muster-Revision", "" + revision), "");
+  static Response unchanged(long etag, long revision) {
+    return new Response(
+        304, Map.of("ETag", "\"" + etag + "\"", "Muster-Revision", "" + revision), "");
   }
 
-  static Told problem(int status, String code, String more) {
-    return new Told(
+  static Response problem(int status, String code, String more) {
+    return new Response(
         status,
         Map.of("Content-Type", "application/problem+json"),
-        "{\"status\":" + status + ",\"code\":\"" + code + "\",\"detail\":\"told so\"" + more + "}");
+        "{\"status\":"
+            + status
+            + ",\"code\":\""
+            + code
+            + "\",\"detail\":\"scripted error\""
+            + more
+            + "}");
   }
 
-  static Told hangUp() {
-    return new Told(0, Map.of(), "");
+  static Response hangUp() {
+    return new Response(0, Map.of(), "");
   }
 
-  /** The next answers. */
-  synchronized FakeServer tell(Told... answers) {
-    for (Told answer : answers) {
-      Waiting waiter = waiting.poll();
-      if (waiter == null) {
-        told.add(answer);
+  /** Queues responses for the waiting and next requests. */
+  synchronized FakeServer enqueue(Response... responses) {
+    for (Response response : responses) {
+      PendingRequest pending = waiting.poll();
+      if (pending == null) {
+        queued.add(response);
       } else {
-        waiter.answer.complete(answer);
+        pending.response.complete(response);
       }
     }
     return this;
   }
 
-  /** The answer to the first request of this kind that waits, now or as soon as one does. */
-  void tellWhoever(Predicate<Asked> isMeant, Told answer) throws InterruptedException {
-    Await.until("a request to be told " + answer, () -> tellNow(isMeant, answer));
+  /** Waits for a matching request and responds to it. */
+  void respondTo(Predicate<Request> matches, Response response) throws InterruptedException {
+    Await.until("a request to respond to with " + response, () -> tryRespondTo(matches, response));
   }
 
-  /** The answer to the first request of this kind that waits now; whether one does. */
-  synchronized boolean tellNow(Predicate<Asked> isMeant, Told answer) {
-    for (Waiting waiter : waiting) {
-      if (isMeant.test(waiter.asked)) {
-        waiting.remove(waiter);
-        return waiter.answer.complete(answer);
+  /** Responds to the first matching request that is waiting, and returns whether there was one. */
+  synchronized boolean tryRespondTo(Predicate<Request> matches, Response response) {
+    for (PendingRequest pending : waiting) {
+      if (matches.test(pending.requests)) {
+        waiting.remove(pending);
+        return pending.response.complete(response);
       }
     }
     return false;
   }
 
-  /** The answer whenever nothing else is told. */
-  synchronized FakeServer always(Told answer) {
-    always = answer;
-    waiting.forEach(waiter -> waiter.answer.complete(answer));
+  /** Sets the default response, which is sent when the queue is empty. */
+  synchronized FakeServer always(Response response) {
+    always = response;
+    waiting.forEach(pending -> pending.response.complete(response));
     waiting.clear();
     return this;
   }
 
-  /** All that it was asked so far. */
-  synchronized List<Asked> asked() {
-    return List.copyOf(asked);
+  /** Returns all requests so far. */
+  synchronized List<Request> requests() {
+    return List.copyOf(requests);
   }
 
-  Asked asked(int index) throws InterruptedException {
-    Await.until("request " + index + " of " + uri(), () -> asked().size() > index);
-    return asked().get(index);
+  Request awaitRequest(int index) throws InterruptedException {
+    Await.until("request " + index + " of " + uri(), () -> requests().size() > index);
+    return requests().get(index);
   }
 
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-      Asked request =
-          new Asked(
+      Request request =
+          new Request(
               exchange.getRequestMethod(),
               exchange.getRequestURI().toString(),
               exchange.getRequestHeaders(),
               body);
-      Told answer = next(request).join().to(request);
-      if (answer.status == 0) {
-        throw new IOException("hang up, as told");
+      Response response = next(request).join().adaptTo(request);
+      if (response.status == 0) {
+        throw new IOException("scripted disconnect");
       }
-      answer.headers.forEach(exchange.getResponseHeaders()::set);
-      byte[] bytes = answer.body.getBytes(StandardCharsets.UTF_8);
-      exchange.sendResponseHeaders(answer.status, bytes.length == 0 ? -1 : bytes.length);
+      response.headers.forEach(exchange.getResponseHeaders()::set);
+      byte[] bytes = response.body.getBytes(StandardCharsets.UTF_8);
+      exchange.sendResponseHeaders(response.status, bytes.length == 0 ? -1 : bytes.length);
       if (bytes.length > 0) {
         exchange.getResponseBody().write(bytes);
       }
     }
   }
 
-  private synchronized CompletableFuture<Told> next(Asked request) {
-    asked.add(request);
-    Told answer = told.isEmpty() ? always : told.poll();
-    if (answer != null) {
-      return CompletableFuture.completedFuture(answer);
+  private synchronized CompletableFuture<Response> next(Request request) {
+    requests.add(request);
+    Response response = queued.isEmpty() ? always : queued.poll();
+    if (response != null) {
+      return CompletableFuture.completedFuture(response);
     }
-    Waiting waiter = new Waiting(request, new CompletableFuture<>());
-    waiting.add(waiter);
-    return waiter.answer;
+    PendingRequest pending = new PendingRequest(request, new CompletableFuture<>());
+    waiting.add(pending);
+    return pending.response;
   }
 
   @Override
   public void close() {
     server.stop(0);
     synchronized (this) {
-      waiting.forEach(waiter -> waiter.answer.complete(hangUp()));
+      waiting.forEach(pending -> pending.response.complete(hangUp()));
     }
     threads.shutdown();
   }

@@ -2,8 +2,8 @@ package dev.muster.client;
 
 import java.util.random.RandomGenerator;
 
-/** Dice that always show the same share of what is possible. */
-record FixedRandom(double share) implements RandomGenerator {
+/** A generator that always returns the same fraction of the requested range. */
+record FixedRandom(double fraction) implements RandomGenerator {
   @Override
   public long nextLong() {
     return 0;
@@ -11,16 +11,16 @@ record FixedRandom(double share) implements RandomGenerator {
 
   @Override
   public int nextInt(int bound) {
-    return (int) (bound * share);
+    return (int) (bound * fraction);
   }
 
   @Override
   public long nextLong(long bound) {
-    return (long) (bound * share);
+    return (long) (bound * fraction);
   }
 
   @Override
   public double nextDouble() {
-    return share;
+    return fraction;
   }
 }

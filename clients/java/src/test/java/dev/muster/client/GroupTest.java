@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.client.internal.cache.ResourceSnapshot;
+import dev.muster.client.internal.codec.Texts;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,29 +14,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class GroupTest extends CoordinatedTest {
+class GroupTest extends SessionFixture {
   private static String member(String id, long joined, String data) {
     return "{\"id\":\"%s\",\"session\":\"a1\",\"data\":%s,\"joinedRevision\":%d}"
         .formatted(id, data, joined);
   }
 
-  private static FakeServer.Told group(long revision, String next, String... members) {
+  private static FakeServer.Response group(long revision, String next, String... members) {
     return FakeServer.json(
         200,
         revision,
         "{\"name\":\"workers\",\"members\":[%s]%s}".formatted(String.join(",", members), next));
   }
 
-  // ---- joining
-
   @Test
-  void aSessionJoinsSaysSomethingElseAndLeaves() {
+  void joinsUpdatesAndLeaves() {
     Session session = open();
-    server.tell(done());
+    server.enqueue(ok());
     Membership membership = session.join("workers", "w 1", "{\"shards\":[1,2]}");
-    server.tell(done());
+    server.enqueue(ok());
     membership.say("null");
-    server.tell(done());
+    server.enqueue(ok());
     membership.close();
     membership.close();
     String path = "/api/v1/namespaces/shop/groups/workers/members/w%201 ";
@@ -43,52 +43,52 @@ class GroupTest extends CoordinatedTest {
             "PUT " + path + "{\"session\":\"a1\",\"data\":{\"shards\":[1,2]}}",
             "PUT " + path + "{\"session\":\"a1\",\"data\":null}",
             "DELETE " + path),
-        server.asked().stream()
+        server.requests().stream()
             .skip(1)
-            .map(asked -> asked.method() + " " + asked.path() + " " + asked.body())
+            .map(request -> request.method() + " " + request.path() + " " + request.body())
             .toList());
-    assertEquals("s3", server.asked().get(1).header("Muster-Session-Secret"));
+    assertEquals("s3", server.requests().get(1).header("Muster-Session-Secret"));
     assertThrows(IllegalStateException.class, () -> membership.say("1"));
   }
 
   @Test
-  void whatIsRefusedIsTold() {
+  void rejectsTakenIdAndInvalidJson() {
     Session session = open();
-    server.tell(refused("member-taken"));
+    server.enqueue(rejected("member-taken"));
     assertEquals(
         MusterException.MEMBER_TAKEN,
         assertThrows(MusterException.class, () -> session.join("workers", "w1", "1")).code());
     for (String wrong : List.of("", "{", "1,\"x\":2", "1}")) {
       assertThrows(IllegalArgumentException.class, () -> session.join("workers", "w1", wrong));
     }
-    assertEquals(2, server.asked().size());
+    assertEquals(2, server.requests().size());
   }
 
   @Test
-  void whoCouldNotTellThatItHasJoinedLeaves() throws Exception {
+  void leavesAfterJoinWithUnknownOutcome() throws Exception {
     Session session = open();
     CompletableFuture<?> joining =
         CompletableFuture.supplyAsync(() -> session.join("workers", "w1", "1"), threads);
-    awaitAsked("PUT", "members", 1);
-    Await.until("it waits", () -> timer.delays().contains(Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT));
+    awaitRequests("PUT", "members", 1);
+    Await.until(
+        "the call is waiting",
+        () -> timer.delays().contains(Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT));
     timer.advance(Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT);
     ExecutionException failure = assertThrows(ExecutionException.class, joining::get);
     assertEquals(MusterException.UNAVAILABLE, ((MusterException) failure.getCause()).code());
-    assertEquals(List.of(), asked("DELETE", "members"), "it would join after that");
+    assertEquals(List.of(), requests("DELETE", "members"), "the leave must not overtake the join");
     Await.until(
-        "it was told and leaves",
+        "the leave follows the join",
         () -> {
-          server.tellNow(asked -> asked.path().contains("members"), done());
+          server.tryRespondTo(request -> request.path().contains("members"), ok());
           timer.advance(10);
-          return !asked("DELETE", "members").isEmpty();
+          return !requests("DELETE", "members").isEmpty();
         });
   }
 
-  // ---- looking
-
   @Test
   void aGroupIsReadInPages() {
-    server.tell(
+    server.enqueue(
         group(40, ",\"next\":\"c/1\"", member("w1", 30, "\"x\"")),
         group(40, "", member("w2", 20, "{\"a\":[1,null]}")));
     Group group = client.group("workers");
@@ -98,14 +98,14 @@ class GroupTest extends CoordinatedTest {
         group.members());
     assertEquals("w2", group.oldest().orElseThrow().id());
     assertEquals(40, group.revision());
-    assertTrue(server.asked().get(1).path().endsWith("/groups/workers?limit=1000&cursor=c%2F1"));
+    assertTrue(server.requests().get(1).path().endsWith("/groups/workers?limit=1000&cursor=c%2F1"));
   }
 
   @Test
-  void membersThatAreNoneMakeItNoAnswer() {
+  void rejectsMalformedMembers() {
     for (String wrong : List.of("null", "1", "[]")) {
-      byte[] answer = Texts.utf8("{\"members\":[" + wrong + "]}");
-      Snapshot snapshot = new Snapshot(40, 40, "application/json", answer);
+      byte[] response = Texts.utf8("{\"members\":[" + wrong + "]}");
+      ResourceSnapshot snapshot = new ResourceSnapshot(40, 40, "application/json", response);
       assertEquals(
           MusterException.INVALID_ANSWER,
           assertThrows(MusterException.class, () -> Group.members(snapshot)).code());
@@ -113,32 +113,32 @@ class GroupTest extends CoordinatedTest {
   }
 
   @Test
-  void aGroupIsFollowed() throws Exception {
-    List<String> told = new CopyOnWriteArrayList<>();
+  void watchesMembers() throws Exception {
+    List<String> events = new CopyOnWriteArrayList<>();
     GroupWatch watch =
         client.watchGroup(
             "workers",
             new GroupListener() {
               @Override
               public void changed(Group group) {
-                told.add(group.members().stream().map(Member::id).toList().toString());
+                events.add(group.members().stream().map(Member::id).toList().toString());
               }
 
               @Override
               public void staleness(Group group) {
-                told.add("stale " + group.isStale());
+                events.add("stale " + group.isStale());
               }
             });
     assertTrue(watch.group().isStale());
-    server.tell(group(0, ""));
-    Await.until("nobody is there", () -> told.equals(List.of("[]")));
-    server.asked(1);
-    server.tell(group(41, "", member("w1", 41, "1")));
-    Await.until("one has come", () -> told.equals(List.of("[]", "[w1]")));
+    server.enqueue(group(0, ""));
+    Await.until("an empty group", () -> events.equals(List.of("[]")));
+    server.awaitRequest(1);
+    server.enqueue(group(41, "", member("w1", 41, "1")));
+    Await.until("a member joined", () -> events.equals(List.of("[]", "[w1]")));
     assertEquals(1, watch.group().members().size());
-    server.asked(2);
-    server.tell(FakeServer.problem(503, "unavailable", ""));
-    Await.until("nobody answers", () -> told.equals(List.of("[]", "[w1]", "stale true")));
+    server.awaitRequest(2);
+    server.enqueue(FakeServer.problem(503, "unavailable", ""));
+    Await.until("the outage is detected", () -> events.equals(List.of("[]", "[w1]", "stale true")));
     watch.close();
   }
 }

@@ -5,15 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.client.Registration.State;
+import dev.muster.client.internal.codec.Texts;
+import dev.muster.client.internal.concurrent.Timer;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What instances say of themselves, what is known of them, and which of them are asked for. */
+/** Instance fields, server-reported status, health reports and selections. */
 @Timeout(60)
-class InstanceTest extends ServedTest {
+class InstanceTest extends ClientFixture {
   private static final Instance CART =
       Instance.of("cart-1", "10.0.0.1", 8080)
           .withPort("grpc", 9090, "grpc")
@@ -23,27 +25,27 @@ class InstanceTest extends ServedTest {
           .withVersion("2.1 \"beta\"")
           .withGrace(Duration.ofSeconds(60));
 
-  private static FakeServer.Told told(int status) {
+  private static FakeServer.Response leaseResponse(int status) {
     return FakeServer.json(status, 12, "{\"session\":\"7b\"}").with("Muster-Lease-Seconds", "15");
   }
 
-  private static FakeServer.Told heldBack() {
+  private static FakeServer.Response heldBack() {
     return FakeServer.json(200, 12, "{\"session\":\"7b\",\"heldBackSeconds\":60}")
         .with("Muster-Lease-Seconds", "15");
   }
 
   private Registration register(int status) {
-    server.tell(told(status));
+    server.enqueue(leaseResponse(status));
     return client.register("cart", CART);
   }
 
-  /** Lets the time until the next heartbeat pass: a third of 15 s, less half of the jitter. */
-  private void untilTheNextBeat() throws InterruptedException {
-    pass(4_750);
+  /** Advances to the next heartbeat: a third of 15 s, minus half of the jitter. */
+  private void advanceToNextHeartbeat() throws InterruptedException {
+    advanceToTask(4_750);
   }
 
-  private void pass(long millis) throws InterruptedException {
-    Await.until("a beat is due in " + millis, () -> timer.delays().contains(millis));
+  private void advanceToTask(long millis) throws InterruptedException {
+    Await.until("a heartbeat is due in " + millis, () -> timer.delays().contains(millis));
     timer.advance(millis);
   }
 
@@ -52,16 +54,14 @@ class InstanceTest extends ServedTest {
   }
 
   private Instance read(String instance) {
-    server.tell(FakeServer.json(200, 12, list(instance)));
+    server.enqueue(FakeServer.json(200, 12, list(instance)));
     return client.instances("cart").instances().get(0);
   }
 
-  // ---- what they say of themselves
-
   @Test
-  void allThatAnInstanceSaysIsSentAndReadBack() {
+  void roundTripsAllFields() {
     register(201);
-    String body = server.asked().get(0).body();
+    String body = server.requests().get(0).body();
     assertEquals(
         "{\"address\":\"10.0.0.1\",\"port\":8080,\"ports\":[{\"name\":\"grpc\",\"port\":9090,"
             + "\"protocol\":\"grpc\"},{\"name\":\"admin\",\"port\":9091}],\"weight\":1,"
@@ -77,90 +77,89 @@ class InstanceTest extends ServedTest {
     assertEquals(OptionalInt.empty(), CART.port("https"));
   }
 
-  // ---- what is known of them
-
-  private static String standing(String standing) {
-    return "{\"id\":\"a\"," + standing + "\"address\":\"10.0.0.1\",\"port\":8080}";
+  private static String instanceJson(String statusFields) {
+    return "{\"id\":\"a\"," + statusFields + "\"address\":\"10.0.0.1\",\"port\":8080}";
   }
 
   @Test
-  void whatTheServersKnowOfItIsTold() {
+  void decodesServerReportedStatus() {
     Instance plain = Instance.of("a", "10.0.0.1", 8080).withTtl(Duration.ZERO);
-    Instance kept =
+    Instance protectedInstance =
         read(
-            standing(
+            instanceJson(
                 "\"health\":\"critical\",\"kept\":true,\"draining\":true,"
                     + "\"drainingSinceMillis\":1788000000000,\"maintenance\":\"new disk\","));
-    assertEquals(new Standing(Health.CRITICAL, true, true, "new disk"), kept.standing());
-    assertEquals(plain, kept.withoutStanding());
-    assertEquals(Health.WARNING, read(standing("\"health\":\"warning\",")).standing().health());
+    assertEquals(
+        new Standing(Health.CRITICAL, true, true, "new disk"), protectedInstance.standing());
+    assertEquals(plain, protectedInstance.withoutStanding());
+    assertEquals(Health.WARNING, read(instanceJson("\"health\":\"warning\",")).standing().health());
   }
 
   @Test
-  void serversThatTellNothingListWhatPasses() {
-    assertEquals(Standing.PASSING, read(standing("")).standing());
+  void missingHealthMeansPassing() {
+    assertEquals(Standing.PASSING, read(instanceJson("")).standing());
   }
 
   @Test
-  void aHealthThatIsNotKnownYetIsNotTakenForAGoodOne() {
-    assertEquals(Health.CRITICAL, read(standing("\"health\":\"fine\",")).standing().health());
+  void unknownHealthMeansCritical() {
+    assertEquals(Health.CRITICAL, read(instanceJson("\"health\":\"fine\",")).standing().health());
   }
-
-  // ---- how they say that they do
 
   @Test
   void aReportIsSentAtOnceAndOnlyWhenItIsNew() throws Exception {
     Registration registration = register(201);
-    server.always(told(200));
+    server.always(leaseResponse(200));
     registration.report(Health.WARNING, "queue is 80 % full");
-    pass(0);
-    assertTrue(server.asked(1).path().endsWith("/cart-1/lease"));
-    assertEquals("{\"status\":\"warn\",\"output\":\"queue is 80 % full\"}", server.asked(1).body());
-    assertEquals("application/json", server.asked(1).header("Content-Type"));
+    advanceToTask(0);
+    assertTrue(server.awaitRequest(1).path().endsWith("/cart-1/lease"));
+    assertEquals(
+        "{\"status\":\"warn\",\"output\":\"queue is 80 % full\"}", server.awaitRequest(1).body());
+    assertEquals("application/json", server.awaitRequest(1).header("Content-Type"));
 
-    Await.until("heard", () -> timer.delays().contains(4_750L));
+    Await.until("the heartbeat is acknowledged", () -> timer.delays().contains(4_750L));
     registration.report(Health.WARNING, "queue is 90 % full");
-    assertFalse(timer.delays().contains(0L), "the same again is no news");
-    untilTheNextBeat();
-    assertEquals("", server.asked(2).body());
+    assertFalse(timer.delays().contains(0L), "an unchanged status needs no early heartbeat");
+    advanceToNextHeartbeat();
+    assertEquals("", server.awaitRequest(2).body());
 
-    Await.until("heard", () -> timer.delays().contains(4_750L));
+    Await.until("the heartbeat is acknowledged", () -> timer.delays().contains(4_750L));
     registration.report(Health.PASSING, "");
-    pass(0);
-    assertEquals("{\"status\":\"pass\"}", server.asked(3).body());
+    advanceToTask(0);
+    assertEquals("{\"status\":\"pass\"}", server.awaitRequest(3).body());
   }
 
   @Test
-  void aReportThatIsNotBelievedYetIsRepeatedWithTheHeartbeats() throws Exception {
+  void repeatsReportDuringFlapDamping() throws Exception {
     Registration registration = register(201);
-    server.tell(told(200), heldBack(), heldBack(), told(200), told(200));
+    server.enqueue(
+        leaseResponse(200), heldBack(), heldBack(), leaseResponse(200), leaseResponse(200));
     registration.report(Health.CRITICAL, "no database");
-    pass(0);
-    Await.until("heard", () -> timer.delays().contains(4_750L));
+    advanceToTask(0);
+    Await.until("the heartbeat is acknowledged", () -> timer.delays().contains(4_750L));
     registration.report(Health.PASSING, "");
-    pass(0);
+    advanceToTask(0);
     for (int i = 2; i <= 4; i++) {
-      assertEquals("{\"status\":\"pass\"}", server.asked(i).body(), "beat " + i);
-      untilTheNextBeat();
+      assertEquals("{\"status\":\"pass\"}", server.awaitRequest(i).body(), "beat " + i);
+      advanceToNextHeartbeat();
     }
-    assertEquals("", server.asked(5).body());
+    assertEquals("", server.awaitRequest(5).body());
   }
 
   @Test
-  void aReportWaitsForTheAnswerThatIsUnderWay() throws Exception {
+  void reportWaitsForInFlightHeartbeat() throws Exception {
     Registration registration = register(201);
-    untilTheNextBeat();
-    server.asked(1);
+    advanceToNextHeartbeat();
+    server.awaitRequest(1);
     registration.report(Health.CRITICAL, "no database");
     assertFalse(timer.delays().contains(0L));
-    server.tell(told(200));
-    pass(0);
-    assertEquals("{\"status\":\"fail\",\"output\":\"no database\"}", server.asked(2).body());
+    server.enqueue(leaseResponse(200));
+    advanceToTask(0);
+    assertEquals("{\"status\":\"fail\",\"output\":\"no database\"}", server.awaitRequest(2).body());
   }
 
   @Test
-  void aReportThatComesAtTheMomentOfTheHeartbeatBeginsNoSecondChain() throws Exception {
-    Timer late = // it is always too late to cancel
+  void reportRacingHeartbeatStartsNoSecondLoop() throws Exception {
+    Timer uncancellable = // Cancelling a task never succeeds.
         new Timer() {
           @Override
           public long nowMillis() {
@@ -173,86 +172,90 @@ class InstanceTest extends ServedTest {
             return () -> {};
           }
         };
-    server.tell(told(201));
+    server.enqueue(leaseResponse(201));
     try (Muster other =
-        Muster.builder().server(server.uri()).with(late, new FixedRandom(0.5)).build()) {
+        Muster.builder().server(server.uri()).with(uncancellable, new FixedRandom(0.5)).build()) {
       Registration registration = other.register("cart", CART);
-      server.always(told(200));
+      server.always(leaseResponse(200));
       registration.report(Health.CRITICAL, "no database");
-      pass(0);
-      server.asked(1);
+      advanceToTask(0);
+      server.awaitRequest(1);
       Await.until(
-          "heard", () -> timer.delays().stream().filter(delay -> delay == 4_750).count() == 2);
-      timer.advance(4_750); // what was to be cancelled, and what took its place
-      server.asked(2);
+          "the heartbeat is acknowledged",
+          () -> timer.delays().stream().filter(delay -> delay == 4_750).count() == 2);
+      timer.advance(4_750); // Runs the cancelled heartbeat and its replacement.
+      server.awaitRequest(2);
       Await.until(
-          "heard", () -> timer.delays().stream().filter(delay -> delay == 4_750).count() == 1);
+          "the heartbeat is acknowledged",
+          () -> timer.delays().stream().filter(delay -> delay == 4_750).count() == 1);
       timer.advance(4_750);
-      server.asked(3);
-      Await.until("heard", () -> timer.delays().contains(4_750L));
-      assertEquals(4, server.asked().size());
+      server.awaitRequest(3);
+      Await.until("the heartbeat is acknowledged", () -> timer.delays().contains(4_750L));
+      assertEquals(4, server.requests().size());
     }
   }
 
   @Test
-  void aReportThatDidNotGetThroughIsRepeated() throws Exception {
+  void retriesFailedReport() throws Exception {
     Registration registration = register(201);
     registration.report(Health.CRITICAL, "no database");
-    server.tell(FakeServer.problem(503, "unavailable", ""), told(200));
-    pass(0);
+    server.enqueue(FakeServer.problem(503, "unavailable", ""), leaseResponse(200));
+    advanceToTask(0);
     Await.until(
-        "said again",
+        "the report is retried",
         () -> {
           timer.advance(100);
-          return server.asked().size() > 2;
+          return server.requests().size() > 2;
         });
-    assertEquals(server.asked(1).body(), server.asked(2).body());
+    assertEquals(server.awaitRequest(1).body(), server.awaitRequest(2).body());
   }
 
   @Test
-  void serversThatHaveForgottenAreToldAgain() throws Exception {
+  void resendsReportAfterReregistration() throws Exception {
     Registration registration = register(201);
-    server.tell(told(200), FakeServer.problem(404, "unknown-instance", ""), told(201), told(200));
+    server.enqueue(
+        leaseResponse(200),
+        FakeServer.problem(404, "unknown-instance", ""),
+        leaseResponse(201),
+        leaseResponse(200));
     registration.report(Health.CRITICAL, "no database");
-    pass(0);
-    untilTheNextBeat();
-    pass(0);
-    assertTrue(server.asked(3).path().endsWith("/cart-1"));
-    pass(0);
-    assertEquals("{\"status\":\"fail\",\"output\":\"no database\"}", server.asked(4).body());
+    advanceToTask(0);
+    advanceToNextHeartbeat();
+    advanceToTask(0);
+    assertTrue(server.awaitRequest(3).path().endsWith("/cart-1"));
+    advanceToTask(0);
+    assertEquals("{\"status\":\"fail\",\"output\":\"no database\"}", server.awaitRequest(4).body());
     Await.until("registered", () -> registration.state() == State.REGISTERED);
   }
 
   @Test
-  void whatAnEarlierProcessSaidIsTakenBack() throws Exception {
-    register(200); // it was there already
-    server.always(told(200));
-    untilTheNextBeat();
-    assertEquals("{\"status\":\"pass\"}", server.asked(1).body());
-    untilTheNextBeat();
-    assertEquals("", server.asked(2).body());
+  void clearsStatusOfEarlierProcess() throws Exception {
+    register(200); // The instance already existed.
+    server.always(leaseResponse(200));
+    advanceToNextHeartbeat();
+    assertEquals("{\"status\":\"pass\"}", server.awaitRequest(1).body());
+    advanceToNextHeartbeat();
+    assertEquals("", server.awaitRequest(2).body());
   }
 
   @Test
-  void onlyTheBeginningOfALongOutputIsSent() {
-    assertEquals("a".repeat(512), Texts.cut("a".repeat(513), 512));
-    assertEquals("ü".repeat(2), Texts.cut("ü".repeat(3), 5));
-    assertEquals("a", Texts.cut("a\uD83D\uDE00", 4));
-    assertEquals("a\uD83D\uDE00", Texts.cut("a\uD83D\uDE00", 5));
+  void truncatesLongOutput() {
+    assertEquals("a".repeat(512), Texts.truncate("a".repeat(513), 512));
+    assertEquals("ü".repeat(2), Texts.truncate("ü".repeat(3), 5));
+    assertEquals("a", Texts.truncate("a\uD83D\uDE00", 4));
+    assertEquals("a\uD83D\uDE00", Texts.truncate("a\uD83D\uDE00", 5));
   }
 
-  // ---- which of them are asked for
-
   private String query(Selection selection) {
-    server.tell(FakeServer.json(200, 12, list("")));
-    int before = server.asked().size();
+    server.enqueue(FakeServer.json(200, 12, list("")));
+    int before = server.requests().size();
     assertEquals(List.of(), client.instances("cart", selection).instances());
-    String path = server.asked().get(before).path();
+    String path = server.requests().get(before).path();
     return path.substring(path.indexOf('?') + 1);
   }
 
   @Test
-  void aSelectionIsAQuery() {
+  void encodesSelectionAsQuery() {
     assertEquals("health=passing&limit=1000", query(Selection.passing()));
     assertEquals("limit=1000", query(Selection.all()));
     assertEquals(
@@ -267,14 +270,15 @@ class InstanceTest extends ServedTest {
   }
 
   @Test
-  void thoseWhoWatchDifferentSelectionsAreToldOfTheirOwn() throws Exception {
+  void watchesSelectionsIndependently() throws Exception {
     ServiceWatch near =
         client.watch("cart", Selection.passing().near("eu-1a", "eu-1"), instances -> {});
     ServiceWatch all = client.watch("cart", Selection.all(), instances -> {});
-    server.tellWhoever(
-        asked -> asked.path().contains("zone=eu-1a&region=eu-1"),
-        FakeServer.json(200, 12, list(standing(""))));
-    server.tellWhoever(asked -> !asked.path().contains("zone"), FakeServer.json(200, 12, list("")));
+    server.respondTo(
+        request -> request.path().contains("zone=eu-1a&region=eu-1"),
+        FakeServer.json(200, 12, list(instanceJson(""))));
+    server.respondTo(
+        request -> !request.path().contains("zone"), FakeServer.json(200, 12, list("")));
     Await.until("near", () -> near.instances().instances().size() == 1);
     Await.until("all", () -> !all.instances().isStale());
     assertEquals(List.of(), all.instances().instances());

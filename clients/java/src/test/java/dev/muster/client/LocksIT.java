@@ -14,19 +14,19 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two clients of a real node that want the same. */
+/** Two clients of a real node that compete for locks, permits and leadership. */
 @Timeout(180)
-class LocksIT extends TwoClients {
-  private CompletableFuture<Optional<Held>> later(Lock lock, Duration max) {
+class LocksIT extends TwoClientFixture {
+  private CompletableFuture<Optional<Held>> acquireAsync(Lock lock, Duration max) {
     return CompletableFuture.supplyAsync(() -> lock.acquire(max), threads);
   }
 
-  private void awaitWaiters(String what, long count) throws InterruptedException {
+  private void awaitWaiters(String path, long count) throws InterruptedException {
     Await.until(
-        count + " wait for " + what,
+        count + " wait for " + path,
         () -> {
-          Map<String, Object> shown = curl.get("namespaces/" + namespace + "/" + what);
-          return shown.getOrDefault("waitersTotal", shown.get("candidatesTotal")).equals(count);
+          Map<String, Object> state = curl.get("namespaces/" + namespace + "/" + path);
+          return state.getOrDefault("waitersTotal", state.get("candidatesTotal")).equals(count);
         });
   }
 
@@ -40,7 +40,7 @@ class LocksIT extends TwoClients {
     }
     assertTrue(theirs.tryAcquire().isEmpty());
 
-    CompletableFuture<Optional<Held>> waiting = later(theirs, Duration.ofMinutes(1));
+    CompletableFuture<Optional<Held>> waiting = acquireAsync(theirs, Duration.ofMinutes(1));
     awaitWaiters("locks/orders", 1);
     held.release();
     held.release();
@@ -63,14 +63,14 @@ class LocksIT extends TwoClients {
     assertTrue(ours.lock("b").tryAcquire().isEmpty());
     both.release();
     CompletableFuture<Optional<Held>> waiting =
-        later(theirs.locks("a", "b"), Duration.ofMinutes(1));
+        acquireAsync(theirs.locks("a", "b"), Duration.ofMinutes(1));
     awaitWaiters("locks/a", 1);
     read.release();
     assertTrue(waiting.get().orElseThrow().isHeld());
   }
 
   @Test
-  void whatAnOperatorHasLeftOfSeveralIsGivenBack() {
+  void releasesRemainingLocksAfterForcedRelease() {
     Session session = one.openSession(TTL);
     Held both = session.locks("a", "b").tryAcquire().orElseThrow();
     String claim = "namespaces/" + namespace + "/locks/a/claims/" + session.id();
@@ -80,7 +80,7 @@ class LocksIT extends TwoClients {
   }
 
   @Test
-  void whoGivesUpLeavesNoTraceInTheQueue() throws Exception {
+  void leavesQueueOnTimeoutAndInterrupt() throws Exception {
     one.openSession(TTL).lock("orders").tryAcquire().orElseThrow().fence();
     Session theirs = two.openSession(TTL);
     assertTrue(theirs.lock("orders").acquire(Duration.ofMillis(1_200)).isEmpty());
@@ -100,13 +100,13 @@ class LocksIT extends TwoClients {
   }
 
   @Test
-  void waitsOverAServerThatGoesAwayAndKeepsItsPlace() throws Exception {
+  void keepsQueuePositionAcrossRestart() throws Exception {
     Held held = one.openSession(TTL).lock("orders").tryAcquire().orElseThrow();
     CompletableFuture<Optional<Held>> second =
-        later(two.openSession(TTL).lock("orders"), Duration.ofMinutes(2));
+        acquireAsync(two.openSession(TTL).lock("orders"), Duration.ofMinutes(2));
     awaitWaiters("locks/orders", 1);
     CompletableFuture<Optional<Held>> third =
-        later(client().openSession(TTL).lock("orders"), Duration.ofMinutes(2));
+        acquireAsync(client().openSession(TTL).lock("orders"), Duration.ofMinutes(2));
     awaitWaiters("locks/orders", 2);
 
     node.kill();
@@ -119,7 +119,7 @@ class LocksIT extends TwoClients {
   }
 
   @Test
-  void whoCannotReachAnyServerTakesItsLockForLost() throws Exception {
+  void losesLockWhenServersAreUnreachable() throws Exception {
     Session session = null;
     Held held = null;
     for (int seconds = 2; held == null; seconds *= 4) {
@@ -140,11 +140,11 @@ class LocksIT extends TwoClients {
   }
 
   @Test
-  void whoseLockWasReleasedByForceWritesNoMore() {
+  void fencesWritesAfterForcedRelease() {
     Session session = one.openSession(TTL);
     Held held = session.lock("orders").tryAcquire().orElseThrow();
-    Precondition behind = Precondition.none().behind(held.fence());
-    one.put("app", "1", "text/plain", behind);
+    Precondition fenced = Precondition.none().behind(held.fence());
+    one.put("app", "1", "text/plain", fenced);
     assertEquals(
         200,
         curl.send(
@@ -155,9 +155,9 @@ class LocksIT extends TwoClients {
     Held next = two.openSession(TTL).lock("orders").tryAcquire().orElseThrow();
     two.put("app", "2", "text/plain", Precondition.none().behind(next.fence()));
 
-    assertTrue(held.isHeld(), "for all it knows");
+    assertTrue(held.isHeld(), "the client has not noticed the forced release yet");
     MusterException stale =
-        assertThrows(MusterException.class, () -> one.put("app", "3", "text/plain", behind));
+        assertThrows(MusterException.class, () -> one.put("app", "3", "text/plain", fenced));
     assertEquals(MusterException.STALE_TOKEN, stale.code());
     assertEquals(412, stale.status());
     assertFalse(held.isHeld());
@@ -167,7 +167,7 @@ class LocksIT extends TwoClients {
   }
 
   @Test
-  void permitsAreSharedOut() throws Exception {
+  void sharesPermitsBetweenSessions() throws Exception {
     curl.send(
         "PUT",
         "namespaces/" + namespace + "/semaphores/slots",
@@ -196,9 +196,9 @@ class LocksIT extends TwoClients {
             .code());
   }
 
-  /** What a candidate was told. */
-  private record Told(List<String> lines) implements CandidateListener {
-    Told() {
+  /** Records a candidate's callbacks. */
+  private record Recorder(List<String> lines) implements CandidateListener {
+    Recorder() {
       this(new CopyOnWriteArrayList<>());
     }
 
@@ -214,33 +214,33 @@ class LocksIT extends TwoClients {
   }
 
   @Test
-  void theLeadIsHandedOverAndObserved() throws Exception {
+  void handsOverLeadershipAndNotifiesObservers() throws Exception {
     List<String> leaders = new CopyOnWriteArrayList<>();
     client()
         .leaderOf(
             "scheduler",
             leader -> leaders.add(leader.map(l -> l.proclamation().address()).orElse("-")));
-    Await.until("nobody leads", () -> leaders.equals(List.of("-")));
-    Told first = new Told();
-    Told second = new Told();
+    Await.until("no leader", () -> leaders.equals(List.of("-")));
+    Recorder first = new Recorder();
+    Recorder second = new Recorder();
     Session ours = one.openSession(TTL);
     Campaign a = ours.campaign("scheduler", Proclamation.of("a:1"), first);
     Await.until("a leads", () -> first.lines.equals(List.of("elected")));
     Campaign b = two.openSession(TTL).campaign("scheduler", Proclamation.of("b:1"), second);
     awaitWaiters("elections/scheduler", 1);
     a.proclaim(Proclamation.of("a:2").withText("moved"));
-    Await.until("told", () -> leaders.equals(List.of("-", "a:1", "a:2")));
+    Await.until("the listener is notified", () -> leaders.equals(List.of("-", "a:1", "a:2")));
     long term = a.leadership().orElseThrow().token();
 
     a.resign();
     Await.until("b leads", () -> second.lines.equals(List.of("elected")));
-    Await.until("a knows", () -> first.lines.equals(List.of("elected", "lost")));
+    Await.until("a is notified of the loss", () -> first.lines.equals(List.of("elected", "lost")));
     assertTrue(b.leadership().orElseThrow().token() > term);
     awaitWaiters("elections/scheduler", 1);
 
     b.close();
     Await.until("a leads", () -> first.lines.equals(List.of("elected", "lost", "elected")));
-    Await.until("b knows", () -> second.lines.equals(List.of("elected", "lost")));
+    Await.until("b is notified of the loss", () -> second.lines.equals(List.of("elected", "lost")));
     curl.send(
         "DELETE",
         "namespaces/" + namespace + "/elections/scheduler/candidates/" + ours.id() + "?force=true",
@@ -248,14 +248,14 @@ class LocksIT extends TwoClients {
     Await.until(
         "a was forced out, and back",
         () -> first.lines.equals(List.of("elected", "lost", "elected", "lost", "elected")));
-    Await.until("told of the last", () -> leaders.get(leaders.size() - 1).equals("a:2"));
+    Await.until("the last leader is observed", () -> leaders.get(leaders.size() - 1).equals("a:2"));
     ours.close();
-    Await.until("nobody leads", () -> leaders.get(leaders.size() - 1).equals("-"));
-    Await.until("a knows", () -> first.lines.size() == 6);
+    Await.until("no leader", () -> leaders.get(leaders.size() - 1).equals("-"));
+    Await.until("a is notified of the loss", () -> first.lines.size() == 6);
   }
 
   @Test
-  void closingTheClientGivesBackWhatItHolds() {
+  void closingClientReleasesLocks() {
     Held held = one.openSession(TTL).lock("orders").tryAcquire().orElseThrow();
     one.close();
     assertFalse(held.isHeld());

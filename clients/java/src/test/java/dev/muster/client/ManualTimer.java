@@ -1,15 +1,16 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.concurrent.Timer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Time that passes only when told to. What it runs, it runs on the thread that tells it. */
+/** A timer that the test advances. Tasks run on the advancing thread. */
 final class ManualTimer implements Timer {
-  private record Waiting(long atMillis, long delayMillis, Runnable task) {}
+  private record ScheduledTask(long atMillis, long delayMillis, Runnable task) {}
 
-  private final List<Waiting> waiting = new ArrayList<>();
-  private long nowMillis = -1_000; // the sign of a monotonic clock means nothing
+  private final List<ScheduledTask> scheduled = new ArrayList<>();
+  private long nowMillis = -1_000; // A monotonic clock may be negative.
 
   @Override
   public synchronized long nowMillis() {
@@ -18,45 +19,45 @@ final class ManualTimer implements Timer {
 
   @Override
   public synchronized Task after(long delayMillis, Runnable task) {
-    Waiting added = new Waiting(nowMillis + delayMillis, delayMillis, task);
-    waiting.add(added);
+    ScheduledTask added = new ScheduledTask(nowMillis + delayMillis, delayMillis, task);
+    scheduled.add(added);
     return () -> {
       synchronized (this) {
-        waiting.remove(added);
+        scheduled.remove(added);
       }
     };
   }
 
-  /** The delays of all that waits, the shortest first. */
+  /** Returns the original delays of the scheduled tasks, shortest first. */
   synchronized List<Long> delays() {
-    return waiting.stream().map(Waiting::delayMillis).sorted().toList();
+    return scheduled.stream().map(ScheduledTask::delayMillis).sorted().toList();
   }
 
-  /** Time passes while nothing runs, as in a process that is paused. */
-  synchronized void pass(long millis) {
+  /** Advances the clock without running tasks, like a paused process. */
+  synchronized void jump(long millis) {
     nowMillis += millis;
   }
 
-  /** Lets time pass, and does what is due then, in order. */
+  /** Advances the clock and runs the tasks that become due, in order. */
   void advance(long millis) {
     long end;
     synchronized (this) {
       end = nowMillis + millis;
     }
     while (true) {
-      Waiting due;
+      ScheduledTask due;
       synchronized (this) {
         due =
-            waiting.stream()
+            scheduled.stream()
                 .filter(w -> w.atMillis <= end)
-                .min(Comparator.comparingLong(Waiting::atMillis))
+                .min(Comparator.comparingLong(ScheduledTask::atMillis))
                 .orElse(null);
         if (due == null) {
           nowMillis = end;
           return;
         }
         nowMillis = Math.max(nowMillis, due.atMillis);
-        waiting.remove(due);
+        scheduled.remove(due);
       }
       due.task.run();
     }

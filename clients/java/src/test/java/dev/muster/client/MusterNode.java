@@ -16,17 +16,17 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A real node, the root project's package, as a process that can be killed and started again on the
- * same port and data.
+ * Runs the packaged server as a process that can be killed and restarted with the same port and
+ * data.
  */
 public final class MusterNode {
-  // Below the range from which kernels give ports to outgoing connections: none of those may sit
-  // on ours while the node is down.
+  // Below the ephemeral range, so that no outgoing connection takes the port while the node is
+  // down.
   private static final int PORT_FIRST = 15_000;
   private static final int PORT_LAST = 32_000;
   private static final int PORT_TRIES_MAX = 1_000;
 
-  /** Every other port is for the tests of one JVM, as the build numbers them. */
+  /** The two test JVMs use even and odd ports respectively. */
   private static final int JVM = Integer.getInteger("test.fork", 0) % 2;
 
   private static final long EXIT_SECONDS = 60;
@@ -50,7 +50,7 @@ public final class MusterNode {
         socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         return port;
       } catch (IOException taken) {
-        // The next one, then.
+        // Try another port.
       }
     }
     throw new AssertionError("no free port from " + PORT_FIRST + " to " + PORT_LAST);
@@ -60,7 +60,7 @@ public final class MusterNode {
     return URI.create("http://127.0.0.1:" + port);
   }
 
-  /** Starts it and waits until it is ready. */
+  /** Starts the node and waits until it is ready. */
   public MusterNode start() throws Exception {
     Files.createDirectories(directory);
     Path log = directory.resolve("node.log");
@@ -104,16 +104,16 @@ public final class MusterNode {
     }
   }
 
-  /** Of the process that runs, or ran last. */
+  /** Returns the id of the current or last process. */
   public long pid() {
     return process.pid();
   }
 
-  /** kill -9. */
+  /** Kills the node with SIGKILL. */
   public void kill() throws InterruptedException {
     process.destroyForcibly();
     if (!process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS)) {
-      throw new AssertionError("the node " + process.pid() + " does not end");
+      throw new AssertionError("the node " + process.pid() + " did not exit");
     }
   }
 

@@ -44,34 +44,34 @@ class OutageLogTest {
     logger.setUseParentHandlers(true);
   }
 
-  private long said(Level level) {
+  private long countAt(Level level) {
     return records.stream().filter(logged -> logged.getLevel().equals(level)).count();
   }
 
   private void outage(int items) {
     for (int i = 0; i < items; i++) {
-      log.begins();
-      log.warn("item " + i + " cannot be followed");
+      log.onFailure();
+      log.warn("item " + i + " cannot be watched");
     }
     for (int i = 0; i < items; i++) {
-      log.ends("item " + i);
+      log.onRecovery("item " + i);
     }
   }
 
   @Test
-  void anOutageOfFewItemsIsToldOfEach() {
+  void logsEachItemOfSmallOutage() {
     outage(3);
-    assertEquals(3, said(Level.WARNING));
-    assertEquals(1, said(Level.INFO));
+    assertEquals(3, countAt(Level.WARNING));
+    assertEquals(1, countAt(Level.INFO));
   }
 
   @Test
-  void anOutageOfManyItemsIsToldOfSome() {
+  void limitsWarningsOfLargeOutage() {
     outage(1_000);
-    assertEquals(OutageLog.WARNINGS_MAX + 1, said(Level.WARNING));
-    assertEquals(1, said(Level.INFO));
+    assertEquals(OutageLog.WARNINGS_MAX + 1, countAt(Level.WARNING));
+    assertEquals(1, countAt(Level.INFO));
     assertTrue(records.get(OutageLog.WARNINGS_MAX).getMessage().contains("DEBUG"));
-    outage(2); // the next one is another
-    assertEquals(OutageLog.WARNINGS_MAX + 3, said(Level.WARNING));
+    outage(2); // A new outage resets the limit.
+    assertEquals(OutageLog.WARNINGS_MAX + 3, countAt(Level.WARNING));
   }
 }

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers that accept and never answer, answers that overtake each other, and refusals. */
+/** Hanging servers, reordered responses and rejections. */
 @Timeout(60)
 class OutageTest {
-  private static final FakeServer.Told AWAY = FakeServer.problem(503, "unavailable", "");
-  private static final FakeServer.Told ABSENT =
+  private static final FakeServer.Response UNAVAILABLE = FakeServer.problem(503, "unavailable", "");
+  private static final FakeServer.Response ABSENT =
       FakeServer.problem(404, "unknown-item", "")
           .with("ETag", "\"0\"")
           .with("Muster-Revision", "8");
@@ -31,13 +31,13 @@ class OutageTest {
   private final FakeServer one = new FakeServer();
   private final FakeServer two = new FakeServer();
   private final ManualTimer timer = new ManualTimer();
-  private final List<String> told = new CopyOnWriteArrayList<>();
+  private final List<String> events = new CopyOnWriteArrayList<>();
   @TempDir private Path directory;
   private Muster client;
 
   @AfterEach
   void close() {
-    one.always(FakeServer.json(200, 50, "{}")); // to what is deregistered
+    one.always(FakeServer.json(200, 50, "{}")); // Acknowledges the deregistrations.
     two.always(FakeServer.json(200, 50, "{}"));
     client.close();
     one.close();
@@ -58,41 +58,41 @@ class OutageTest {
         new ConfigListener() {
           @Override
           public void changed(Config config) {
-            told.add(config.text() + (config.isStale() ? " stale" : ""));
+            events.add(config.text() + (config.isStale() ? " stale" : ""));
           }
 
           @Override
           public void absent(String name, long revision, boolean isStale) {
-            told.add("absent" + (isStale ? " stale" : ""));
+            events.add("absent" + (isStale ? " stale" : ""));
           }
 
           @Override
           public void deleted(String name, long revision, boolean isStale) {
-            told.add("deleted");
+            events.add("deleted");
           }
         });
   }
 
-  private void awaitTold(String... expected) throws InterruptedException {
-    Await.until("told " + List.of(expected), () -> told.size() >= expected.length);
-    assertEquals(List.of(expected), told);
+  private void awaitEvents(String... expected) throws InterruptedException {
+    Await.until("events " + List.of(expected), () -> events.size() >= expected.length);
+    assertEquals(List.of(expected), events);
   }
 
-  /** Of an earlier process: the item a is in the cache. */
-  private void fillTheCache(FakeServer.Told answer) {
-    one.tell(answer);
+  /** Caches the item a, as an earlier process would have. */
+  private void fillTheCache(FakeServer.Response response) {
+    one.enqueue(response);
     client = builder(one).cacheDirectory(directory).build();
     client.find("a");
     client.close();
   }
 
-  private static boolean isPoll(FakeServer.Asked asked) {
-    return asked.header("Prefer") != null;
+  private static boolean isPoll(FakeServer.Request request) {
+    return request.header("Prefer") != null;
   }
 
-  /** Lets the time pass for which something waits, or will in a moment. */
-  private void pass(long delayMillis) throws InterruptedException {
-    Await.until("something waits", () -> timer.delays().contains(delayMillis));
+  /** Waits until a task with this delay is scheduled, then advances to it. */
+  private void advanceToTask(long delayMillis) throws InterruptedException {
+    Await.until("a task is scheduled", () -> timer.delays().contains(delayMillis));
     timer.advance(delayMillis);
   }
 
@@ -101,88 +101,91 @@ class OutageTest {
     fillTheCache(FakeServer.item(7, "seven"));
     client = builder(one, two).cacheDirectory(directory).build();
     listen("a");
-    one.asked(1);
-    assertEquals(List.of(), told);
+    one.awaitRequest(1);
+    assertEquals(List.of(), events);
 
     timer.advance(Limits.FIRST_ANSWER_MILLIS_MAX);
-    awaitTold("seven stale");
-    one.tell(FakeServer.item(8, "eight")); // after all
-    awaitTold("seven stale", "eight");
+    awaitEvents("seven stale");
+    one.enqueue(FakeServer.item(8, "eight")); // The server finally responds.
+    awaitEvents("seven stale", "eight");
   }
 
   @Test
-  void aReadTakesNoLongerThanItMay() throws Exception {
+  void readRespectsOperationTimeout() throws Exception {
     fillTheCache(FakeServer.item(7, "seven"));
     try (FakeServer three = new FakeServer()) {
       client = builder(one, two, three).cacheDirectory(directory).build();
       CompletableFuture<Config> get = CompletableFuture.supplyAsync(() -> client.get("a"));
-      one.asked(1);
-      pass(Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT);
-      Await.until("another is asked", () -> two.asked().size() + three.asked().size() == 1);
-      pass(Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT - Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT);
+      one.awaitRequest(1);
+      advanceToTask(Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT);
+      Await.until(
+          "another server is tried", () -> two.requests().size() + three.requests().size() == 1);
+      advanceToTask(
+          Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT - Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT);
 
       assertEquals("seven", get.get().text());
       assertTrue(get.get().isStale());
-      assertEquals(1, two.asked().size() + three.asked().size());
+      assertEquals(1, two.requests().size() + three.requests().size());
     }
   }
 
   @Test
-  void soDoesOneOfManyPages() throws Exception {
+  void pagedReadRespectsOperationTimeout() throws Exception {
     client = builder(one, two).build();
-    one.tell(FakeServer.json(200, 12, "{\"instances\":[],\"next\":\"c1\"}"));
+    one.enqueue(FakeServer.json(200, 12, "{\"instances\":[],\"next\":\"c1\"}"));
     CompletableFuture<ServiceInstances> read =
         CompletableFuture.supplyAsync(() -> client.instances("cart"));
-    one.asked(1);
-    pass(Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT);
-    two.asked(0);
-    pass(Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT - Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT);
+    one.awaitRequest(1);
+    advanceToTask(Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT);
+    two.awaitRequest(0);
+    advanceToTask(Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT - Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT);
     assertThrows(Exception.class, read::get);
   }
 
   @Test
-  void aListenerIsToldNothingOlderThanWhatWasRead() throws Exception {
-    one.tell(FakeServer.item(7, "seven"));
+  void listenerGetsNothingOlderThanRead() throws Exception {
+    one.enqueue(FakeServer.item(7, "seven"));
     client = builder(one).build();
     listen("a");
-    awaitTold("seven");
-    one.asked(1);
+    awaitEvents("seven");
+    one.awaitRequest(1);
 
     CompletableFuture<Config> get = CompletableFuture.supplyAsync(() -> client.get("a"));
-    one.tellWhoever(asked -> !isPoll(asked), FakeServer.item(9, "nine"));
+    one.respondTo(request -> !isPoll(request), FakeServer.item(9, "nine"));
     assertEquals("nine", get.get().text());
-    one.tellWhoever(OutageTest::isPoll, FakeServer.item(8, "eight")); // it was on its way
-    assertEquals(Map.of("a", 9L), one.asked(3).items());
-    one.tellWhoever(OutageTest::isPoll, FakeServer.item(10, "ten"));
+    // An older response that was in flight.
+    one.respondTo(OutageTest::isPoll, FakeServer.item(8, "eight"));
+    assertEquals(Map.of("a", 9L), one.awaitRequest(3).items());
+    one.respondTo(OutageTest::isPoll, FakeServer.item(10, "ten"));
 
-    awaitTold("seven", "nine", "ten");
+    awaitEvents("seven", "nine", "ten");
   }
 
   @Test
-  void norIsItDisturbedByAnUnchangedThatWasOvertaken() throws Exception {
-    one.tell(FakeServer.item(7, "seven"));
+  void ignoresNotModifiedOlderThanRead() throws Exception {
+    one.enqueue(FakeServer.item(7, "seven"));
     client = builder(one).build();
     listen("a");
-    awaitTold("seven");
+    awaitEvents("seven");
     CompletableFuture<Config> get = CompletableFuture.supplyAsync(() -> client.get("a"));
-    one.tellWhoever(asked -> !isPoll(asked), FakeServer.item(9, "nine"));
+    one.respondTo(request -> !isPoll(request), FakeServer.item(9, "nine"));
     get.get();
-    one.tellWhoever(OutageTest::isPoll, FakeServer.unchanged(7, 8));
-    assertEquals(Map.of("a", 9L), one.asked(3).items());
-    awaitTold("seven", "nine");
+    one.respondTo(OutageTest::isPoll, FakeServer.unchanged(7, 8));
+    assertEquals(Map.of("a", 9L), one.awaitRequest(3).items());
+    awaitEvents("seven", "nine");
   }
 
   @Test
-  void thatSomethingWasAbsentIsNoAnswer() throws Exception {
+  void cachedAbsenceDoesNotSatisfyRead() throws Exception {
     fillTheCache(FakeServer.item(7, "seven"));
     client = builder(one).cacheDirectory(directory).build();
-    one.tell(ABSENT);
+    one.enqueue(ABSENT);
     assertTrue(client.find("a").isEmpty());
 
-    one.always(AWAY);
+    one.always(UNAVAILABLE);
     CompletableFuture<?> find = CompletableFuture.supplyAsync(() -> client.find("a"));
     Await.until(
-        "it gives up",
+        "the read fails",
         () -> {
           timer.advance(1_000);
           return find.isDone();
@@ -190,84 +193,87 @@ class OutageTest {
     Throwable failure = assertThrows(Exception.class, find::get).getCause();
     assertEquals(MusterException.UNAVAILABLE, ((MusterException) failure).code());
     listen("a");
-    awaitTold("absent stale");
+    awaitEvents("absent stale");
   }
 
   @Test
-  void whyNothingIsKnownCanBeAsked() throws Exception {
+  void subscriptionExposesFailure() throws Exception {
     one.always(FakeServer.problem(403, "forbidden", ""));
     client = builder(one).build();
-    Subscription subscription = client.listen("a", config -> told.add(config.text()));
-    Await.until("refused", () -> subscription.failure().isPresent());
+    Subscription subscription = client.listen("a", config -> events.add(config.text()));
+    Await.until("the rejection", () -> subscription.failure().isPresent());
     assertEquals("forbidden", subscription.failure().orElseThrow().code());
 
     one.always(FakeServer.item(7, "seven"));
     timer.advance(1_000);
-    awaitTold("seven");
+    awaitEvents("seven");
     assertFalse(subscription.failure().isPresent());
   }
 
   @Test
-  void pollsThatAreTooManyDoNotEndALease() throws Exception {
+  void pollRateLimitDoesNotDelayHeartbeats() throws Exception {
     String body = "{\"session\":\"7b\"}";
-    one.tell(FakeServer.json(201, 6, body).with("Muster-Lease-Seconds", "30"));
+    one.enqueue(FakeServer.json(201, 6, body).with("Muster-Lease-Seconds", "30"));
     client = builder(one).build();
     Registration registration = client.register("cart", Instance.of("cart-1", "10.0.0.1", 8080));
-    one.tell(
+    one.enqueue(
         FakeServer.item(7, "seven"),
         FakeServer.problem(429, "too-many-watchers", "").with("Retry-After", "60"));
     listen("a");
-    Await.until("a pause", () -> timer.delays().stream().anyMatch(delay -> delay >= 60_000));
+    Await.until(
+        "a backoff delay", () -> timer.delays().stream().anyMatch(delay -> delay >= 60_000));
 
     one.always(FakeServer.json(200, 6, body).with("Muster-Lease-Seconds", "30"));
-    pass(10_000);
-    assertTrue(one.asked(3).path().endsWith("/lease"));
-    Await.until("heard", () -> registration.state() == Registration.State.REGISTERED);
+    advanceToTask(10_000);
+    assertTrue(one.awaitRequest(3).path().endsWith("/lease"));
+    Await.until(
+        "the heartbeat is acknowledged",
+        () -> registration.state() == Registration.State.REGISTERED);
   }
 
   @Test
-  void aProxyThatIsInNoHurryDoesNotEndALease() throws Exception {
-    one.tell(FakeServer.json(201, 6, "{}").with("Muster-Lease-Seconds", "30"));
+  void capsRetryAfterForHeartbeats() throws Exception {
+    one.enqueue(FakeServer.json(201, 6, "{}").with("Muster-Lease-Seconds", "30"));
     client = builder(one).build();
     client.register("cart", Instance.of("cart-1", "10.0.0.1", 8080));
-    one.always(new FakeServer.Told(503, java.util.Map.of("Retry-After", "60"), ""));
-    pass(10_000);
-    one.asked(1);
-    Await.until("a pause", () -> timer.delays().stream().anyMatch(delay -> delay == 5_001));
+    one.always(new FakeServer.Response(503, java.util.Map.of("Retry-After", "60"), ""));
+    advanceToTask(10_000);
+    one.awaitRequest(1);
+    Await.until("a backoff delay", () -> timer.delays().stream().anyMatch(delay -> delay == 5_001));
     timer.advance(5_001);
-    assertTrue(one.asked(2).path().endsWith("/lease"));
+    assertTrue(one.awaitRequest(2).path().endsWith("/lease"));
   }
 
   @Test
-  void aServerThatHangsDoesNotEndAShortLease() throws Exception {
-    one.tell(FakeServer.json(201, 6, "{}").with("Muster-Lease-Seconds", "3"));
+  void heartbeatFailsOverFromHangingServer() throws Exception {
+    one.enqueue(FakeServer.json(201, 6, "{}").with("Muster-Lease-Seconds", "3"));
     client = builder(one, two).build();
     client.register("cart", Instance.of("cart-1", "10.0.0.1", 8080));
-    pass(1_000);
-    one.asked(1); // and is never heard of again
-    pass(500);
-    assertTrue(two.asked(0).path().endsWith("/lease"));
+    advanceToTask(1_000);
+    one.awaitRequest(1); // This server never responds.
+    advanceToTask(500);
+    assertTrue(two.awaitRequest(0).path().endsWith("/lease"));
   }
 
   @Test
-  void anExecutorThatFailsEndsNeitherThePollsNorTheListener() throws Exception {
-    one.tell(FakeServer.item(7, "seven"), FakeServer.item(8, "eight"));
+  void survivesListenerExecutorFailure() throws Exception {
+    one.enqueue(FakeServer.item(7, "seven"), FakeServer.item(8, "eight"));
     AtomicInteger calls = new AtomicInteger();
     Executor failing =
         task -> {
           if (calls.incrementAndGet() == 1) {
-            throw new IllegalStateException("as the test wishes");
+            throw new IllegalStateException("injected failure");
           }
           task.run();
         };
     client = builder(one).listenerExecutor(failing).build();
     listen("a");
-    awaitTold("eight");
+    awaitEvents("eight");
   }
 
   @Test
-  void aListenerOnTheClientsThreadMayWaitForOthersThatUseTheClient() throws Exception {
-    one.tell(FakeServer.item(7, "seven"));
+  void directListenerRunsWithoutClientLocks() throws Exception {
+    one.enqueue(FakeServer.item(7, "seven"));
     client = builder(one).listenerExecutor(Runnable::run).build();
     CountDownLatch listened = new CountDownLatch(1);
     client.listen(
@@ -281,11 +287,11 @@ class OutageTest {
                   });
           another.start();
           try {
-            told.add(listened.await(30, TimeUnit.SECONDS) ? "free" : "locked");
+            events.add(listened.await(30, TimeUnit.SECONDS) ? "free" : "locked");
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
           }
         });
-    awaitTold("free");
+    awaitEvents("free");
   }
 }

@@ -4,30 +4,29 @@ import java.net.URI;
 import java.time.Duration;
 
 /**
- * A process that takes a lock and writes an item behind its fence again and again, by the client
- * and, as one that knows nothing of its loss, past the client. It says on its output what becomes
- * of each, and goes on when it is refused.
+ * A process that acquires a lock and keeps writing an item with its fence: through the client, and
+ * directly over HTTP as if unaware of the loss. It prints each result and continues after errors.
  */
 final class PausedHolder {
   static final String ITEM = "app";
 
   private PausedHolder() {}
 
-  /** Takes the server's address, and for how many seconds its session lives. */
+  /** Takes the server URL and the session TTL in seconds. */
   public static void main(String[] args) {
     URI server = URI.create(args[0]);
     Curl curl = new Curl(server);
     try (Muster muster = Muster.builder().server(server).namespace("shop").build()) {
       Session session = muster.openSession(Duration.ofSeconds(Long.parseLong(args[1])));
-      session.onLost(why -> say("lost " + why.code()));
+      session.onLost(cause -> print("lost " + cause.code()));
       Held held = session.lock("orders").acquire(Duration.ofMinutes(1)).orElseThrow();
       for (int i = 0; ; i++) {
-        boolean held_ = held.isHeld();
+        boolean wasHeld = held.isHeld();
         try {
           muster.put(ITEM, "holder " + i, "text/plain", Precondition.none().behind(held.fence()));
-          say((held_ ? "held" : "not-held") + " put");
+          print((wasHeld ? "held" : "not-held") + " put");
         } catch (MusterException e) {
-          say((held_ ? "held" : "not-held") + " refused " + e.status() + " " + e.code());
+          print((wasHeld ? "held" : "not-held") + " refused " + e.status() + " " + e.code());
         }
         int status =
             curl.send(
@@ -39,12 +38,12 @@ final class PausedHolder {
                     "Content-Type",
                     "text/plain")
                 .statusCode();
-        say("blindly " + status);
+        print("blindly " + status);
       }
     }
   }
 
-  private static void say(String line) {
+  private static void print(String line) {
     System.out.println(line);
     System.out.flush();
   }

@@ -22,15 +22,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The reason for fences: a process that holds a lock is stopped in the midst of its writes, for
- * longer than its session lives, and goes on when another one has the lock.
+ * Pauses a lock holder mid-write for longer than its TTL, and resumes it after another session has
+ * acquired the lock. The fence must reject its writes.
  */
 @Timeout(180)
 class PausedHolderIT {
   private static final int ATTEMPTS = 20;
 
   @TempDir private Path directory;
-  private List<String> said;
+  private List<String> output;
   private MusterNode node;
   private Process holder;
 
@@ -48,36 +48,38 @@ class PausedHolderIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m",
                 "-cp",
-                place(Muster.class) + File.pathSeparator + place(PausedHolder.class),
+                classpathEntry(Muster.class)
+                    + File.pathSeparator
+                    + classpathEntry(PausedHolder.class),
                 PausedHolder.class.getName(),
                 node.uri().toString(),
                 Integer.toString(seconds))
             .redirectError(directory.resolve("holder.log").toFile())
             .start();
     Runtime.getRuntime().addShutdownHook(new Thread(holder::destroyForcibly));
-    List<String> heard = new CopyOnWriteArrayList<>();
-    said = heard;
+    List<String> collected = new CopyOnWriteArrayList<>();
+    output = collected;
     BufferedReader lines = holder.inputReader(StandardCharsets.UTF_8);
-    Thread listener = new Thread(() -> listen(lines, heard));
+    Thread listener = new Thread(() -> collect(lines, collected));
     listener.setDaemon(true);
     listener.start();
   }
 
-  private static Path place(Class<?> of) throws URISyntaxException {
-    return Path.of(of.getProtectionDomain().getCodeSource().getLocation().toURI());
+  private static Path classpathEntry(Class<?> type) throws URISyntaxException {
+    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
   }
 
-  private static void listen(BufferedReader from, List<String> heard) {
+  private static void collect(BufferedReader from, List<String> collected) {
     try (BufferedReader lines = from) {
-      lines.lines().forEach(heard::add);
+      lines.lines().forEach(collected::add);
     } catch (IOException | UncheckedIOException ended) {
-      // With its process.
+      // The process has exited.
     }
   }
 
   @AfterEach
   void stop() throws Exception {
-    holder.destroyForcibly(); // which ends a stopped one, too
+    holder.destroyForcibly(); // This also kills a stopped process.
     assertTrue(holder.waitFor(20, TimeUnit.SECONDS));
     node.close();
   }
@@ -93,25 +95,25 @@ class PausedHolderIT {
   }
 
   private boolean hasLost() {
-    return !holder.isAlive() || said.contains("lost unknown-session");
+    return !holder.isAlive() || output.contains("lost unknown-session");
   }
 
-  private void awaitSaid(String line, int times) throws InterruptedException {
+  private void awaitOutput(String line, int times) throws InterruptedException {
     Await.until(
-        times + " times '" + line + "', and not " + said,
-        () -> said.stream().filter(line::equals).count() >= times);
+        times + " times '" + line + "', and not " + output,
+        () -> output.stream().filter(line::equals).count() >= times);
   }
 
   @Test
-  void neverWritesPastItsSuccessor() throws Exception {
+  void neverWritesAfterItsSuccessor() throws Exception {
     startHolder(2);
-    Await.until("it has written", () -> said.size() > 2 * ATTEMPTS || hasLost());
-    if (hasLost()) { // this machine stood still for as long
+    Await.until("the holder has written", () -> output.size() > 2 * ATTEMPTS || hasLost());
+    if (hasLost()) { // The machine stalled for longer than the TTL.
       holder.destroyForcibly().waitFor();
       startHolder(20);
     }
-    awaitSaid("held put", ATTEMPTS);
-    awaitSaid("blindly 200", ATTEMPTS);
+    awaitOutput("held put", ATTEMPTS);
+    awaitOutput("blindly 200", ATTEMPTS);
     signal("STOP");
     try (Muster client = client()) {
       Session session = client.openSession(Duration.ofSeconds(30));
@@ -122,20 +124,20 @@ class PausedHolderIT {
               "the successor's",
               "text/plain",
               Precondition.none().behind(held.fence()));
-      int before = said.size();
+      int before = output.size();
 
       signal("CONT");
-      awaitSaid("lost unknown-session", 1);
-      awaitSaid("not-held refused 0 stale-token", ATTEMPTS);
-      awaitSaid("blindly 412", ATTEMPTS);
+      awaitOutput("lost unknown-session", 1);
+      awaitOutput("not-held refused 0 stale-token", ATTEMPTS);
+      awaitOutput("blindly 412", ATTEMPTS);
 
       Config config = client.get(PausedHolder.ITEM);
       assertEquals("the successor's", config.text());
       assertEquals(written.revision(), config.revision());
       assertEquals(written.revision(), newestRelease());
-      // A copy: the holder goes on talking, and a view of a list that grows throws.
-      List<String> after = List.copyOf(said).subList(before, said.size());
-      // What was answered before it was stopped may be said after it: one line.
+      // Copy first, because a sublist of a growing list throws.
+      List<String> after = List.copyOf(output).subList(before, output.size());
+      // One response from before the pause may be printed after it.
       assertTrue(after.stream().filter(line -> line.endsWith("200")).count() <= 1, after::toString);
       assertTrue(after.stream().filter(line -> line.endsWith("put")).count() <= 1, after::toString);
       assertTrue(held.isHeld());

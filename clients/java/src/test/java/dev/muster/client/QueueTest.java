@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class QueueTest extends CoordinatedTest {
+class QueueTest extends SessionFixture {
   private static final String CONSUMER = "/api/v1/namespaces/shop/queues/mails/consumers/a1";
 
   private Session session;
@@ -28,7 +28,7 @@ class QueueTest extends CoordinatedTest {
     consumer = session.consumer("mails");
   }
 
-  private static FakeServer.Told item(long token) {
+  private static FakeServer.Response item(long token) {
     return FakeServer.json(
         200,
         token,
@@ -37,38 +37,36 @@ class QueueTest extends CoordinatedTest {
             .formatted(token));
   }
 
-  private static FakeServer.Told empty() {
+  private static FakeServer.Response empty() {
     return FakeServer.problem(404, "queue-empty", "");
   }
 
   private List<String> deleted() {
-    return asked("DELETE", "consumers").stream().map(FakeServer.Asked::path).toList();
+    return requests("DELETE", "consumers").stream().map(FakeServer.Request::path).toList();
   }
 
-  private CompletableFuture<Optional<QueueItem>> takeLater(Duration max) {
+  private CompletableFuture<Optional<QueueItem>> takeAsync(Duration max) {
     return CompletableFuture.supplyAsync(() -> consumer.take(max), threads);
   }
 
-  // ---- adding
-
   @Test
   void anItemIsAddedOnce() {
-    server.tell(FakeServer.json(201, 40, "{\"id\":40}"));
+    server.enqueue(FakeServer.json(201, 40, "{\"id\":40}"));
     assertEquals(40, client.queue("mails").add("to ann", "text/plain"));
-    FakeServer.Asked asked = asked("POST", "queues/mails/items").get(0);
-    assertEquals("to ann", asked.body());
-    assertEquals("text/plain", asked.header("Content-Type"));
-    server.tell(FakeServer.hangUp());
+    FakeServer.Request request = requests("POST", "queues/mails/items").get(0);
+    assertEquals("to ann", request.body());
+    assertEquals("text/plain", request.header("Content-Type"));
+    server.enqueue(FakeServer.hangUp());
     assertEquals(
         MusterException.Outcome.UNKNOWN,
         assertThrows(MusterException.class, () -> client.queue("mails").add("x", "text/plain"))
             .outcome());
-    assertEquals(2, asked("POST", "items").size());
+    assertEquals(2, requests("POST", "items").size());
   }
 
   @Test
-  void aQueueThatIsFullSaysSoAtOnce() {
-    server.tell(FakeServer.problem(429, "queue-full", ",\"max\":10000"));
+  void failsImmediatelyWhenFullOrTooLarge() {
+    server.enqueue(FakeServer.problem(429, "queue-full", ",\"max\":10000"));
     WorkQueue queue = client.queue("mails");
     assertEquals(
         MusterException.QUEUE_FULL,
@@ -79,11 +77,9 @@ class QueueTest extends CoordinatedTest {
         assertThrows(MusterException.class, () -> queue.add(tooLarge, "text/plain")).code());
   }
 
-  // ---- taking
-
   @Test
   void anItemIsTakenAndAcknowledged() {
-    server.tell(item(42));
+    server.enqueue(item(42));
     QueueItem item = consumer.tryTake().orElseThrow();
     assertEquals("to ann", item.text());
     assertEquals("text/plain", item.contentType());
@@ -92,21 +88,21 @@ class QueueTest extends CoordinatedTest {
     assertEquals(
         MusterException.CLAIM_DIFFERS,
         assertThrows(MusterException.class, consumer::tryTake).code(),
-        "two would work on the same");
+        "a session holds one item per queue");
 
-    server.tell(done());
+    server.enqueue(ok());
     item.acknowledge();
     item.acknowledge();
     item.close();
     assertFalse(item.isHeld());
     assertEquals(List.of(CONSUMER + "?token=42"), deleted());
-    server.tell(empty());
+    server.enqueue(empty());
     assertTrue(consumer.tryTake().isEmpty());
   }
 
   @Test
-  void whatIsNotAcknowledgedIsPutBack() {
-    server.tell(
+  void requeuesUnacknowledgedItem() {
+    server.enqueue(
         FakeServer.json(
             200,
             42,
@@ -116,7 +112,7 @@ class QueueTest extends CoordinatedTest {
       taken = item;
       assertArrayEquals(new byte[] {(byte) 0xFF, 0}, item.bytes());
       assertThrows(IllegalStateException.class, item::text);
-      server.tell(done());
+      server.enqueue(ok());
     }
     assertEquals(List.of(CONSUMER + "?requeue=true&token=42"), deleted());
     assertEquals(
@@ -125,19 +121,19 @@ class QueueTest extends CoordinatedTest {
   }
 
   @Test
-  void anAcknowledgementWhoseAnswerWasLostIsKnownToBeDone() {
-    server.tell(item(42));
+  void staleTokenCountsAsAcknowledged() {
+    server.enqueue(item(42));
     QueueItem item = consumer.tryTake().orElseThrow();
-    server.tell(FakeServer.problem(412, "stale-token", ""));
+    server.enqueue(FakeServer.problem(412, "stale-token", ""));
     item.acknowledge();
     assertFalse(item.isHeld());
   }
 
   @Test
-  void whoseSessionIsOverCannotAcknowledge() {
-    server.tell(item(42));
+  void cannotAcknowledgeAfterSessionEnds() {
+    server.enqueue(item(42));
     QueueItem item = consumer.tryTake().orElseThrow();
-    server.tell(done());
+    server.enqueue(ok());
     session.close();
     assertEquals(
         MusterException.UNKNOWN_SESSION,
@@ -145,12 +141,14 @@ class QueueTest extends CoordinatedTest {
   }
 
   @Test
-  void theNextIsAskedForOnceAServerHasHeardOfTheLastHoweverLate() throws Exception {
-    server.tell(item(42));
+  void nextTakeWaitsForPendingRequeue() throws Exception {
+    server.enqueue(item(42));
     QueueItem item = consumer.tryTake().orElseThrow();
     CompletableFuture<?> closing = CompletableFuture.runAsync(item::close, threads);
-    awaitAsked("DELETE", "consumers", 1);
-    Await.until("it waits", () -> timer.delays().contains(Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT));
+    awaitRequests("DELETE", "consumers", 1);
+    Await.until(
+        "the call is waiting",
+        () -> timer.delays().contains(Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT));
     timer.advance(Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT);
     ExecutionException failure = assertThrows(ExecutionException.class, closing::get);
     assertEquals(MusterException.UNAVAILABLE, ((MusterException) failure.getCause()).code());
@@ -158,56 +156,54 @@ class QueueTest extends CoordinatedTest {
     CompletableFuture<Optional<QueueItem>> taking =
         CompletableFuture.supplyAsync(consumer::tryTake, threads);
     Await.until(
-        "the next is asked for, or given up",
+        "the next take is sent or fails",
         () -> {
-          server.tellNow(asked -> asked.method().equals("DELETE"), done());
+          server.tryRespondTo(request -> request.method().equals("DELETE"), ok());
           timer.advance(10);
-          return taking.isDone() || asked("PUT", "consumers").size() == 2;
+          return taking.isDone() || requests("PUT", "consumers").size() == 2;
         });
-    assertFalse(taking.isDone(), "nobody was asked");
-    tell("PUT", "consumers", item(43));
+    assertFalse(taking.isDone(), "the take ended without a request");
+    respond("PUT", "consumers", item(43));
     assertEquals(43, taking.get().orElseThrow().token());
   }
 
-  // ---- waiting
-
   @Test
-  void waitsUntilTheServersSayThatNothingHasCome() throws Exception {
-    CompletableFuture<Optional<QueueItem>> waiting = takeLater(Duration.ofSeconds(12));
-    awaitAsked("PUT", "consumers", 1);
-    assertEquals(CONSUMER, asked("PUT", "consumers").get(0).path());
-    assertEquals("wait=12", asked("PUT", "consumers").get(0).header("Prefer"));
-    timer.pass(2_000);
-    server.tell(empty());
-    awaitAsked("PUT", "consumers", 2);
-    timer.pass(10_000);
-    server.tell(empty());
+  void waitsUntilServerReportsEmptyQueue() throws Exception {
+    CompletableFuture<Optional<QueueItem>> waiting = takeAsync(Duration.ofSeconds(12));
+    awaitRequests("PUT", "consumers", 1);
+    assertEquals(CONSUMER, requests("PUT", "consumers").get(0).path());
+    assertEquals("wait=12", requests("PUT", "consumers").get(0).header("Prefer"));
+    timer.jump(2_000);
+    server.enqueue(empty());
+    awaitRequests("PUT", "consumers", 2);
+    timer.jump(10_000);
+    server.enqueue(empty());
     assertTrue(waiting.get().isEmpty());
-    assertEquals(2, asked("PUT", "consumers").size());
-    assertEquals(List.of(), deleted(), "nothing is left to give up");
+    assertEquals(2, requests("PUT", "consumers").size());
+    assertEquals(List.of(), deleted(), "there is no claim to withdraw");
   }
 
   @Test
-  void whoseSessionIsClosedWaitsNoLonger() throws Exception {
-    CompletableFuture<Optional<QueueItem>> waiting = takeLater(Duration.ofSeconds(12));
-    awaitAsked("PUT", "consumers", 1);
+  void takeFailsWhenSessionCloses() throws Exception {
+    CompletableFuture<Optional<QueueItem>> waiting = takeAsync(Duration.ofSeconds(12));
+    awaitRequests("PUT", "consumers", 1);
     CompletableFuture<?> closing = CompletableFuture.runAsync(session::close, threads);
     ExecutionException failure = assertThrows(ExecutionException.class, waiting::get);
     assertEquals(MusterException.UNKNOWN_SESSION, ((MusterException) failure.getCause()).code());
-    tell("DELETE", "sessions", done());
+    respond("DELETE", "sessions", ok());
     closing.get();
   }
 
   @Test
-  void whatComesToOneWhoHasGivenUpIsPutBack() throws Exception {
-    CompletableFuture<Optional<QueueItem>> waiting = takeLater(Duration.ofSeconds(3));
-    awaitAsked("PUT", "consumers", 1);
+  void requeuesItemThatArrivesAfterTimeout() throws Exception {
+    CompletableFuture<Optional<QueueItem>> waiting = takeAsync(Duration.ofSeconds(3));
+    awaitRequests("PUT", "consumers", 1);
     timer.advance(3_000 + Limits.CLAIM_GRACE_MILLIS);
     assertTrue(waiting.get().isEmpty());
-    awaitAsked("PUT", "consumers", 2); // which item, if any
-    tell("PUT", "consumers", item(43)); // to the first
-    tell("PUT", "consumers", item(43));
-    tell("DELETE", "consumers", done());
+    awaitRequests("PUT", "consumers", 2); // The claim is repeated to learn the token.
+    respond("PUT", "consumers", item(43)); // Responds to the original claim.
+    respond("PUT", "consumers", item(43));
+    respond("DELETE", "consumers", ok());
     assertEquals(CONSUMER + "?requeue=true&token=43", deleted().get(0));
   }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real node that is killed and comes back, and what the README's examples do with it. */
+/** Runs the README's examples against a real node that is killed and restarted. */
 class RealNodeIT {
   @TempDir private Path directory;
   private MusterNode node;
@@ -55,22 +55,22 @@ class RealNodeIT {
 
   @Test
   void publishAndListenThroughACrash() throws Exception {
-    List<String> told = new CopyOnWriteArrayList<>();
+    List<String> events = new CopyOnWriteArrayList<>();
     ConfigListener listener =
         new ConfigListener() {
           @Override
           public void changed(Config config) {
-            told.add(config.text() + (config.isStale() ? " (stale)" : ""));
+            events.add(config.text() + (config.isStale() ? " (stale)" : ""));
           }
 
           @Override
           public void deleted(String item, long revision, boolean isStale) {
-            told.add("deleted");
+            events.add("deleted");
           }
 
           @Override
           public void staleness(Config config) {
-            told.add(config.isStale() ? "stale" : "fresh");
+            events.add(config.isStale() ? "stale" : "fresh");
           }
         };
     try (Muster client = client()) {
@@ -80,7 +80,7 @@ class RealNodeIT {
               "checkout/app.properties", "retries=3", "text/plain", Precondition.createOnly());
       assertEquals(Written.Result.CREATED, first.result());
       client.listen("checkout/app.properties", listener);
-      Await.until("told", () -> told.equals(List.of("retries=3")));
+      Await.until("the listener is notified", () -> events.equals(List.of("retries=3")));
 
       Config config = client.get("checkout/app.properties");
       assertEquals(3, config.settings().getInt("retries", 1));
@@ -100,26 +100,27 @@ class RealNodeIT {
       assertEquals(first.revision(), conflict.actual().getAsLong());
 
       node.kill();
-      Await.until("told that nobody answers", () -> told.contains("stale"));
+      Await.until("the item is stale", () -> events.contains("stale"));
       assertTrue(client.get("checkout/app.properties").isStale());
       try (Muster second = client()) {
-        Config cached = second.get("checkout/app.properties"); // as after a start in an outage
+        // Simulates a start during the outage.
+        Config cached = second.get("checkout/app.properties");
         assertEquals("retries=3", cached.text());
         assertEquals(Config.Source.CACHE, cached.source());
       }
 
       node.start();
-      Await.until("told that it is back", () -> told.contains("fresh"));
+      Await.until("the item is fresh", () -> events.contains("fresh"));
       client.put(
           "checkout/app.properties",
           "retries=5",
           "text/plain",
           Precondition.ifRevision(first.revision()));
-      Await.until("told of the change", () -> told.contains("retries=5"));
-      assertEquals(List.of("retries=3", "stale", "fresh", "retries=5"), told);
+      Await.until("the change is delivered", () -> events.contains("retries=5"));
+      assertEquals(List.of("retries=3", "stale", "fresh", "retries=5"), events);
 
       client.delete("checkout/app.properties", Precondition.none());
-      Await.until("told of the deletion", () -> told.contains("deleted"));
+      Await.until("the deletion is delivered", () -> events.contains("deleted"));
       assertTrue(client.find("checkout/app.properties", Consistency.LINEARIZABLE).isEmpty());
       assertEquals(
           MusterException.UNKNOWN_ITEM,
@@ -128,40 +129,41 @@ class RealNodeIT {
   }
 
   @Test
-  void aThousandItemsAreFollowedThroughACrash() throws Exception {
-    byte[] large = new byte[Limits.CONTENT_BYTES_MAX]; // six of them are more than one answer
+  void watchesThousandItemsThroughCrash() throws Exception {
+    byte[] large = new byte[Limits.CONTENT_BYTES_MAX]; // Six of these exceed one batch response.
     new Random(1).nextBytes(large);
-    Map<String, Config> told = new ConcurrentHashMap<>();
+    Map<String, Config> events = new ConcurrentHashMap<>();
     Set<String> absent = ConcurrentHashMap.newKeySet();
     try (Muster client = client()) {
       client.createNamespace();
       for (int i = 0; i < 6; i++) {
         client.put("large/" + i, large, "image/x-" + i, Precondition.none());
       }
-      List<Subscription> odd = new ArrayList<>();
+      List<Subscription> invalid = new ArrayList<>();
       List<String> items = new ArrayList<>();
       for (int i = 0; i < Limits.FOLLOWED_MAX - 2; i++) {
         items.add((i < 6 ? "large/" : "small/ü\"") + i);
       }
-      odd.add(client.listen("a//b", config -> {}));
+      invalid.add(client.listen("a//b", config -> {}));
       for (String item : items) {
-        client.listen(item, follower(told, absent));
+        client.listen(item, recordingListener(events, absent));
       }
-      odd.add(client.listen("a/../b", config -> {}));
-      Await.until("all are told", () -> told.size() + absent.size() == items.size());
+      invalid.add(client.listen("a/../b", config -> {}));
+      Await.until("all items are delivered", () -> events.size() + absent.size() == items.size());
       Await.until(
-          "the odd ones are refused", () -> odd.stream().allMatch(s -> s.failure().isPresent()));
-      odd.forEach(s -> assertEquals(400, s.failure().orElseThrow().status()));
+          "the invalid names are rejected",
+          () -> invalid.stream().allMatch(s -> s.failure().isPresent()));
+      invalid.forEach(s -> assertEquals(400, s.failure().orElseThrow().status()));
       for (int i = 0; i < 6; i++) {
         Config read = client.get("large/" + i);
-        Config heard = told.get("large/" + i);
-        assertArrayEquals(large, heard.bytes());
-        assertEquals(read.contentType(), heard.contentType());
-        assertEquals(read.etag(), heard.etag());
+        Config received = events.get("large/" + i);
+        assertArrayEquals(large, received.bytes());
+        assertEquals(read.contentType(), received.contentType());
+        assertEquals(read.etag(), received.etag());
       }
 
       node.kill();
-      Await.until("stale", () -> told.values().stream().allMatch(Config::isStale));
+      Await.until("stale", () -> events.values().stream().allMatch(Config::isStale));
       node.start();
       Written last = null;
       for (int i = 6; i < items.size(); i += 41) {
@@ -171,20 +173,20 @@ class RealNodeIT {
         String item = items.get(i);
         int number = i;
         Await.until(
-            item + " is told",
-            () -> told.containsKey(item) && told.get(item).text().equals("now " + number));
+            item + " is delivered",
+            () -> events.containsKey(item) && events.get(item).text().equals("now " + number));
       }
       assertEquals(
-          last.revision(), told.values().stream().mapToLong(Config::revision).max().orElse(0));
-      Await.until("fresh", () -> told.values().stream().noneMatch(Config::isStale));
+          last.revision(), events.values().stream().mapToLong(Config::revision).max().orElse(0));
+      Await.until("fresh", () -> events.values().stream().noneMatch(Config::isStale));
     }
   }
 
-  private static ConfigListener follower(Map<String, Config> told, Set<String> absent) {
+  private static ConfigListener recordingListener(Map<String, Config> events, Set<String> absent) {
     return new ConfigListener() {
       @Override
       public void changed(Config config) {
-        Config before = told.put(config.item(), config);
+        Config before = events.put(config.item(), config);
         if (before != null && before.asOfRevision() > config.asOfRevision()) {
           throw new AssertionError(before + " was followed by " + config);
         }
@@ -197,24 +199,24 @@ class RealNodeIT {
 
       @Override
       public void staleness(Config config) {
-        told.put(config.item(), config);
+        events.put(config.item(), config);
       }
     };
   }
 
   @Test
-  void anItemOfANamespaceThatIsToComeIsTold() throws Exception {
-    List<String> told = new CopyOnWriteArrayList<>();
+  void watchesItemBeforeNamespaceExists() throws Exception {
+    List<String> events = new CopyOnWriteArrayList<>();
     try (Muster client = client()) {
-      client.listen("a", config -> told.add(config.text()));
+      client.listen("a", config -> events.add(config.text()));
       client.createNamespace();
       client.put("a", "x", "text/plain", Precondition.none());
-      Await.until("told", () -> told.equals(List.of("x")));
+      Await.until("the listener is notified", () -> events.equals(List.of("x")));
     }
   }
 
   @Test
-  void aServerThatIsNotThereIsNoObstacle() {
+  void skipsUnreachableServer() {
     try (Muster client = client(URI.create("http://127.0.0.1:1"))) {
       client.createNamespace();
       for (int i = 0; i < 10; i++) {
@@ -225,7 +227,7 @@ class RealNodeIT {
   }
 
   @Test
-  void aNamespaceThatDoesNotExistIsTold() {
+  void reportsUnknownNamespace() {
     try (Muster client = client()) {
       MusterException unknown = assertThrows(MusterException.class, () -> client.get("a"));
       assertEquals("unknown-namespace", unknown.code());
@@ -234,7 +236,7 @@ class RealNodeIT {
 
   @Test
   void registerAndDiscoverThroughACrash() throws Exception {
-    // Long enough for a machine that is busy with other things, too.
+    // Long enough for a busy machine.
     Instance cart = Instance.of("cart-1", "10.0.0.1", 8080).withTtl(Duration.ofSeconds(12));
     Instance brief = Instance.of("brief-1", "10.0.0.2", 8080).withTtl(Duration.ofSeconds(2));
     try (Muster provider = client();
@@ -253,15 +255,15 @@ class RealNodeIT {
 
       Registration other = provider.register("brief", brief);
       node.kill();
-      Await.until("the watch knows", () -> watch.instances().isStale());
+      Await.until("the watch's staleness changes", () -> watch.instances().isStale());
       assertEquals(List.of(cart), watch.instances().instances());
       Await.until("the lease is over", () -> other.state() == State.PENDING);
 
       node.start();
-      Await.until("kept again", () -> other.state() == State.REGISTERED);
-      Await.until("the watch knows", () -> !watch.instances().isStale());
+      Await.until("registered again", () -> other.state() == State.REGISTERED);
+      Await.until("the watch's staleness changes", () -> !watch.instances().isStale());
 
-      // As an operator might; the client notices with its next heartbeat.
+      // The client detects the operator's deregistration with its next heartbeat.
       int before = sizes.size();
       new Operator(node.uri()).deregister("shop", "cart", "cart-1");
       Await.until("gone", () -> sizes.subList(before, sizes.size()).contains(0));
@@ -285,7 +287,7 @@ class RealNodeIT {
   }
 
   @Test
-  void closingDeregistersWhatAnOperatorHasJustChanged() throws Exception {
+  void closeDeregistersAfterOperatorChange() throws Exception {
     Instance cart = Instance.of("cart-1", "10.0.0.1", 8080);
     try (Muster consumer = client()) {
       consumer.createNamespace();
@@ -294,13 +296,13 @@ class RealNodeIT {
       new Operator(node.uri())
           .put("shop", "cart", "cart-1", "{\"address\":\"10.0.0.1\",\"port\":8080,\"weight\":5}");
       assertEquals(List.of(cart.withWeight(5)), consumer.instances("cart").instances());
-      provider.close(); // before the next heartbeat, which would have told it
+      provider.close(); // Before a heartbeat could reveal the change.
       assertTrue(consumer.instances("cart").instances().isEmpty());
     }
   }
 
   @Test
-  void whatAnInstanceSaysIsFoundAndSelected() throws Exception {
+  void selectsByFieldsAndHealth() throws Exception {
     Instance near =
         Instance.of("near", "10.0.0.1", 8080)
             .withPort("grpc", 9090, "grpc")
@@ -330,24 +332,25 @@ class RealNodeIT {
       }
       assertEquals(
           1, consumer.instances("cart", Selection.all().subset(1, "x")).instances().size());
-      MusterException refused =
+      MusterException rejection =
           assertThrows(
               MusterException.class,
               () -> consumer.instances("cart", Selection.all().where("a in b")));
-      assertEquals(400, refused.status());
+      assertEquals(400, rejection.status());
 
-      ServiceWatch fit = consumer.watch("cart");
+      ServiceWatch passing = consumer.watch("cart");
       Selection warned = Selection.passingOrWarning();
       ServiceWatch working = consumer.watch("cart", warned, instances -> {});
       ServiceWatch everything = consumer.watch("cart", Selection.all(), instances -> {});
       nearby.report(Health.WARNING, "queue is 80 % full");
-      Await.until("not fit", () -> fit.instances().instances().equals(List.of(far)));
+      Await.until("not passing", () -> passing.instances().instances().equals(List.of(far)));
       Await.until("warned", () -> health(working, "near") == Health.WARNING);
       nearby.report(Health.CRITICAL, "no database");
       Await.until("critical", () -> health(everything, "near") == Health.CRITICAL);
       Await.until("not served", () -> working.instances().instances().equals(List.of(far)));
       nearby.report(Health.PASSING, "");
-      Await.until("fit again", () -> fit.instances().instances().equals(List.of(far, near)));
+      Await.until(
+          "passing again", () -> passing.instances().instances().equals(List.of(far, near)));
     }
   }
 
@@ -359,7 +362,7 @@ class RealNodeIT {
         .orElse(null);
   }
 
-  /** Somebody with curl. */
+  /** Changes instances over plain HTTP. */
   private record Operator(URI server) {
     void deregister(String namespace, String service, String id) throws Exception {
       send(request(namespace, service, id).DELETE());
@@ -379,9 +382,9 @@ class RealNodeIT {
     }
 
     private static void send(HttpRequest.Builder request) throws Exception {
-      var answer =
+      var response =
           HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
-      assertEquals(200, answer.statusCode(), answer.body());
+      assertEquals(200, response.statusCode(), response.body());
     }
   }
 }

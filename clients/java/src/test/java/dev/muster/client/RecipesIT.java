@@ -15,18 +15,18 @@ import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Counters, queues, barriers and groups of a real node. */
+/** Counters, queues, barriers and groups against a real node. */
 @Timeout(180)
-class RecipesIT extends TwoClients {
+class RecipesIT extends TwoClientFixture {
   private static final Duration LONG = Duration.ofMinutes(1);
 
-  private Object shown(String what, String name) {
-    return curl.get("namespaces/" + namespace + "/" + what).get(name);
+  private Object field(String path, String name) {
+    return curl.get("namespaces/" + namespace + "/" + path).get(name);
   }
 
-  /** How many are in a double barrier, or wait to be. */
+  /** Returns how many sessions have entered a double barrier or are waiting to. */
   private int members(String barrier) {
-    return ((List<?>) shown("double-barriers/" + barrier, "members")).size();
+    return ((List<?>) field("double-barriers/" + barrier, "members")).size();
   }
 
   private static String code(CompletableFuture<?> failing) {
@@ -35,19 +35,19 @@ class RecipesIT extends TwoClients {
   }
 
   @Test
-  void aCounterLosesNothingAndIsSetByOne() throws Exception {
+  void counterUpdatesAreAtomic() throws Exception {
     Counter ours = one.counter("orders");
     Counter theirs = two.counter("orders");
     assertEquals(new Count(0, 0), ours.get());
     assertEquals(5, ours.setIfUnchanged(new Count(0, 0), 5).orElseThrow().value());
     assertEquals(Optional.empty(), theirs.setIfUnchanged(new Count(0, 0), 6));
 
-    List<CompletableFuture<Long>> drawn = new ArrayList<>();
+    List<CompletableFuture<Long>> results = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       Counter counter = i % 2 == 0 ? ours : theirs;
-      drawn.add(CompletableFuture.supplyAsync(() -> counter.add(1).value(), threads));
+      results.add(CompletableFuture.supplyAsync(() -> counter.add(1).value(), threads));
     }
-    assertEquals(20, drawn.stream().map(CompletableFuture::join).distinct().count());
+    assertEquals(20, results.stream().map(CompletableFuture::join).distinct().count());
     Count seen = theirs.get();
     assertEquals(25, seen.value());
     assertEquals(Long.MAX_VALUE, ours.setIfUnchanged(seen, Long.MAX_VALUE).orElseThrow().value());
@@ -60,7 +60,7 @@ class RecipesIT extends TwoClients {
   }
 
   @Test
-  void anItemIsDoneByOneAndComesBackIfItIsNot() throws Exception {
+  void redeliversItemUntilAcknowledged() throws Exception {
     WorkQueue queue = one.queue("mails");
     Session ours = one.openSession(TTL);
     QueueConsumer theirs = two.openSession(TTL).consumer("mails");
@@ -77,7 +77,7 @@ class RecipesIT extends TwoClients {
     QueueItem again = ours.consumer("mails").take(LONG).orElseThrow();
     assertEquals(first, again.id());
     assertTrue(again.token() > item.token());
-    ours.close(); // as if it had died
+    ours.close(); // Simulates the consumer's death.
     try (QueueItem third = theirs.take(LONG).orElseThrow()) {
       assertEquals(first, third.id());
       third.acknowledge();
@@ -86,27 +86,28 @@ class RecipesIT extends TwoClients {
     assertEquals((byte) 0xFF, last.bytes()[0]);
     last.acknowledge();
     assertTrue(theirs.take(Duration.ofSeconds(1)).isEmpty());
-    assertEquals(0L, shown("queues/mails", "length"));
+    assertEquals(0L, field("queues/mails", "length"));
   }
 
   @Test
-  void whoIsInterruptedWhileItTakesKeepsNoItemFromOthers() throws Exception {
+  void interruptedConsumerHoldsNoItem() throws Exception {
     QueueConsumer ours = one.openSession(TTL).consumer("mails");
-    CompletableFuture<MusterException> told = new CompletableFuture<>();
+    CompletableFuture<MusterException> failed = new CompletableFuture<>();
     Thread thread =
-        new Thread(() -> told.complete(assertThrows(MusterException.class, () -> ours.take(LONG))));
+        new Thread(
+            () -> failed.complete(assertThrows(MusterException.class, () -> ours.take(LONG))));
     thread.start();
-    Await.until("it waits", () -> thread.getState() == Thread.State.WAITING);
+    Await.until("the call is waiting", () -> thread.getState() == Thread.State.WAITING);
     thread.interrupt();
     long id = one.queue("mails").add("to ann", "text/plain");
-    assertEquals(MusterException.INTERRUPTED, told.get().code());
+    assertEquals(MusterException.INTERRUPTED, failed.get().code());
     assertEquals(id, two.openSession(TTL).consumer("mails").take(LONG).orElseThrow().id());
   }
 
   @Test
-  void whoComesToABarrierWaitsUntilItIsLifted() throws Exception {
+  void barrierBlocksUntilLifted() throws Exception {
     Barrier barrier = one.barrier("migration");
-    assertTrue(barrier.await(LONG), "nobody has raised it");
+    assertTrue(barrier.await(LONG), "the barrier is not raised yet");
     barrier.raise();
     assertTrue(two.barrier("migration").isRaised());
     assertFalse(two.barrier("migration").await(Duration.ofSeconds(1)));
@@ -124,11 +125,11 @@ class RecipesIT extends TwoClients {
   }
 
   @Test
-  void twoBeginTogetherAndEndTogether() throws Exception {
+  void doubleBarrierSynchronizesEntryAndExit() throws Exception {
     DoubleBarrier ours = one.openSession(TTL).doubleBarrier("test", 2);
     DoubleBarrier theirs = two.openSession(TTL).doubleBarrier("test", 2);
     assertTrue(ours.enter(Duration.ofSeconds(1)).isEmpty());
-    Await.until("it has left", () -> members("test") == 0);
+    Await.until("the session has left the barrier", () -> members("test") == 0);
     for (int round = 0; round < 2; round++) {
       CompletableFuture<Optional<DoubleBarrier.Round>> entering =
           CompletableFuture.supplyAsync(() -> ours.enter(LONG), threads);
@@ -149,7 +150,7 @@ class RecipesIT extends TwoClients {
     }
   }
 
-  /** Has a session wait for an item, for one to begin with, and for one to end with. */
+  /** Blocks a session in three calls: taking an item, entering a barrier and leaving another. */
   private List<CompletableFuture<?>> waitForAll(Session session) throws Exception {
     DoubleBarrier end = session.doubleBarrier("end", 2);
     CompletableFuture<Optional<DoubleBarrier.Round>> entering =
@@ -162,13 +163,13 @@ class RecipesIT extends TwoClients {
             CompletableFuture.supplyAsync(
                 () -> session.doubleBarrier("begin", 2).enter(LONG), threads),
             CompletableFuture.supplyAsync(() -> round.leave(LONG), threads));
-    Await.until("it wants to begin", () -> members("begin") == 1);
-    Await.until("it has left", () -> members("end") == 1);
+    Await.until("the session waits to enter", () -> members("begin") == 1);
+    Await.until("the session has left the barrier", () -> members("end") == 1);
     return waiting;
   }
 
   @Test
-  void whoseSessionIsClosedWhileItWaitsIsToldAndLeavesNoTrace() throws Exception {
+  void closingSessionFailsAndWithdrawsWaits() throws Exception {
     Session ours = one.openSession(TTL);
     List<CompletableFuture<?>> waiting = waitForAll(ours);
     ours.close();
@@ -181,7 +182,7 @@ class RecipesIT extends TwoClients {
   }
 
   @Test
-  void whoseSessionIsLostWhileItWaitsIsTold() throws Exception {
+  void losingSessionFailsWaits() throws Exception {
     Session ours = one.openSession(Duration.ofSeconds(8));
     Membership membership = ours.join("workers", "w1", "null");
     List<CompletableFuture<?>> waiting = waitForAll(ours);
@@ -197,7 +198,7 @@ class RecipesIT extends TwoClients {
   }
 
   @Test
-  void aGroupIsWhoIsThere() throws Exception {
+  void groupTracksLiveMembers() throws Exception {
     GroupWatch watch = two.watchGroup("workers", group -> {});
     Session ours = one.openSession(TTL);
     Membership first = ours.join("workers", "w1", "{\"shards\":[1,2]}");
@@ -210,10 +211,12 @@ class RecipesIT extends TwoClients {
     Await.until("both are there", () -> watch.group().members().size() == 2);
     assertEquals("w1", two.group("workers").oldest().orElseThrow().id());
     first.say("\"moved\"");
-    Await.until("told", () -> watch.group().oldest().orElseThrow().data().equals("\"moved\""));
+    Await.until(
+        "the listener is notified",
+        () -> watch.group().oldest().orElseThrow().data().equals("\"moved\""));
     second.close();
     Await.until("one has left", () -> watch.group().members().size() == 1);
     ours.close();
-    Await.until("its session was all", () -> watch.group().members().isEmpty());
+    Await.until("the membership ends with its session", () -> watch.group().members().isEmpty());
   }
 }

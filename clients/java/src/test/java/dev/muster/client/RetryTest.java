@@ -14,17 +14,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Which server is asked, when again, and when not. */
+/** Server selection, failover and retries. */
 @Timeout(60)
 class RetryTest {
-  // No hanging up: Java's HTTP client itself sends a GET again when a connection it reused ends.
-  private static final FakeServer.Told AWAY = FakeServer.problem(503, "unavailable", "");
+  // A 503 instead of a disconnect, because the JDK client retries a GET on a closed connection.
+  private static final FakeServer.Response UNAVAILABLE = FakeServer.problem(503, "unavailable", "");
 
   private final FakeServer one = new FakeServer();
   private final FakeServer two = new FakeServer();
   private final ManualTimer timer = new ManualTimer();
 
-  // Its dice show 0.5: the first server of two is "two".
+  // With the random value 0.5, the client prefers the server "two".
   private final Muster client =
       Muster.builder()
           .server(one.uri())
@@ -39,13 +39,13 @@ class RetryTest {
     two.close();
   }
 
-  private static <T> CompletableFuture<T> later(Supplier<T> what) {
-    return CompletableFuture.supplyAsync(what);
+  private static <T> CompletableFuture<T> async(Supplier<T> action) {
+    return CompletableFuture.supplyAsync(action);
   }
 
-  /** Waits until the client pauses between two rounds; returns for how long. */
+  /** Waits until the client backs off between rounds, and returns the delay. */
   private long pause() throws InterruptedException {
-    Await.until("a pause", () -> pauses().size() == 1);
+    Await.until("a backoff delay", () -> pauses().size() == 1);
     return pauses().get(0);
   }
 
@@ -60,19 +60,19 @@ class RetryTest {
   }
 
   @Test
-  void asksAnotherServerAtOnceAndStaysThere() {
-    two.tell(AWAY);
+  void failsOverImmediatelyAndSticks() {
+    two.enqueue(UNAVAILABLE);
     one.always(FakeServer.item(7, "seven"));
 
     assertEquals("seven", client.get("a").text());
     client.get("a");
 
-    assertEquals(1, two.asked().size());
-    assertEquals(2, one.asked().size());
+    assertEquals(1, two.requests().size());
+    assertEquals(2, one.requests().size());
   }
 
   @Test
-  void aServerThatIsGoneIsNoObstacle() {
+  void skipsUnreachableServer() {
     two.close();
     one.always(FakeServer.item(7, "seven"));
 
@@ -80,28 +80,28 @@ class RetryTest {
   }
 
   @Test
-  void afterTheStickyTimeTheDiceChooseAnew() {
-    two.tell(AWAY).always(FakeServer.item(7, "seven"));
+  void choosesAgainAfterStickyPeriod() {
+    two.enqueue(UNAVAILABLE).always(FakeServer.item(7, "seven"));
     one.always(FakeServer.item(7, "seven"));
     client.get("a");
 
     timer.advance(Limits.STICKY_MILLIS + 1);
     client.get("a");
 
-    assertEquals(2, two.asked().size());
+    assertEquals(2, two.requests().size());
   }
 
   @Test
   void pausesGrowWithFullJitterAfterAllFailed() throws Exception {
-    one.always(AWAY);
-    two.always(AWAY);
-    CompletableFuture<Config> get = later(() -> client.get("a"));
+    one.always(UNAVAILABLE);
+    two.always(UNAVAILABLE);
+    CompletableFuture<Config> get = async(() -> client.get("a"));
 
     for (long bound : new long[] {100, 200, 400, 800}) {
       assertEquals(1 + bound / 2, pause());
       timer.advance(pause());
     }
-    Await.until("five rounds", () -> pauses().size() == 1 && one.asked().size() == 5);
+    Await.until("five rounds", () -> pauses().size() == 1 && one.requests().size() == 5);
     one.always(FakeServer.item(7, "seven"));
     timer.advance(pause());
 
@@ -110,9 +110,9 @@ class RetryTest {
 
   @Test
   void givesUpWhenTheTimeIsUp() throws Exception {
-    one.always(AWAY);
-    two.always(AWAY);
-    CompletableFuture<Config> get = later(() -> client.get("a"));
+    one.always(UNAVAILABLE);
+    two.always(UNAVAILABLE);
+    CompletableFuture<Config> get = async(() -> client.get("a"));
 
     while (!get.isDone()) {
       Await.until("a pause or the end", () -> get.isDone() || pauses().size() == 1);
@@ -120,151 +120,152 @@ class RetryTest {
     }
 
     assertEquals("unavailable", failure(get).code());
-    assertTrue(one.asked().size() < 20);
+    assertTrue(one.requests().size() < 20);
   }
 
   @Test
   void honoursRetryAfter() throws Exception {
-    FakeServer.Told busy =
+    FakeServer.Response busy =
         FakeServer.problem(429, "too-many-watchers", "").with("Retry-After", "3");
-    two.tell(busy).always(FakeServer.item(7, "seven"));
-    one.tell(busy);
-    CompletableFuture<Config> get = later(() -> client.get("a"));
+    two.enqueue(busy).always(FakeServer.item(7, "seven"));
+    one.enqueue(busy);
+    CompletableFuture<Config> get = async(() -> client.get("a"));
 
     assertTrue(pause() > 3_000, () -> "paused for " + pauses());
-    assertEquals(1, two.asked().size());
+    assertEquals(1, two.requests().size());
     timer.advance(pause());
 
     assertEquals("seven", get.get().text());
   }
 
   @Test
-  void aServerThatAskedToBeLeftAloneIsLeftOut() throws Exception {
-    two.tell(FakeServer.problem(503, "unavailable", "").with("Retry-After", "5"))
+  void skipsServerDuringRetryAfter() throws Exception {
+    two.enqueue(FakeServer.problem(503, "unavailable", "").with("Retry-After", "5"))
         .always(FakeServer.item(8, "eight"));
-    one.tell(FakeServer.item(7, "seven"), AWAY, FakeServer.item(7, "seven"));
+    one.enqueue(FakeServer.item(7, "seven"), UNAVAILABLE, FakeServer.item(7, "seven"));
     client.get("a");
 
-    CompletableFuture<Config> get = later(() -> client.get("a"));
+    CompletableFuture<Config> get = async(() -> client.get("a"));
     timer.advance(pause());
     assertEquals("seven", get.get().text());
-    assertEquals(1, two.asked().size());
+    assertEquals(1, two.requests().size());
 
     timer.advance(5_000);
-    one.tell(AWAY);
+    one.enqueue(UNAVAILABLE);
     assertEquals("eight", client.get("a").text());
   }
 
   @Test
-  void writesThatAreLeftAloneDoNotKeepReadsFromServers() {
-    FakeServer.Told noLeader =
+  void retryAfterOnWritesDoesNotDelayReads() {
+    FakeServer.Response noLeader =
         FakeServer.problem(503, "unavailable", ",\"outcome\":\"not-done\"")
             .with("Retry-After", "60");
-    two.tell(noLeader).always(FakeServer.item(7, "seven"));
-    one.tell(noLeader);
+    two.enqueue(noLeader).always(FakeServer.item(7, "seven"));
+    one.enqueue(noLeader);
     assertThrows(
         MusterException.class, () -> client.put("a", "x", "text/plain", Precondition.none()));
 
     assertEquals("seven", client.get("a").text());
-    assertEquals(2, two.asked().size());
+    assertEquals(2, two.requests().size());
   }
 
   @Test
   void readsNothingOlderFromAnotherServer() throws Exception {
-    two.tell(FakeServer.item(42, "new"), AWAY);
-    one.tell(FakeServer.problem(503, "revision-not-reached", ",\"actual\":40"));
+    two.enqueue(FakeServer.item(42, "new"), UNAVAILABLE);
+    one.enqueue(FakeServer.problem(503, "revision-not-reached", ",\"actual\":40"));
     client.get("a");
-    CompletableFuture<Config> get = later(() -> client.get("b"));
+    CompletableFuture<Config> get = async(() -> client.get("b"));
     pause();
 
-    assertEquals("0", two.asked(0).header("Muster-Min-Revision"));
-    assertEquals("42", one.asked(0).header("Muster-Min-Revision"));
-    two.tell(FakeServer.item(43, "newer"));
+    assertEquals("0", two.awaitRequest(0).header("Muster-Min-Revision"));
+    assertEquals("42", one.awaitRequest(0).header("Muster-Min-Revision"));
+    two.enqueue(FakeServer.item(43, "newer"));
     timer.advance(pause());
     assertEquals("newer", get.get().text());
   }
 
   @Test
-  void whatIsNoMusterIsNotBelieved() {
-    two.always(new FakeServer.Told(404, java.util.Map.of("Content-Type", "text/html"), "gone?"));
+  void skipsErrorWithoutMusterCode() {
+    two.always(
+        new FakeServer.Response(404, java.util.Map.of("Content-Type", "text/html"), "gone?"));
     one.always(FakeServer.item(7, "seven"));
     assertEquals("seven", client.get("a").text());
   }
 
   @Test
-  void aProxysOwnPageIsNoContent() {
-    two.always(new FakeServer.Told(200, java.util.Map.of(), "please log in"));
+  void skipsSuccessWithoutRevision() {
+    two.always(new FakeServer.Response(200, java.util.Map.of(), "please log in"));
     one.always(FakeServer.item(7, "seven"));
     assertEquals("seven", client.get("a").text());
   }
 
   @Test
-  void refusalsAreTold() {
+  void exposesErrorDetails() {
     two.always(FakeServer.problem(412, "revision-conflict", ",\"actual\":9"));
 
-    MusterException refusal =
+    MusterException rejection =
         assertThrows(
             MusterException.class,
             () -> client.put("a", "x", "text/plain", Precondition.ifRevision(7)));
 
-    assertEquals("revision-conflict", refusal.code());
-    assertEquals(412, refusal.status());
-    assertEquals("told so", refusal.detail());
-    assertEquals(9, refusal.actual().getAsLong());
-    assertEquals(Outcome.NOT_DONE, refusal.outcome());
-    assertEquals("\"7\"", two.asked().get(0).header("If-Match"));
+    assertEquals("revision-conflict", rejection.code());
+    assertEquals(412, rejection.status());
+    assertEquals("scripted error", rejection.detail());
+    assertEquals(9, rejection.actual().getAsLong());
+    assertEquals(Outcome.NOT_DONE, rejection.outcome());
+    assertEquals("\"7\"", two.requests().get(0).header("If-Match"));
   }
 
   @Test
   void aWriteThatWasNotDoneIsRepeated() {
-    two.tell(FakeServer.problem(503, "unavailable", ",\"outcome\":\"not-done\""));
-    one.tell(FakeServer.json(201, 5, "{\"result\":\"created\"}"));
+    two.enqueue(FakeServer.problem(503, "unavailable", ",\"outcome\":\"not-done\""));
+    one.enqueue(FakeServer.json(201, 5, "{\"result\":\"created\"}"));
 
     Written written = client.put("a", "x", "text/plain", Precondition.none());
 
     assertEquals(new Written(Written.Result.CREATED, 5), written);
-    assertEquals("text/plain", one.asked().get(0).header("Content-Type"));
-    assertEquals("x", one.asked().get(0).body());
+    assertEquals("text/plain", one.requests().get(0).header("Content-Type"));
+    assertEquals("x", one.requests().get(0).body());
   }
 
   @Test
   void aWriteOfUnknownOutcomeIsNotRepeatedBlindly() {
-    two.tell(FakeServer.problem(503, "unavailable", ",\"outcome\":\"unknown\""));
+    two.enqueue(FakeServer.problem(503, "unavailable", ",\"outcome\":\"unknown\""));
 
     MusterException failure =
         assertThrows(
             MusterException.class, () -> client.put("a", "x", "text/plain", Precondition.none()));
 
     assertEquals(Outcome.UNKNOWN, failure.outcome());
-    assertEquals(0, one.asked().size());
+    assertEquals(0, one.requests().size());
   }
 
   @Test
-  void noAnswerToAWriteIsAnUnknownOutcome() {
-    two.tell(FakeServer.hangUp());
+  void writeWithoutResponseHasUnknownOutcome() {
+    two.enqueue(FakeServer.hangUp());
 
     MusterException failure =
         assertThrows(MusterException.class, () -> client.delete("a", Precondition.none()));
 
     assertEquals(Outcome.UNKNOWN, failure.outcome());
-    assertEquals(0, one.asked().size());
+    assertEquals(0, one.requests().size());
   }
 
   @Test
-  void withAPreconditionItIsRepeatedAndAConflictIsResolvedByReading() {
-    two.tell(FakeServer.hangUp());
-    one.tell(FakeServer.problem(412, "already-exists", ""), FakeServer.item(9, "x"));
+  void retriesConditionalWriteAndResolvesConflictByReading() {
+    two.enqueue(FakeServer.hangUp());
+    one.enqueue(FakeServer.problem(412, "already-exists", ""), FakeServer.item(9, "x"));
 
     Written written = client.put("a", "x", "text/plain", Precondition.createOnly());
 
     assertEquals(new Written(Written.Result.UNCHANGED, 9), written);
-    assertTrue(one.asked().get(1).path().endsWith("?consistency=linearizable"));
+    assertTrue(one.requests().get(1).path().endsWith("?consistency=linearizable"));
   }
 
   @Test
   void aConflictAfterAnUnknownOutcomeLeavesItUnknown() {
-    two.tell(FakeServer.hangUp());
-    one.tell(FakeServer.problem(412, "already-exists", ""), FakeServer.item(9, "another's"));
+    two.enqueue(FakeServer.hangUp());
+    one.enqueue(FakeServer.problem(412, "already-exists", ""), FakeServer.item(9, "another's"));
 
     MusterException failure =
         assertThrows(
@@ -276,14 +277,14 @@ class RetryTest {
   }
 
   @Test
-  void whatIsTooLargeIsNotSent() {
+  void rejectsOversizedContentLocally() {
     byte[] content = new byte[Limits.CONTENT_BYTES_MAX + 1];
     MusterException failure =
         assertThrows(
             MusterException.class,
             () -> client.put("a", content, "text/plain", Precondition.none()));
     assertEquals(MusterException.LIMIT_EXCEEDED, failure.code());
-    assertEquals(0, one.asked().size() + two.asked().size());
+    assertEquals(0, one.requests().size() + two.requests().size());
   }
 
   @Test
@@ -291,22 +292,23 @@ class RetryTest {
     two.always(FakeServer.item(7, "seven"));
     client.get("dir/a b%ü;c");
     assertEquals(
-        "/api/v1/namespaces/default/configs/dir/a%20b%25%C3%BC%3Bc", two.asked().get(0).path());
+        "/api/v1/namespaces/default/configs/dir/a%20b%25%C3%BC%3Bc", two.requests().get(0).path());
   }
 
   @Test
-  void contentWithoutItsRevisionIsNotTakenForNone() {
+  void rejectsContentWithoutEtag() {
     two.always(
-        new FakeServer.Told(200, java.util.Map.of("Muster-Revision", "7"), "of a proxy's cache"));
+        new FakeServer.Response(
+            200, java.util.Map.of("Muster-Revision", "7"), "of a proxy's cache"));
     assertEquals(
         MusterException.INVALID_ANSWER,
         assertThrows(MusterException.class, () -> client.find("a")).code());
   }
 
   @Test
-  void whatBecameOfAWriteStaysUnknownIfReadingFailsToo() throws Exception {
-    two.tell(FakeServer.hangUp());
-    one.tell(FakeServer.problem(412, "already-exists", ""), FakeServer.problem(400, "no", ""));
+  void outcomeStaysUnknownIfReadFails() throws Exception {
+    two.enqueue(FakeServer.hangUp());
+    one.enqueue(FakeServer.problem(412, "already-exists", ""), FakeServer.problem(400, "no", ""));
 
     MusterException failure =
         assertThrows(
@@ -318,9 +320,9 @@ class RetryTest {
   }
 
   @Test
-  void aClosedClientSaysSo() {
+  void closedClientThrows() {
     client.close();
     assertThrows(IllegalStateException.class, () -> client.get("a"));
-    assertFalse(one.asked().size() > 0);
+    assertFalse(one.requests().size() > 0);
   }
 }

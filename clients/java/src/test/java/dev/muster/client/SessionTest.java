@@ -14,10 +14,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A session lives as long as signs of life are acknowledged in time, and no longer. */
+/** A session is alive exactly as long as its heartbeats are acknowledged in time. */
 @Timeout(60)
-class SessionTest extends CoordinatedTest {
-  private static final long BEAT_MILLIS = 4_750; // a third, less half of the jitter
+class SessionTest extends SessionFixture {
+  // A third of the TTL, minus half of the jitter.
+  private static final long HEARTBEAT_MILLIS = 4_750;
 
   private final List<String> lost = new CopyOnWriteArrayList<>();
 
@@ -29,45 +30,46 @@ class SessionTest extends CoordinatedTest {
   @Override
   Session open() {
     Session session = super.open();
-    session.onLost(why -> lost.add(why.code()));
+    session.onLost(cause -> lost.add(cause.code()));
     return session;
   }
 
   @Test
   void isOpenedKeptAliveAndEnded() throws Exception {
     Session session = open();
-    FakeServer.Asked opened = server.asked(0);
+    FakeServer.Request opened = server.awaitRequest(0);
     assertEquals("POST /api/v1/sessions", opened.method() + " " + opened.path());
     assertEquals("{\"ttlSeconds\":15,\"owner\":\"tester\"}", opened.body());
     assertEquals("a1", session.id());
     assertEquals(Duration.ofSeconds(15), session.ttl());
 
-    for (int beat = 1; beat <= 10; beat++) {
-      server.tell(done());
-      timer.advance(BEAT_MILLIS);
-      FakeServer.Asked kept = server.asked(beat);
-      assertEquals("PUT /api/v1/sessions/a1", kept.method() + " " + kept.path());
-      assertEquals("s3", kept.header("Muster-Session-Secret"));
-      Await.until("the next one is planned", () -> timer.delays().contains(BEAT_MILLIS));
+    for (int count = 1; count <= 10; count++) {
+      server.enqueue(ok());
+      timer.advance(HEARTBEAT_MILLIS);
+      FakeServer.Request heartbeat = server.awaitRequest(count);
+      assertEquals("PUT /api/v1/sessions/a1", heartbeat.method() + " " + heartbeat.path());
+      assertEquals("s3", heartbeat.header("Muster-Session-Secret"));
+      Await.until(
+          "the next heartbeat is scheduled", () -> timer.delays().contains(HEARTBEAT_MILLIS));
     }
     assertTrue(session.isAlive());
 
-    server.tell(done());
+    server.enqueue(ok());
     session.close();
     session.close();
-    FakeServer.Asked ended = server.asked(11);
+    FakeServer.Request ended = server.awaitRequest(11);
     assertEquals("DELETE /api/v1/sessions/a1", ended.method() + " " + ended.path());
     assertEquals("s3", ended.header("Muster-Session-Secret"));
     assertFalse(session.isAlive());
-    assertEquals(12, server.asked().size());
-    assertEquals(List.of(), lost, "it was closed");
+    assertEquals(12, server.requests().size());
+    assertEquals(List.of(), lost, "closing is not a loss");
     assertEquals(
         MusterException.UNKNOWN_SESSION,
         assertThrows(MusterException.class, () -> session.lock("orders").tryAcquire()).code());
   }
 
   @Test
-  void isLostOnceItsTimeIsOverThoughNobodyCanBeAsked() throws Exception {
+  void expiresDuringOutage() throws Exception {
     Session session = open();
     Held held = acquire(session, 17);
     server.always(FakeServer.hangUp());
@@ -77,18 +79,18 @@ class SessionTest extends CoordinatedTest {
     timer.advance(1);
     assertFalse(session.isAlive());
     assertFalse(held.isHeld());
-    Await.until("told", () -> lost.equals(List.of("unknown-session")));
+    Await.until("the listener is notified", () -> lost.equals(List.of("unknown-session")));
   }
 
   @Test
-  void isLostByTheClockBeforeAnythingRuns() {
+  void expiresByClockBeforeTimerRuns() {
     Session session = open();
     Held held = acquire(session, 17);
-    timer.pass(TTL_MILLIS - 1);
+    timer.jump(TTL_MILLIS - 1);
     assertTrue(held.isHeld());
-    timer.pass(1);
-    server.always(held(17)); // who asked would believe it
-    int asked = server.asked().size();
+    timer.jump(1);
+    server.always(held(17)); // A request would wrongly succeed.
+    int requestCount = server.requests().size();
     MusterException stale =
         assertThrows(
             MusterException.class,
@@ -96,21 +98,23 @@ class SessionTest extends CoordinatedTest {
     assertEquals(MusterException.STALE_TOKEN, stale.code());
     assertEquals(0, stale.status());
     assertEquals(MusterException.Outcome.NOT_DONE, stale.outcome());
-    assertEquals(List.of(), asked("PUT", "configs"), "not even sent");
-    assertTrue(server.asked().size() - asked <= 1, "nothing but the session's end");
+    assertEquals(List.of(), requests("PUT", "configs"), "the write must not be sent");
+    assertTrue(
+        server.requests().size() - requestCount <= 1, "only the session's deletion may be sent");
     assertFalse(held.isHeld());
     assertEquals(List.of("unknown-session"), lost);
   }
 
   @Test
-  void livesFromTheSendingOfWhatIsAcknowledgedNotFromTheAnswer() throws Exception {
+  void measuresTtlFromWhenHeartbeatWasSent() throws Exception {
     Session session = open();
-    timer.advance(BEAT_MILLIS);
-    awaitAsked("PUT", "sessions/a1", 1);
-    timer.pass(4_000); // which the answer takes
-    tell("PUT", "sessions/a1", done());
-    // The next beat is due a third after that one was sent.
-    Await.until("the next one is planned", () -> timer.delays().contains(BEAT_MILLIS - 4_000));
+    timer.advance(HEARTBEAT_MILLIS);
+    awaitRequests("PUT", "sessions/a1", 1);
+    timer.jump(4_000); // The response's latency.
+    respond("PUT", "sessions/a1", ok());
+    // The next heartbeat is due a third of the TTL after the last was sent.
+    Await.until(
+        "the next heartbeat is scheduled", () -> timer.delays().contains(HEARTBEAT_MILLIS - 4_000));
     server.always(FakeServer.hangUp());
     timer.advance(TTL_MILLIS - 4_000 - 1);
     assertTrue(session.isAlive());
@@ -119,35 +123,36 @@ class SessionTest extends CoordinatedTest {
   }
 
   @Test
-  void onceLostAnAnswerThatComesLateDoesNotReviveIt() throws Exception {
+  void lateResponseDoesNotReviveSession() throws Exception {
     Session session = open();
-    timer.advance(BEAT_MILLIS);
-    awaitAsked("PUT", "sessions/a1", 1);
-    timer.pass(TTL_MILLIS - BEAT_MILLIS); // paused; the answer waits in the socket
-    tell("PUT", "sessions/a1", done());
-    awaitAsked("DELETE", "sessions/a1", 1); // what others may wait for
+    timer.advance(HEARTBEAT_MILLIS);
+    awaitRequests("PUT", "sessions/a1", 1);
+    // The process is paused while the response is in the socket.
+    timer.jump(TTL_MILLIS - HEARTBEAT_MILLIS);
+    respond("PUT", "sessions/a1", ok());
+    awaitRequests("DELETE", "sessions/a1", 1); // Frees the locks for other sessions.
     assertFalse(session.isAlive());
     assertEquals(List.of("unknown-session"), lost);
     timer.advance(60_000);
-    assertEquals(1, asked("PUT", "sessions/a1").size());
+    assertEquals(1, requests("PUT", "sessions/a1").size());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"unknown-session", "invalid-secret"})
-  void isLostWhenAServerSaysSo(String code) throws Exception {
+  void isLostWhenHeartbeatIsRejected(String code) throws Exception {
     Session session = open();
-    server.tell(refused(code));
-    timer.advance(BEAT_MILLIS);
+    server.enqueue(rejected(code));
+    timer.advance(HEARTBEAT_MILLIS);
     Await.until("lost", () -> lost.equals(List.of(code)));
     assertFalse(session.isAlive());
-    session.onLost(why -> lost.add("again"));
-    assertEquals(List.of(code, "again"), lost, "who asks later is told, too");
+    session.onLost(cause -> lost.add("again"));
+    assertEquals(List.of(code, "again"), lost, "a listener added later is notified too");
   }
 
   @Test
-  void isLostWhenAClaimIsToldSo() throws Exception {
+  void isLostWhenClaimReportsUnknownSession() throws Exception {
     Session session = open();
-    server.tell(refused("unknown-session"));
+    server.enqueue(rejected("unknown-session"));
     assertEquals(
         MusterException.UNKNOWN_SESSION,
         assertThrows(MusterException.class, () -> session.lock("orders").tryAcquire()).code());
@@ -155,44 +160,44 @@ class SessionTest extends CoordinatedTest {
   }
 
   @Test
-  void goesOnAfterAnOutageThatIsShorterThanItsTime() throws Exception {
+  void survivesOutageShorterThanTtl() throws Exception {
     Session session = open();
-    server.tell(FakeServer.problem(503, "unavailable", ""));
-    timer.advance(BEAT_MILLIS);
-    awaitAsked("PUT", "sessions/a1", 1);
-    Await.until("it pauses", () -> timer.delays().contains(51L));
-    server.tell(done());
+    server.enqueue(FakeServer.problem(503, "unavailable", ""));
+    timer.advance(HEARTBEAT_MILLIS);
+    awaitRequests("PUT", "sessions/a1", 1);
+    Await.until("a retry is scheduled", () -> timer.delays().contains(51L));
+    server.enqueue(ok());
     timer.advance(51);
-    awaitAsked("PUT", "sessions/a1", 2);
-    Await.until("the next one is planned", () -> timer.delays().contains(BEAT_MILLIS));
-    timer.advance(BEAT_MILLIS - 1);
+    awaitRequests("PUT", "sessions/a1", 2);
+    Await.until("the next heartbeat is scheduled", () -> timer.delays().contains(HEARTBEAT_MILLIS));
+    timer.advance(HEARTBEAT_MILLIS - 1);
     assertTrue(session.isAlive());
   }
 
   @Test
-  void isOpenedAnewByAHeartbeatIfOpeningTookLong() throws Exception {
+  void renewsImmediatelyAfterSlowOpen() throws Exception {
     CompletableFuture<Session> opening =
         CompletableFuture.supplyAsync(() -> client.openSession(Duration.ofSeconds(15)), threads);
-    server.asked(0);
-    timer.pass(5_000);
-    server.tell(FakeServer.json(201, 10, "{\"id\":\"a1\",\"secret\":\"s3\"}"));
-    awaitAsked("PUT", "sessions/a1", 1);
-    server.tell(done());
+    server.awaitRequest(0);
+    timer.jump(5_000);
+    server.enqueue(FakeServer.json(201, 10, "{\"id\":\"a1\",\"secret\":\"s3\"}"));
+    awaitRequests("PUT", "sessions/a1", 1);
+    server.enqueue(ok());
     Session session = opening.get();
-    timer.pass(TTL_MILLIS - 1);
+    timer.jump(TTL_MILLIS - 1);
     assertTrue(session.isAlive());
   }
 
   @Test
-  void closingEndsWhatWaitsAndWhatIsHeld() throws Exception {
+  void closeEndsWaitsAndReleasesLocks() throws Exception {
     Session session = open();
     Held held = acquire(session, 17);
     CompletableFuture<?> waiting =
         CompletableFuture.supplyAsync(
             () -> session.lock("other").acquire(Duration.ofMinutes(1)), threads);
-    awaitAsked("PUT", "other/claims", 1);
+    awaitRequests("PUT", "other/claims", 1);
     CompletableFuture<?> closing = CompletableFuture.runAsync(session::close, threads);
-    tell("DELETE", "sessions/a1", done());
+    respond("DELETE", "sessions/a1", ok());
     closing.get();
     assertFalse(held.isHeld());
     assertEquals(
@@ -202,11 +207,11 @@ class SessionTest extends CoordinatedTest {
                     .getCause())
             .code());
     held.release();
-    assertEquals(List.of(), asked("DELETE", "claims"), "the session's end was all");
+    assertEquals(List.of(), requests("DELETE", "claims"), "ending the session releases its locks");
   }
 
   @Test
-  void timesToLiveAreChecked() {
+  void validatesTtl() {
     for (Duration ttl :
         List.of(Duration.ofSeconds(1), Duration.ofMillis(2_500), Duration.ofHours(25))) {
       assertThrows(IllegalArgumentException.class, () -> client.openSession(ttl));

@@ -16,49 +16,50 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class TokenTest {
-  private static final FakeServer.Told NONE =
+  private static final FakeServer.Response EMPTY_LIST =
       FakeServer.json(200, 12, "{\"service\":\"cart\",\"instances\":[]}");
 
   @Test
-  void showsTheTokenOfTheMoment() throws Exception {
-    AtomicInteger asked = new AtomicInteger();
+  void sendsCurrentToken() throws Exception {
+    AtomicInteger counter = new AtomicInteger();
     try (FakeServer server = new FakeServer();
         Muster client =
             Muster.builder()
                 .server(server.uri())
-                .token(() -> "muster_cart_" + asked.incrementAndGet() + "\n")
+                .token(() -> "muster_cart_" + counter.incrementAndGet() + "\n")
                 .build()) {
-      server.always(NONE);
+      server.always(EMPTY_LIST);
       client.instances("cart");
       client.instances("cart");
-      assertEquals("Bearer muster_cart_1", server.asked(0).header("Authorization"));
-      assertEquals("Bearer muster_cart_2", server.asked(1).header("Authorization"));
+      assertEquals("Bearer muster_cart_1", server.awaitRequest(0).header("Authorization"));
+      assertEquals("Bearer muster_cart_2", server.awaitRequest(1).header("Authorization"));
     }
   }
 
   @Test
-  void showsNoneOfItsOwn() throws Exception {
+  void sendsNoTokenByDefault() throws Exception {
     try (FakeServer server = new FakeServer();
         Muster client = Muster.builder().server(server.uri()).build()) {
-      server.always(NONE);
+      server.always(EMPTY_LIST);
       client.instances("cart");
-      assertNull(server.asked(0).header("Authorization"));
+      assertNull(server.awaitRequest(0).header("Authorization"));
     }
   }
 
   @Test
-  void aTokenThatIsNobodysIsSaidSoAtOnce() throws Exception {
+  void failsImmediatelyOnUnknownToken() throws Exception {
     try (FakeServer server = new FakeServer();
         Muster client = Muster.builder().server(server.uri()).token("wrong").build()) {
       server.always(FakeServer.problem(401, "invalid-token", ""));
-      MusterException refused = assertThrows(MusterException.class, () -> client.instances("cart"));
-      assertEquals(401, refused.status());
-      assertEquals("invalid-token", refused.code());
+      MusterException rejection =
+          assertThrows(MusterException.class, () -> client.instances("cart"));
+      assertEquals(401, rejection.status());
+      assertEquals("invalid-token", rejection.code());
     }
   }
 
   @Test
-  void aTokenThatCannotBeSentIsToldToNobody() throws Exception {
+  void malformedTokenIsNeitherSentNorLogged() throws Exception {
     for (String broken :
         List.of("muster_cart\nsecret", "muster_cart\u0000secret", "secret\u20ac")) {
       try (FakeServer server = new FakeServer();
@@ -66,7 +67,8 @@ class TokenTest {
               Muster.builder()
                   .server(server.uri())
                   .token(broken)
-                  .operationTimeout(Duration.ofMinutes(10)) // it is not tried again
+                  .operationTimeout(
+                      Duration.ofMinutes(10)) // A retry would exceed the test's timeout.
                   .build()) {
         MusterException failure =
             assertThrows(MusterException.class, () -> client.instances("cart"));
@@ -75,7 +77,7 @@ class TokenTest {
         StringWriter all = new StringWriter();
         failure.printStackTrace(new PrintWriter(all));
         assertFalse(all.toString().contains("secret"), all.toString());
-        assertEquals(List.of(), server.asked());
+        assertEquals(List.of(), server.requests());
       }
     }
   }

@@ -1,4 +1,6 @@
-/** The client against servers that do as they are told, and against a real node that is hurt. */
+/**
+ * Tests the client against scripted servers, and against a real node that is killed and restarted.
+ */
 @NullMarked
 package dev.muster.client;
 

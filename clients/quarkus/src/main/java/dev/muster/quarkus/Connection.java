@@ -33,7 +33,7 @@ public record Connection(
     Optional<String> token,
     Optional<String> clientName,
     Map<String, String> labels) {
-  /** The addresses, separated by commas. Without it nothing of this library does anything. */
+  /** The comma-separated server URLs. The library is inactive without this setting. */
   public static final String URL = "muster.url";
 
   public static final String NAMESPACE = "muster.namespace";
@@ -48,7 +48,7 @@ public record Connection(
   private static final Map<Connection, Registrations> REGISTRATIONS = new ConcurrentHashMap<>();
 
   static {
-    // What is registered is to be gone as soon as the program begins to end.
+    // Deregister instances as soon as the JVM begins to shut down.
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(
@@ -65,10 +65,10 @@ public record Connection(
   }
 
   /**
-   * Reads the settings; empty if there is no address.
+   * Reads the settings, or returns empty if no URL is set.
    *
-   * @param setting the value of a key, empty if it is not set
-   * @throws IllegalArgumentException if an address is none
+   * @param setting returns the value of a key, or empty if it is not set
+   * @throws IllegalArgumentException if a URL is invalid
    */
   public static Optional<Connection> of(Function<String, Optional<String>> setting) {
     List<URI> servers = setting.apply(URL).map(Connection::servers).orElse(List.of());
@@ -124,7 +124,7 @@ public record Connection(
     }
   }
 
-  /** One for each cluster: what one cluster told must not be held against another. */
+  /** Returns a separate directory per cluster, because their revisions are not comparable. */
   private static Path cacheDirectory(List<URI> servers) {
     String cluster = servers.stream().map(URI::toString).sorted().reduce("", (a, b) -> a + "," + b);
     return Path.of(System.getProperty("user.home", "."))
@@ -133,7 +133,7 @@ public record Connection(
   }
 
   /**
-   * The client of this connection. Asks no server yet.
+   * Returns the shared client for this connection, without sending a request.
    *
    * @throws java.io.UncheckedIOException if the cache directory cannot be used
    */
@@ -153,8 +153,8 @@ public record Connection(
   }
 
   /**
-   * What the client of this connection keeps registered; outlives a restart in development mode as
-   * the client does, so that the program that comes after it can replace it.
+   * Returns the client's registrations. Like the client, they survive a live reload, so that the
+   * restarted application can replace them.
    */
   public Registrations registrations() {
     return REGISTRATIONS.computeIfAbsent(this, connection -> new Registrations(client()));

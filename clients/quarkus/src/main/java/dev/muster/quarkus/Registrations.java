@@ -7,18 +7,18 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The instances that a client keeps registered, one under each name. Thread-safe; blocks. */
+/** A client's registered instances, one per name. Thread-safe; methods block. */
 public final class Registrations {
   private final Muster client;
-  private final Map<String, Place> places = new ConcurrentHashMap<>();
+  private final Map<String, Slot> slots = new ConcurrentHashMap<>();
   private volatile Runnable beforeExit = () -> {};
 
   Registrations(Muster client) {
     this.client = client;
   }
 
-  /** Guards what is under one name; others need not wait for it. */
-  private static final class Place {
+  /** The registration for one name, with its own lock so that other names are not blocked. */
+  private static final class Slot {
     private @Nullable Registration registration;
 
     synchronized void replace(Muster client, String service, Instance instance) {
@@ -36,19 +36,19 @@ public final class Registrations {
   }
 
   /**
-   * Registers an instance, in place of the one that was registered under this name before.
+   * Registers an instance, replacing the previous one with this name.
    *
-   * @throws dev.muster.client.MusterException if the servers refuse it
+   * @throws dev.muster.client.MusterException if the servers reject it
    */
   public void replace(String name, String service, Instance instance) {
-    places.computeIfAbsent(name, unused -> new Place()).replace(client, service, instance);
+    slots.computeIfAbsent(name, unused -> new Slot()).replace(client, service, instance);
   }
 
-  /** Deregisters what is registered under this name, if anything is. */
+  /** Deregisters the instance with this name, if there is one. */
   public void close(String name) {
-    Place place = places.get(name);
-    if (place != null) {
-      place.close();
+    Slot slot = slots.get(name);
+    if (slot != null) {
+      slot.close();
     }
   }
 

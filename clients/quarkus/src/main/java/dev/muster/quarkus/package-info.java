@@ -1,4 +1,4 @@
-/** What the configuration source and Stork's providers share: connections to Muster. */
+/** The connections to Muster that the config source and the Stork providers share. */
 @NullMarked
 package dev.muster.quarkus;
 

@@ -25,26 +25,26 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A program in its whole life with a node: configured, changed, registered, found, left alone. */
+/** An application's lifecycle against a node: configuration, registration, discovery and outage. */
 @QuarkusTest
 @QuarkusTestResource(value = RealNode.class, restrictToAnnotatedClass = true)
 class AppIT {
-  private static final Duration ANSWER = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @Inject Shop shop;
 
   @BeforeAll
-  static void stork() {
+  static void startStork() {
     Stork.initialize();
   }
 
   @AfterAll
-  static void noStork() {
+  static void stopStork() {
     Stork.shutdown();
   }
 
   @Test
-  void configuredRegisteredFoundAndLeftAlone() throws Exception {
+  void configuresRegistersDiscoversAndSurvivesOutage() throws Exception {
     URI server = ConfigProvider.getConfig().getValue("muster.url", URI.class);
     long node = ConfigProvider.getConfig().getValue("test.node.process", Long.class);
     assertEquals("hello", shop.greeting());
@@ -55,14 +55,14 @@ class AppIT {
       Await.until("the change is seen", () -> shop.retries() == 5);
 
       Service cart = Stork.getInstance().getService("cart");
-      assertEquals(List.of(), found(cart));
-      ServiceWatch elsewhere = other.watch("cart");
+      assertEquals(List.of(), discover(cart));
+      ServiceWatch otherWatch = other.watch("cart");
       cart.getServiceRegistrar()
           .registerServiceInstance(
               new RegistrarOptions(
                   "cart", "10.0.0.1", 8080, List.of("canary"), Map.of("zone", "a")))
           .await()
-          .atMost(ANSWER);
+          .atMost(TIMEOUT);
       Instance registered =
           Instance.of("10.0.0.1-8080", "10.0.0.1", 8080)
               .withPort("grpc", 9090, "grpc")
@@ -73,10 +73,10 @@ class AppIT {
               .withMetadata("zone", "a")
               .withTtl(Duration.ofSeconds(30));
       Await.until(
-          "another client knows",
-          () -> elsewhere.instances().instances().equals(List.of(registered)));
-      Await.until("Stork knows", () -> found(cart).size() == 1);
-      ServiceInstance first = found(cart).get(0);
+          "another client sees the instance",
+          () -> otherWatch.instances().instances().equals(List.of(registered)));
+      Await.until("Stork sees the instance", () -> discover(cart).size() == 1);
+      ServiceInstance first = discover(cart).get(0);
       assertEquals("10.0.0.1", first.getHost());
       assertEquals(8080, first.getPort());
       assertEquals("a", first.getLabels().get("zone"));
@@ -89,28 +89,28 @@ class AppIT {
       Registration second =
           other.register("cart", Instance.of("second", "10.0.0.2", 8080).withWeight(7));
       other.register("cart", Instance.of("idle", "10.0.0.3", 8080).withWeight(0));
-      Await.until("Stork knows of the other's", () -> found(cart).size() == 2);
-      List<ServiceInstance> rpc = found(Stork.getInstance().getService("rpc"));
+      Await.until("Stork sees the second instance", () -> discover(cart).size() == 2);
+      List<ServiceInstance> rpc = discover(Stork.getInstance().getService("rpc"));
       assertEquals(
-          List.of(9090), rpc.stream().map(ServiceInstance::getPort).toList(), "asked for by name");
+          List.of(9090), rpc.stream().map(ServiceInstance::getPort).toList(), "the named port");
       assertTrue(
-          found(cart).stream().anyMatch(instance -> instance.getId() == first.getId()),
-          "what stays has its id");
+          discover(cart).stream().anyMatch(instance -> instance.getId() == first.getId()),
+          "an unchanged instance keeps its id");
       second.close();
-      Await.until("gone", () -> found(cart).size() == 1);
+      Await.until("gone", () -> discover(cart).size() == 1);
 
       ProcessHandle.of(node).orElseThrow().destroyForcibly();
-      Await.until("nobody answers", () -> elsewhere.instances().isStale());
+      Await.until("the outage is detected", () -> otherWatch.instances().isStale());
       assertEquals(5, shop.retries());
       assertEquals(5, ConfigProvider.getConfig().getValue("shop.retries", Integer.class));
-      assertEquals(first.getId(), found(cart).get(0).getId());
+      assertEquals(first.getId(), discover(cart).get(0).getId());
       assertEquals(
-          "10.0.0.1", cart.selectInstance().await().atMost(ANSWER).getHost(), "still chosen");
+          "10.0.0.1", cart.selectInstance().await().atMost(TIMEOUT).getHost(), "still chosen");
     }
   }
 
-  private static List<ServiceInstance> found(Service service) {
-    return service.getInstances().await().atMost(ANSWER);
+  private static List<ServiceInstance> discover(Service service) {
+    return service.getInstances().await().atMost(TIMEOUT);
   }
 
   private static void publish(Muster operator, String yaml) {

@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** The tiny program of the tests. */
+/** A minimal application bean. */
 @ApplicationScoped
 public class Shop {
   @Inject
@@ -16,12 +16,12 @@ public class Shop {
   @ConfigProperty(name = "shop.retries", defaultValue = "-1")
   Provider<Integer> retries;
 
-  /** As it was when this bean was made. */
+  /** Returns the value injected when the bean was created. */
   public String greeting() {
     return greeting;
   }
 
-  /** As it is now. */
+  /** Returns the current value. */
   public int retries() {
     return retries.get();
   }

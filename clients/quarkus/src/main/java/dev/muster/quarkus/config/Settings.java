@@ -98,10 +98,14 @@ record Settings(
   }
 
   private static long number(
-      Function<String, Optional<String>> setting, String key, long otherwise, long min, long max) {
+      Function<String, Optional<String>> setting,
+      String key,
+      long defaultValue,
+      long min,
+      long max) {
     Optional<String> text = setting.apply(key).map(String::strip);
     try {
-      long value = text.map(Long::parseLong).orElse(otherwise);
+      long value = text.map(Long::parseLong).orElse(defaultValue);
       if (value >= min && value <= max) {
         return value;
       }

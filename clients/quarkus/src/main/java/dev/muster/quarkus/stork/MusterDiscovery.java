@@ -24,13 +24,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Follows a service and answers from memory: nothing is asked when Stork asks. Through an outage it
- * has the last list, at a start in one that of the cache. Instances of weight 0 take no traffic and
- * are left out. An instance that stays as it is stays the same object, with its id, so that what
- * Stork has learnt of it is kept. Thread-safe.
+ * Watches a service and serves Stork from memory. During an outage it serves the last list, or the
+ * cached one at startup. Instances with weight 0 are omitted. An unchanged instance keeps its Stork
+ * object and id, so Stork keeps its statistics. Thread-safe.
  */
 final class MusterDiscovery implements ServiceDiscovery {
-  /** For how long the first answer is waited for; later ones are at hand. */
+  /** How long a lookup waits for the first list. */
   private static final Duration FIRST_TIMEOUT =
       Duration.ofMillis(Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT);
 
@@ -40,20 +39,18 @@ final class MusterDiscovery implements ServiceDiscovery {
   private final String port;
   private final boolean isSecure;
   private final ServiceWatch watch;
-  private final CompletableFuture<Boolean> known = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> loaded = new CompletableFuture<>();
   private volatile Map<Instance, ServiceInstance> byInstance = Map.of();
   private volatile List<ServiceInstance> instances = List.of();
 
-  /**
-   * @param port the name of the one that is spoken to; empty for the one that has no name
-   */
+  /** Starts the watch. An empty {@code port} selects the default port instead of a named one. */
   MusterDiscovery(
       Muster client, String service, Selection selection, String port, boolean isSecure) {
     this.service = service;
     this.port = port;
     this.isSecure = isSecure;
-    // Nobody closes a discovery; and in development mode there is a new one with each restart. So
-    // the client must not be what keeps it alive.
+    // Stork never closes a discovery, and each live reload creates a new one, so the client must
+    // not keep it reachable.
     WeakReference<MusterDiscovery> self = new WeakReference<>(this);
     this.watch =
         client.watch(
@@ -72,28 +69,29 @@ final class MusterDiscovery implements ServiceDiscovery {
     Map<Instance, ServiceInstance> next = new HashMap<>();
     List<ServiceInstance> list = new ArrayList<>();
     for (Instance each : latest.instances()) {
-      Instance instance = each.withoutStanding(); // its ups and downs make it no other one
+      // A health change must not create a new Stork instance.
+      Instance instance = each.withoutStanding();
       if (instance.weight() > 0) {
         ServiceInstance before = byInstance.get(instance);
-        ServiceInstance after = before == null ? of(instance) : before;
+        ServiceInstance after = before == null ? toStorkInstance(instance) : before;
         next.put(instance, after);
         list.add(after);
       }
     }
     byInstance = next;
     instances = List.copyOf(list);
-    known.complete(true);
+    loaded.complete(true);
   }
 
-  private ServiceInstance of(Instance instance) {
+  private ServiceInstance toStorkInstance(Instance instance) {
     Map<String, String> labels = new HashMap<>(instance.metadata());
     labels.put("muster-id", instance.id());
     labels.put("muster-weight", Integer.toString(instance.weight()));
     labels.put("muster-tags", String.join(",", instance.tags()));
-    putIfTold(labels, "muster-zone", instance.zone());
-    putIfTold(labels, "muster-region", instance.region());
-    putIfTold(labels, "muster-version", instance.version());
-    putIfTold(
+    putIfNotEmpty(labels, "muster-zone", instance.zone());
+    putIfNotEmpty(labels, "muster-region", instance.region());
+    putIfNotEmpty(labels, "muster-version", instance.version());
+    putIfNotEmpty(
         labels,
         "muster-ports",
         instance.ports().stream().map(Attributes::text).collect(Collectors.joining(",")));
@@ -106,7 +104,7 @@ final class MusterDiscovery implements ServiceDiscovery {
         Metadata.empty());
   }
 
-  private static void putIfTold(Map<String, String> labels, String name, String value) {
+  private static void putIfNotEmpty(Map<String, String> labels, String name, String value) {
     if (!value.isEmpty()) {
       labels.put(name, value);
     }
@@ -114,13 +112,14 @@ final class MusterDiscovery implements ServiceDiscovery {
 
   @Override
   public Uni<List<ServiceInstance>> getServiceInstances() {
-    if (known.isDone()) {
+    if (loaded.isDone()) {
       return Uni.createFrom().item(() -> instances);
     }
-    // A future of its own for each: one who gives up must not end it for the others.
+    // Each subscriber gets its own future, so that cancelling one does not affect the others.
     return Uni.createFrom()
-        .completionStage(() -> known.thenApply(isKnown -> instances))
-        .emitOn(Infrastructure.getDefaultWorkerPool()) // not on the client's: it may block there
+        .completionStage(() -> loaded.thenApply(ignored -> instances))
+        .emitOn(
+            Infrastructure.getDefaultWorkerPool()) // Subscribers may block the client's threads.
         .ifNoItem()
         .after(FIRST_TIMEOUT)
         .failWith(

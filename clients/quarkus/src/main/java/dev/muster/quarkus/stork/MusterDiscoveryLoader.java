@@ -6,7 +6,7 @@ import io.smallrye.stork.api.config.ServiceConfig;
 import io.smallrye.stork.spi.StorkInfrastructure;
 import io.smallrye.stork.spi.internal.ServiceDiscoveryLoader;
 
-/** Makes the discovery of services of the type {@code muster}. */
+/** Creates Stork service discoveries of type {@code muster}. */
 public final class MusterDiscoveryLoader implements ServiceDiscoveryLoader {
   /** For the service loader. */
   public MusterDiscoveryLoader() {}

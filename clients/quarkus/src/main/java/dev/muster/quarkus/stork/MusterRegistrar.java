@@ -14,17 +14,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers this program's instances and keeps them registered, until they are deregistered or the
- * program ends. A program starts without Muster: what cannot be registered now will be later. Waits
- * on Mutiny's worker pool, never on the caller's thread. Thread-safe.
+ * Keeps the application's instances registered until they are deregistered or the JVM exits. The
+ * application can start while Muster is down, because registration is retried in the background.
+ * Blocking calls run on Mutiny's worker pool. Thread-safe.
  */
 final class MusterRegistrar implements ServiceRegistrar<DefaultMetadataKey> {
   private final Registrations registrations;
   private final Attributes attributes;
 
-  /**
-   * @param registrations under the names that the services have in Stork
-   */
+  /** Creates a registrar that keys the registrations by Stork service name. */
   MusterRegistrar(Registrations registrations, Attributes attributes) {
     this.registrations = registrations;
     this.attributes = attributes;
@@ -53,12 +51,12 @@ final class MusterRegistrar implements ServiceRegistrar<DefaultMetadataKey> {
         orElse(options.metadata(), Map.of()));
   }
 
-  private static <T> T orElse(@Nullable T value, T otherwise) {
-    return value == null ? otherwise : value;
+  private static <T> T orElse(@Nullable T value, T defaultValue) {
+    return value == null ? defaultValue : value;
   }
 
   private Uni<Void> register(
-      String stork, String address, int port, List<String> tags, Map<String, String> metadata) {
+      String storkName, String address, int port, List<String> tags, Map<String, String> metadata) {
     Instance instance = attributes.instance(address, port);
     instance =
         instance.withTags(
@@ -69,8 +67,8 @@ final class MusterRegistrar implements ServiceRegistrar<DefaultMetadataKey> {
       instance = instance.withMetadata(entry.getKey(), entry.getValue());
     }
     Instance complete = instance;
-    String service = attributes.get(Attributes.SERVICE).orElse(stork);
-    return onWorker(() -> registrations.replace(stork, service, complete));
+    String service = attributes.get(Attributes.SERVICE).orElse(storkName);
+    return onWorker(() -> registrations.replace(storkName, service, complete));
   }
 
   @Override

@@ -6,7 +6,7 @@ import io.smallrye.stork.api.config.ConfigWithType;
 import io.smallrye.stork.spi.StorkInfrastructure;
 import io.smallrye.stork.spi.internal.ServiceRegistrarLoader;
 
-/** Makes registrars of the type {@code muster}. */
+/** Creates Stork registrars of type {@code muster}. */
 public final class MusterRegistrarLoader implements ServiceRegistrarLoader<DefaultMetadataKey> {
   /** For the service loader. */
   public MusterRegistrarLoader() {}

@@ -9,14 +9,13 @@ import java.util.Map;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * Tells Stork what the program's configuration says of its services: {@code stork.cart...}. Stork's
- * own provider does the same, but reads every property there is, and fails if any is empty, such as
- * a variable of the environment.
+ * Provides Stork with the application's {@code stork.*} properties. Stork's own provider does the
+ * same, but it reads every property and fails on any empty one, such as an environment variable.
  */
 public final class StorkSettings implements ConfigProvider {
   private static final String PREFIX = "stork.";
 
-  /** Before Stork's own, which has 100; after that of Quarkus' extension. */
+  /** Takes precedence over Stork's provider (100), but not over the Quarkus extension's. */
   private static final int PRIORITY = 101;
 
   /** For the service loader. */

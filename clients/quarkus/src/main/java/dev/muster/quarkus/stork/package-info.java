@@ -1,6 +1,6 @@
 /**
- * Muster as a service discovery and a registrar of Stork, both of the type {@code muster}. Stork's
- * service loader finds them; programs use none of this directly.
+ * A Stork service discovery and registrar of type {@code muster}. Stork loads them as services, so
+ * applications do not use these classes directly.
  */
 @NullMarked
 package dev.muster.quarkus.stork;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The config source in plain SmallRye Config, against a real node. */
 class SourceIT {
-  private static final URI NOBODY = URI.create("http://127.0.0.1:1");
+  private static final URI UNREACHABLE = URI.create("http://127.0.0.1:1");
   private static final String APP = "muster.app=checkout";
   private static final String ITEM = "checkout/application.yaml";
   @TempDir Path directory;
@@ -112,7 +112,7 @@ class SourceIT {
   }
 
   @Test
-  void layersProfilesInterpolationOrdinal() {
+  void appliesLayersProfilesExpressionsAndOrdinal() {
     muster
         .put("application.yaml", "{all: 0, app: 0, prod: 0, host: db1, environment: muster}")
         .put("checkout/application.yaml", "{app: 1, prod: 1, url: 'jdbc:${host}/${name:x}'}")
@@ -183,7 +183,8 @@ class SourceIT {
       assertEquals(1, config.getValue(key, Integer.class));
     }
     assertNull(value("zone", muster.uri(), APP));
-    assertEquals("a", value("zone", NOBODY, APP, "muster.labels=zone=a"), "cached per label set");
+    assertEquals(
+        "a", value("zone", UNREACHABLE, APP, "muster.labels=zone=a"), "cached per label set");
     assertNull(value("login", muster.uri(), APP, "muster.extensions=properties"));
   }
 
@@ -194,7 +195,7 @@ class SourceIT {
     SmallRyeConfig running = config(muster.uri(), APP);
     muster.put(ITEM, "x: banana").awaitReport(ITEM, "failed");
     assertEquals(1, running.getValue("x", Integer.class));
-    assertEquals("1", value("x", NOBODY, APP));
+    assertEquals("1", value("x", UNREACHABLE, APP));
     assertEquals("1", value("x", muster.uri(), APP, "muster.client-name=restarted"));
   }
 
@@ -259,21 +260,21 @@ class SourceIT {
   }
 
   @Test
-  void startsFromTheCacheWhenNobodyAnswers() throws Exception {
+  void startsFromCacheDuringOutage() throws Exception {
     muster.put("checkout/application.yaml", "x: 1").put("shared.yaml", "y: 1");
     String[] settings = {"muster.app=checkout", "muster.items=shared.yaml"};
     assertEquals("1", config(muster.uri(), settings).getConfigValue("x").getValue());
 
-    // Another address of the same cluster, as far as the cache directory goes: a client of its own.
-    SmallRyeConfig config = config(NOBODY, settings);
+    // A different URL creates a new client, which shares the cache directory.
+    SmallRyeConfig config = config(UNREACHABLE, settings);
     assertEquals("1", config.getConfigValue("x").getValue());
     assertEquals("1", config.getConfigValue("y").getValue());
 
-    refusal("no cached copy", NOBODY, "muster.items=shared.yaml,other.yaml");
+    assertStartupFails("no cached copy", UNREACHABLE, "muster.items=shared.yaml,other.yaml");
   }
 
-  /** What a start is refused with: this, if it has the time to find it out. */
-  private String refusal(String expected, URI uri, String items) {
+  /** Returns the startup error, raising the timeout until the error contains the expected text. */
+  private String assertStartupFails(String expected, URI uri, String items) {
     String message = "";
     for (int millis = 500; !message.contains(expected) && millis < 40_000; millis *= 4) {
       String timeout = "muster.start-timeout-millis=" + millis;
@@ -285,15 +286,15 @@ class SourceIT {
   }
 
   @Test
-  void withNeitherServerNorCacheItIsRefusedUnlessOptional() {
+  void failsWithoutServerOrCacheUnlessOptional() {
     String[] settings = {"muster.items=x.yaml", "muster.start-timeout-millis=500"};
     String message =
-        assertThrows(IllegalStateException.class, () -> config(NOBODY, settings)).getMessage();
-    assertTrue(message.contains(NOBODY.toString()), message);
+        assertThrows(IllegalStateException.class, () -> config(UNREACHABLE, settings)).getMessage();
+    assertTrue(message.contains(UNREACHABLE.toString()), message);
     assertTrue(message.contains(directory.toString()), message);
     assertTrue(message.contains("muster.optional=true"), message);
 
-    SmallRyeConfig config = config(NOBODY, settings[0], settings[1], "muster.optional=true");
+    SmallRyeConfig config = config(UNREACHABLE, settings[0], settings[1], "muster.optional=true");
     assertNull(config.getConfigValue("x").getValue());
   }
 
@@ -303,10 +304,13 @@ class SourceIT {
     config(muster.uri(), "muster.items=a.yaml");
 
     try (ServerSocket hanging = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        ServerSocket too = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+        ServerSocket alsoHanging = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       String servers =
-          "http://127.0.0.1:" + hanging.getLocalPort() + ",http://127.0.0.1:" + too.getLocalPort();
-      SmallRyeConfig config = config(NOBODY, "muster.url=" + servers, "muster.items=a.yaml");
+          "http://127.0.0.1:"
+              + hanging.getLocalPort()
+              + ",http://127.0.0.1:"
+              + alsoHanging.getLocalPort();
+      SmallRyeConfig config = config(UNREACHABLE, "muster.url=" + servers, "muster.items=a.yaml");
       assertEquals("1", config.getConfigValue("x").getValue());
     }
   }
@@ -314,15 +318,15 @@ class SourceIT {
   @Test
   void anItemCachedAsAbsentCannotBeRequiredOffline() {
     config(muster.uri(), "muster.items=a.yaml?");
-    assertNull(value("x", NOBODY, "muster.items=a.yaml?"));
-    refusal("no cached copy", NOBODY, "muster.items=a.yaml");
+    assertNull(value("x", UNREACHABLE, "muster.items=a.yaml?"));
+    assertStartupFails("no cached copy", UNREACHABLE, "muster.items=a.yaml");
   }
 
   @Test
-  void whatServersRefuseIsToldAtTheStart() throws Exception {
-    HttpServer refusing =
+  void startupErrorIncludesServerRejection() throws Exception {
+    HttpServer rejecting =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
-    refusing.createContext(
+    rejecting.createContext(
         "/",
         exchange -> {
           byte[] problem =
@@ -333,18 +337,18 @@ class SourceIT {
           exchange.getResponseBody().write(problem);
           exchange.close();
         });
-    refusing.start();
+    rejecting.start();
     try {
-      URI uri = URI.create("http://127.0.0.1:" + refusing.getAddress().getPort());
-      String message = refusal("403 forbidden: not for you", uri, "muster.items=a.yaml");
+      URI uri = URI.create("http://127.0.0.1:" + rejecting.getAddress().getPort());
+      String message = assertStartupFails("403 forbidden: not for you", uri, "muster.items=a.yaml");
       assertFalse(message.contains("no server"), message);
     } finally {
-      refusing.stop(0);
+      rejecting.stop(0);
     }
   }
 
   @Test
-  void whatIsNamedMustExistAndBeReadable() {
+  void requiredItemsMustExistAndParse() {
     String message =
         assertThrows(IllegalStateException.class, () -> config(muster.uri(), "muster.items=a.yaml"))
             .getMessage();
@@ -360,17 +364,20 @@ class SourceIT {
   }
 
   @Test
-  void settingsThatCannotBeAreNamed() {
-    refused("muster.ordinal", "muster.items=a", "muster.ordinal=high");
-    refused("muster.optional", "muster.items=a", "muster.optional=maybe");
-    refused("muster.url", "muster.items=a", "muster.url=");
-    refused("muster.url", "muster.items=a", "muster.url=not a url");
-    assertNull(config(NOBODY).getConfigValue("x").getValue(), "says nothing of items: no source");
+  void errorsNameTheInvalidSetting() {
+    assertInvalidSetting("muster.ordinal", "muster.items=a", "muster.ordinal=high");
+    assertInvalidSetting("muster.optional", "muster.items=a", "muster.optional=maybe");
+    assertInvalidSetting("muster.url", "muster.items=a", "muster.url=");
+    assertInvalidSetting("muster.url", "muster.items=a", "muster.url=not a url");
+    assertNull(
+        config(UNREACHABLE).getConfigValue("x").getValue(),
+        "there is no source without an app or items");
   }
 
-  private void refused(String key, String... settings) {
+  private void assertInvalidSetting(String key, String... settings) {
     String message =
-        assertThrows(IllegalArgumentException.class, () -> config(NOBODY, settings)).getMessage();
+        assertThrows(IllegalArgumentException.class, () -> config(UNREACHABLE, settings))
+            .getMessage();
     assertTrue(message.contains(key), message);
   }
 }

@@ -29,7 +29,7 @@ class AttributesTest {
   }
 
   @Test
-  void portsHaveNameNumberAndPerhapsAProtocol() {
+  void parsesPortsWithOptionalProtocol() {
     List<Port> ports = of(Map.of("ports", "grpc:9090/grpc, admin:9091,")).ports();
     assertEquals(List.of(new Port("grpc", 9090, "grpc"), new Port("admin", 9091, "")), ports);
     assertEquals(
@@ -38,17 +38,17 @@ class AttributesTest {
   }
 
   @Test
-  void whatIsNoPortIsToldWithWhatOneLooksLike() {
+  void invalidPortErrorShowsExample() {
     for (String wrong : List.of("grpc", "9090", "grpc=9090", "grpc:x", "grpc:9090/", ":1")) {
-      IllegalArgumentException told =
+      IllegalArgumentException error =
           assertThrows(
               IllegalArgumentException.class, () -> of(Map.of("ports", wrong)).ports(), wrong);
-      assertTrue(told.getMessage().contains("grpc:9090/grpc"), told.getMessage());
+      assertTrue(error.getMessage().contains("grpc:9090/grpc"), error.getMessage());
     }
   }
 
   @Test
-  void aDiscoveryAsksForWhatItIsConfiguredWith() {
+  void buildsSelectionFromAttributes() {
     assertEquals(Selection.passing().toString(), of(Map.of()).selection().toString());
     assertEquals(
         Selection.passing()

@@ -33,11 +33,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What outlives a restart in development mode, and what must not. */
+/** Registrations survive a live reload in dev mode, and discoveries do not. */
 @Timeout(60)
 class LifecycleTest {
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final List<String> asked = new CopyOnWriteArrayList<>();
+  private final List<String> requests = new CopyOnWriteArrayList<>();
   private final CountDownLatch released = new CountDownLatch(1);
   private HttpServer server;
   private Connection connection;
@@ -63,14 +63,14 @@ class LifecycleTest {
     threads.shutdown();
   }
 
-  /** Registers what it is told to, and lists nothing, once it is released. */
+  /** Accepts every write. Reads return an empty list once the latch is released. */
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       String method = exchange.getRequestMethod();
       if (method.equals("GET")) {
         released.await();
       } else {
-        asked.add(
+        requests.add(
             method
                 + " "
                 + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
@@ -87,7 +87,7 @@ class LifecycleTest {
   }
 
   private MusterRegistrar registrar() {
-    ConfigWithType nothing =
+    ConfigWithType emptyConfig =
         new ConfigWithType() {
           @Override
           public String type() {
@@ -99,7 +99,7 @@ class LifecycleTest {
             return Map.of();
           }
         };
-    return new MusterRegistrar(connection.registrations(), new Attributes("a test", nothing));
+    return new MusterRegistrar(connection.registrations(), new Attributes("a test", emptyConfig));
   }
 
   private static MusterDiscovery discovery(Muster client) {
@@ -115,36 +115,36 @@ class LifecycleTest {
   }
 
   @Test
-  void theProgramThatComesAfterReplacesWhatWasRegisteredBefore() {
+  void restartReplacesEarlierRegistration() {
     register(registrar(), 8080);
     MusterRegistrar next = registrar();
     register(next, 8080);
     register(next, 8081);
     assertEquals(
         List.of("PUT", "DELETE", "PUT", "DELETE", "PUT"),
-        asked.stream().map(request -> request.substring(0, request.indexOf(' '))).toList());
+        requests.stream().map(request -> request.substring(0, request.indexOf(' '))).toList());
   }
 
   @Test
-  void aTagThatIsGivenTwiceIsOne() {
+  void deduplicatesTags() {
     register(registrar(), 8080, "blue", "blue");
-    assertEquals(1, asked.get(0).split("blue", -1).length - 1, asked.get(0));
+    assertEquals(1, requests.get(0).split("blue", -1).length - 1, requests.get(0));
   }
 
   @Test
   void theClientDoesNotKeepADiscoveryAlive() throws Exception {
     Muster client = connection.client();
-    WeakReference<MusterDiscovery> gone = new WeakReference<>(discovery(client));
+    WeakReference<MusterDiscovery> reference = new WeakReference<>(discovery(client));
     Await.until(
         "collected",
         () -> {
           System.gc();
-          return gone.get() == null;
+          return reference.get() == null;
         });
   }
 
   @Test
-  void theFirstAnswerIsNotGivenOnTheClientsThread() throws Exception {
+  void emitsFirstListOffClientThreads() throws Exception {
     MusterDiscovery discovery = discovery(connection.client());
     CompletableFuture<String> thread = new CompletableFuture<>();
     discovery

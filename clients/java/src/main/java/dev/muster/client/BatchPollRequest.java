@@ -1,0 +1,68 @@
+package dev.muster.client;
+
+import dev.muster.client.internal.codec.Json;
+import dev.muster.client.internal.transport.Call;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * One poll for many items of a namespace.
+ *
+ * @param minRevision the newest revision that any of the items was read at; an older response is
+ *     invalid
+ * @param waitSeconds how long the server may wait for a change, or 0 to respond immediately
+ * @param sentMillis when the request was created, on the client's timer
+ */
+record BatchPollRequest(
+    String namespace, List<Item> items, long minRevision, int waitSeconds, long sentMillis) {
+
+  /** An item and its known version when the request was created. */
+  record Item(WatchedResource watched, WatchedResource.Cursor cursor) {
+    String path() {
+      return watched.resource().path();
+    }
+  }
+
+  /** Creates a poll for changes since each item's known version. */
+  static BatchPollRequest of(
+      String namespace, Collection<WatchedResource> watches, int waitSeconds, long nowMillis) {
+    List<Item> items = new ArrayList<>(watches.size());
+    long minRevision = 0;
+    boolean allCurrent = true;
+    for (WatchedResource watched : watches) {
+      WatchedResource.Cursor cursor = watched.cursor();
+      items.add(new Item(watched, cursor));
+      minRevision = Math.max(minRevision, cursor.asOf());
+      allCurrent &= cursor.isCurrent();
+    }
+    return new BatchPollRequest(
+        namespace, items, minRevision, allCurrent ? waitSeconds : 0, nowMillis);
+  }
+
+  boolean isLongPoll() {
+    return waitSeconds > 0;
+  }
+
+  Call toCall() {
+    StringBuilder body =
+        new StringBuilder(64 + 64 * items.size())
+            .append("{\"content\":true,\"revision\":")
+            .append(minRevision)
+            .append(",\"items\":[");
+    String itemHead = "{\"namespace\":" + Json.quote(namespace) + ",\"name\":";
+    String separator = "";
+    for (Item item : items) {
+      body.append(separator)
+          .append(itemHead)
+          .append(Json.quote(item.watched().resource().item()))
+          .append(",\"revision\":")
+          .append(Math.max(0, item.cursor().etag()))
+          .append('}');
+      separator = ",";
+    }
+    return Call.batchPoll(
+        body.append("]}").toString().getBytes(StandardCharsets.UTF_8), waitSeconds);
+  }
+}

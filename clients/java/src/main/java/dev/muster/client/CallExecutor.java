@@ -1,0 +1,346 @@
+package dev.muster.client;
+
+import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.concurrent.Timer;
+import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Backoff;
+import dev.muster.client.internal.transport.Call;
+import dev.muster.client.internal.transport.HttpTransport;
+import dev.muster.client.internal.transport.ServerSelector;
+import java.net.URI;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests with failover and retries until a server gives a final response. Tracks the newest
+ * revision seen, so that reads are monotonic across servers. Thread-safe.
+ */
+final class CallExecutor {
+  /** The 429 codes that describe replicated state, so another server would return them too. */
+  private static final Set<String> CAPACITY_CODES =
+      Set.of(MusterException.QUEUE_FULL, "too-many-members");
+
+  private final HttpTransport http;
+  private final ServerSelector servers;
+  private final Timer timer;
+  private final RandomGenerator random;
+  private final long requestTimeoutMillis;
+  private final AtomicLong newestRevision = new AtomicLong();
+
+  private final Set<PendingCall> pendingCalls = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean closed;
+
+  CallExecutor(
+      HttpTransport http,
+      ServerSelector servers,
+      Timer timer,
+      RandomGenerator random,
+      long requestTimeoutMillis) {
+    this.http = http;
+    this.servers = servers;
+    this.timer = timer;
+    this.random = random;
+    this.requestTimeoutMillis = requestTimeoutMillis;
+  }
+
+  /** Raises the minimum revision for later reads. */
+  void observeRevision(long revision) {
+    newestRevision.accumulateAndGet(revision, Math::max);
+  }
+
+  /**
+   * Tries each available server once, until one returns a success or an error that every server
+   * would return.
+   *
+   * <p>Fails with a {@link MusterException} when all servers have failed, or as soon as a write
+   * that is not repeatable may have been applied.
+   */
+  CompletableFuture<ApiResponse> tryEachServer(Call call) {
+    return tryEachServer(call, Long.MAX_VALUE);
+  }
+
+  /**
+   * Runs one round as {@link #tryEachServer(Call)} does, and fails after the timeout at the latest.
+   */
+  CompletableFuture<ApiResponse> tryEachServer(Call call, long timeoutMillis) {
+    Round round = new Round(call, timer.nowMillis(), timeoutMillis);
+    round.tryNextServer();
+    return round.result;
+  }
+
+  /** Repeats rounds with backoff until the timeout. */
+  CompletableFuture<ApiResponse> callWithRetries(Call call, long timeoutMillis) {
+    Retries retries = new Retries(call, timer.nowMillis(), timeoutMillis);
+    retries.startRound();
+    return retries.result;
+  }
+
+  /** Fails all in-flight and future calls with {@link MusterException#CLOSED}. */
+  void close() {
+    closed = true;
+    pendingCalls.forEach(PendingCall::close);
+  }
+
+  /** An in-flight call, tracked so that closing the client can fail it. */
+  private static final class PendingCall {
+    final CompletableFuture<ApiResponse> result = new CompletableFuture<>();
+    private final Call call;
+
+    PendingCall(Call call) {
+      this.call = call;
+    }
+
+    void close() {
+      result.completeExceptionally(
+          new MusterException(
+              MusterException.CLOSED,
+              0,
+              call.method() + " " + call.path() + ": the client was closed during the request",
+              call.isRead() ? Outcome.NOT_DONE : Outcome.UNKNOWN,
+              -1,
+              0,
+              null));
+    }
+  }
+
+  private CompletableFuture<ApiResponse> track(Call call) {
+    PendingCall pending = new PendingCall(call);
+    pendingCalls.add(pending);
+    var unused = pending.result.whenComplete((response, failure) -> pendingCalls.remove(pending));
+    if (closed) { // Checked after adding, so a concurrent close cannot miss the call.
+      pending.close();
+    }
+    return pending.result;
+  }
+
+  private final class Round {
+    final CompletableFuture<ApiResponse> result;
+    private final Call call;
+    private final long startMillis;
+    private final long timeoutMillis;
+    private final List<URI> order;
+    private int attempts;
+    private @Nullable MusterException lastFailure;
+    private boolean mayBeApplied;
+
+    /**
+     * A pooled connection may have been closed while idle, which does not mean that the server is
+     * down. The JDK client retries that case only for GET.
+     */
+    private boolean retriedBrokenConnection;
+
+    Round(Call call, long startMillis, long timeoutMillis) {
+      this.result = track(call);
+      this.order = servers.order(call.category());
+      this.call = call;
+      this.startMillis = startMillis;
+      this.timeoutMillis = timeoutMillis;
+    }
+
+    void tryNextServer() {
+      if (result.isDone()) {
+        return;
+      }
+      long left = timeoutMillis - (timer.nowMillis() - startMillis);
+      if (attempts == order.size() || left <= 0) {
+        result.completeExceptionally(finalFailure());
+        return;
+      }
+      long timeout = Math.min(requestTimeoutMillis + call.waitSeconds() * 1_000L, left);
+      if (call.category() == Call.Category.LEASE) {
+        // One hanging server must not use up the time for trying the others.
+        long perServerMillis =
+            Math.max(left / (order.size() - attempts), Limits.LEASE_TRY_MILLIS_MIN);
+        timeout = Math.min(timeout, perServerMillis);
+      }
+      URI server = order.get(attempts++);
+      CompletableFuture<ApiResponse> response =
+          http.send(server, call, newestRevision.get(), timeout);
+      var unused =
+          response.whenComplete((received, failure) -> onResponse(server, received, failure));
+      var unusedAfter =
+          result.whenComplete(
+              (ignored, failure) -> {
+                if (failure != null) {
+                  response.cancel(true);
+                }
+              });
+    }
+
+    private void onResponse(
+        URI server, @Nullable ApiResponse response, @Nullable Throwable failure) {
+      if (result.isDone()) {
+        return;
+      }
+      try {
+        handle(server, response, failure);
+      } catch (Throwable e) { // The caller would otherwise wait forever.
+        result.completeExceptionally(e);
+      }
+    }
+
+    private void handle(URI server, @Nullable ApiResponse response, @Nullable Throwable failure) {
+      if (failure instanceof MusterException unsendable) {
+        // No server can be sent this request, but an earlier attempt may have been applied.
+        result.completeExceptionally(
+            mayBeApplied
+                ? unsendable.withUnknownOutcome("an earlier attempt may have succeeded")
+                : unsendable);
+        return;
+      }
+      if (response == null
+          && !retriedBrokenConnection
+          && call.isReadByPost()
+          && HttpTransport.isBroken(failure)) {
+        retriedBrokenConnection = true;
+        attempts--;
+        tryNextServer();
+        return;
+      }
+      if (response == null) {
+        mayBeApplied |= !call.isRead() && !HttpTransport.isUnsent(failure);
+        lastFailure =
+            new MusterException(
+                MusterException.UNAVAILABLE,
+                0,
+                call.method() + " " + call.path() + ": no response from " + server + ": " + failure,
+                outcome(),
+                -1,
+                0,
+                failure);
+      } else if (isFinal(response)) {
+        servers.markResponsive(server);
+        observeRevision(response.revision());
+        result.complete(mayBeApplied ? response.asRetried() : response);
+        return;
+      } else {
+        mayBeApplied |= !call.isRead() && mayHaveApplied(response);
+        servers.notBefore(server, call.category(), response.retryAfterMillis());
+        lastFailure = MusterException.from(response, outcome());
+      }
+      if (mayBeApplied && !call.repeatable()) {
+        result.completeExceptionally(lastFailure);
+      } else {
+        tryNextServer();
+      }
+    }
+
+    private Outcome outcome() {
+      return mayBeApplied ? Outcome.UNKNOWN : Outcome.NOT_DONE;
+    }
+
+    private MusterException finalFailure() {
+      MusterException failure = lastFailure;
+      return new MusterException(
+          failure == null ? MusterException.UNAVAILABLE : failure.code(),
+          failure == null ? 0 : failure.status(),
+          failure != null
+              ? failure.detail()
+              : order.isEmpty()
+                  ? "all of " + servers + " asked the client to retry later"
+                  : call.method() + " " + call.path() + ": the operation timed out",
+          outcome(),
+          failure == null ? -1 : failure.actual().orElse(-1),
+          servers.pauseMillis(call.category()),
+          failure);
+    }
+  }
+
+  /** Returns whether a retry, on any server, would get the same response. */
+  private static boolean isFinal(ApiResponse response) {
+    if (response.isSuccess()) {
+      // A success without a revision is not from Muster: it may be a proxy's page, for example.
+      return response.revision() >= 0;
+    }
+    return switch (response.status()) {
+      case 429 -> CAPACITY_CODES.contains(response.code());
+      case 408, 500, 502, 503, 504 -> false;
+      default -> !response.code().isEmpty() && !response.code().equals("contention");
+    };
+  }
+
+  /** Returns whether a write may have been applied despite this retryable error. */
+  private static boolean mayHaveApplied(ApiResponse response) {
+    return switch (response.status()) {
+      case 408, 409, 429 -> response.code().isEmpty();
+      case 503 ->
+          !(response.code().equals("revision-not-reached")
+              || "not-done".equals(response.problem().get("outcome")));
+      default -> true;
+    };
+  }
+
+  private final class Retries {
+    final CompletableFuture<ApiResponse> result;
+    private final Call call;
+    private final long startMillis;
+    private final long timeoutMillis;
+    private final Backoff backoff = new Backoff(random, Limits.BACKOFF_MAX_MILLIS);
+    private boolean mayBeApplied;
+
+    Retries(Call call, long startMillis, long timeoutMillis) {
+      this.result = track(call);
+      this.call = call;
+      this.startMillis = startMillis;
+      this.timeoutMillis = timeoutMillis;
+    }
+
+    private long leftMillis() {
+      return timeoutMillis - (timer.nowMillis() - startMillis);
+    }
+
+    void startRound() {
+      if (result.isDone()) {
+        return;
+      }
+      CompletableFuture<ApiResponse> round = tryEachServer(call, leftMillis());
+      var unused =
+          round.whenComplete(
+              (response, failure) -> {
+                if (response != null) {
+                  result.complete(mayBeApplied ? response.asRetried() : response);
+                } else {
+                  onFailure(Futures.toMusterException(failure));
+                }
+              });
+      var unusedAfter =
+          result.whenComplete(
+              (ignored, failure) -> {
+                if (failure != null) {
+                  round.cancel(true);
+                }
+              });
+    }
+
+    private void onFailure(MusterException failure) {
+      mayBeApplied |= failure.outcome() == Outcome.UNKNOWN;
+      long pause = backoff.nextMillis(failure.retryAfterMillis());
+      if ((mayBeApplied && !call.repeatable())
+          || failure.code().equals(MusterException.INVALID_TOKEN)
+          || pause >= leftMillis()) {
+        result.completeExceptionally(
+            mayBeApplied && failure.outcome() != Outcome.UNKNOWN
+                ? failure.withUnknownOutcome("an earlier attempt may have succeeded")
+                : failure);
+        return;
+      }
+      Timer.Task waiting = timer.after(pause, this::startRound);
+      var unused = result.whenComplete((ignored, cancelled) -> waiting.cancel());
+    }
+  }
+
+  /** Rejects a response older than the requested revision, which only a proxy could return. */
+  static void requireNotOlder(long revision, long seen) {
+    if (revision < seen) {
+      throw new MusterException(
+          MusterException.INVALID_ANSWER,
+          "the server returned revision " + revision + ", older than the already seen " + seen);
+    }
+  }
+}

@@ -1,0 +1,373 @@
+package dev.muster.client;
+
+import dev.muster.client.MusterException.Outcome;
+import dev.muster.client.internal.codec.Json;
+import dev.muster.client.internal.concurrent.Timer;
+import dev.muster.client.internal.transport.ApiPaths;
+import dev.muster.client.internal.transport.ApiResponse;
+import dev.muster.client.internal.transport.Backoff;
+import dev.muster.client.internal.transport.Call;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one instance registered. Only one request is in flight at a time, so a registration cannot
+ * overtake the deregistration. Holds no thread; thread-safe.
+ */
+final class InstanceRegistration implements Registration {
+  private static final Logger LOG = System.getLogger(InstanceRegistration.class.getName());
+
+  private static final int CREATED = 201;
+
+  private final String service;
+  private final Instance instance;
+  private final String path;
+  private final CallExecutor calls;
+  private final Timer timer;
+  private final RandomGenerator random;
+  private final long closeTimeoutMillis;
+  private final Runnable onClose;
+  private final InstanceHealth healthState = new InstanceHealth();
+  private final CompletableFuture<State> firstResult = new CompletableFuture<>();
+  private Backoff backoff;
+  private State state = State.PENDING;
+
+  /** Whether the instance is believed to be registered. If not, the next heartbeat registers it. */
+  private boolean isRegistered;
+
+  private long modified;
+  private String session = "";
+  private long leaseMillis;
+  private long renewedMillis;
+  private String lastWarningCode = "";
+
+  /** Whether the next heartbeat is a routine one, which a health change may bring forward. */
+  private boolean isRoutine;
+
+  private CompletableFuture<ApiResponse> inFlight = CompletableFuture.failedFuture(new Throwable());
+  private Timer.@Nullable Task next;
+
+  /**
+   * The sequence number of the next heartbeat. A task that was cancelled too late has an old one.
+   */
+  private long sequence;
+
+  private @Nullable CompletableFuture<Void> closing;
+
+  InstanceRegistration(
+      String namespace,
+      String service,
+      Instance instance,
+      CallExecutor calls,
+      Timer timer,
+      RandomGenerator random,
+      long closeTimeoutMillis,
+      Runnable onClose) {
+    this.service = service;
+    this.instance = instance;
+    this.path = ApiPaths.instance(namespace, service, instance.id());
+    this.calls = calls;
+    this.timer = timer;
+    this.random = random;
+    this.closeTimeoutMillis = closeTimeoutMillis;
+    this.onClose = onClose;
+    this.leaseMillis = instance.ttlSeconds() * 1_000;
+    this.backoff = newBackoff();
+  }
+
+  private Backoff newBackoff() {
+    return new Backoff(random, Math.min(leaseMillis / 3, Limits.BACKOFF_MAX_MILLIS));
+  }
+
+  @Override
+  public String service() {
+    return service;
+  }
+
+  @Override
+  public Instance instance() {
+    return instance;
+  }
+
+  @Override
+  public synchronized State state() {
+    boolean isExpired =
+        state == State.REGISTERED && timer.nowMillis() - renewedMillis > leaseMillis;
+    return isExpired ? State.PENDING : state;
+  }
+
+  @Override
+  public synchronized void report(Health health, String output) {
+    healthState.update(health, output);
+    if (isRoutine && healthState.isDue() && next != null) {
+      next.cancel();
+      schedule(0);
+    }
+  }
+
+  /** Returns the result of the first registration. If it is rejected, there are no retries. */
+  CompletableFuture<State> firstResult() {
+    return firstResult;
+  }
+
+  synchronized void start() {
+    sendHeartbeat(sequence);
+  }
+
+  /** Sends one heartbeat. Its response schedules the next, so there is only ever one loop. */
+  private synchronized void sendHeartbeat(long expectedSequence) {
+    if (expectedSequence != sequence || closing != null || state == State.REPLACED) {
+      return;
+    }
+    sequence++;
+    boolean isRenewal = isRegistered;
+    isRoutine = false;
+    Health sentHealth = healthState.health();
+    try {
+      Call call = isRenewal ? renewalCall() : jsonPut(path, InstanceJson.encode(instance));
+      // The future includes the response handler, so that a deregistration waits for it too.
+      inFlight =
+          calls
+              .tryEachServer(call, Math.max(Limits.LEASE_TRY_MILLIS_MIN, leaseMillis / 3))
+              .whenComplete(
+                  (response, failure) ->
+                      onResponse(isRenewal ? sentHealth : null, response, failure));
+    } catch (RuntimeException e) {
+      retry(Futures.toMusterException(e));
+    }
+  }
+
+  private Call renewalCall() {
+    byte[] body = healthState.body();
+    return body == null ? Call.lease("PUT", path + "/lease", null) : jsonPut(path + "/lease", body);
+  }
+
+  private static Call jsonPut(String path, byte[] body) {
+    return Call.lease("PUT", path, body).withHeader("Content-Type", "application/json");
+  }
+
+  /**
+   * Schedules another heartbeat on every path, or the lease would expire silently.
+   *
+   * @param sentHealth the health sent with a renewal, or null for a registration
+   */
+  private synchronized void onResponse(
+      @Nullable Health sentHealth, @Nullable ApiResponse response, @Nullable Throwable failure) {
+    try {
+      if (response == null) {
+        retry(Futures.toMusterException(failure));
+      } else {
+        onResponse(sentHealth, response);
+      }
+    } catch (Throwable e) {
+      retry(Futures.toMusterException(e));
+    }
+  }
+
+  private void onResponse(@Nullable Health sentHealth, ApiResponse response) {
+    if (response.isSuccess()) {
+      onRenewed(sentHealth, response);
+    } else if (sentHealth != null && response.code().equals("unknown-instance")) {
+      LOG.log(Level.INFO, this + " is no longer registered; registering it again");
+      isRegistered = false;
+      state = State.PENDING;
+      schedule(0);
+    } else {
+      onRejected(MusterException.from(response, Outcome.NOT_DONE));
+    }
+  }
+
+  private void onRenewed(@Nullable Health sentHealth, ApiResponse response) {
+    String holder = sessionIn(response);
+    boolean isOwn = holder.equals(session);
+    // An older ETag comes from a server that has not applied this registration yet.
+    if (sentHealth != null && response.etag() > modified && !isOwn) {
+      LOG.log(
+          Level.WARNING,
+          this
+              + " was replaced by another process at revision "
+              + response.etag()
+              + ". Heartbeats have stopped; give each process a unique id");
+      state = State.REPLACED;
+      return;
+    }
+    if (sentHealth == null) {
+      modified = response.etag();
+      session = holder;
+      healthState.onRegistered(response.status() == CREATED);
+    } else if (isOwn) {
+      // An operator may have changed the weight, for example.
+      modified = Math.max(modified, response.etag());
+    }
+    if (!lastWarningCode.isEmpty()) {
+      LOG.log(Level.INFO, this + " is registered again");
+      lastWarningCode = "";
+    }
+    isRegistered = true;
+    state = State.REGISTERED;
+    renewedMillis = timer.nowMillis();
+    leaseMillis = leaseMillis(response);
+    backoff = newBackoff();
+    firstResult.complete(state);
+    if (sentHealth != null) {
+      healthState.onAcknowledged(sentHealth, isHeldBack(response));
+    }
+    double jitterFactor = 1 - Limits.HEARTBEAT_JITTER * random.nextDouble();
+    isRoutine = !healthState.isDue();
+    schedule(isRoutine ? (long) (leaseMillis / 3.0 * jitterFactor) : 0);
+  }
+
+  private long leaseMillis(ApiResponse response) {
+    try {
+      String seconds = response.headers().firstValue("Muster-Lease-Seconds").orElse("");
+      return Math.max(1, (long) (Double.parseDouble(seconds) * 1_000));
+    } catch (NumberFormatException e) {
+      return leaseMillis;
+    }
+  }
+
+  private static String sessionIn(ApiResponse response) {
+    try {
+      return Json.object(response.body()).get("session") instanceof String id ? id : "";
+    } catch (Json.MalformedException e) {
+      return "";
+    }
+  }
+
+  /** Returns whether flap damping is delaying the instance's recovery. */
+  private static boolean isHeldBack(ApiResponse response) {
+    try {
+      return Json.object(response.body()).containsKey("heldBackSeconds");
+    } catch (Json.MalformedException e) {
+      return false;
+    }
+  }
+
+  private void onRejected(MusterException rejection) {
+    if (firstResult.completeExceptionally(rejection)) {
+      state = State.CLOSED;
+      return;
+    }
+    isRegistered = false;
+    state = State.PENDING;
+    retry(rejection);
+  }
+
+  private void retry(MusterException failure) {
+    if (closing != null) {
+      return;
+    }
+    if (!failure.code().equals(lastWarningCode)) {
+      lastWarningCode = failure.code();
+      LOG.log(Level.WARNING, this + " could not be renewed, retrying: " + failure.getMessage());
+    }
+    // A proxy's Retry-After may be longer than the lease.
+    schedule(backoff.nextMillis(Math.min(failure.retryAfterMillis(), leaseMillis / 6)));
+  }
+
+  private void schedule(long delayMillis) {
+    if (closing == null) {
+      long expectedSequence = ++sequence;
+      next = timer.after(delayMillis, () -> sendHeartbeat(expectedSequence));
+    }
+  }
+
+  /** Deregisters after the in-flight request. The result never fails. */
+  CompletableFuture<Void> closeAsync() {
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    synchronized (this) {
+      if (closing != null) {
+        return closing;
+      }
+      closing = closed;
+      if (next != null) {
+        next.cancel();
+      }
+    }
+    onClose.run();
+    CompletableFuture<ApiResponse> last;
+    synchronized (this) {
+      last = inFlight;
+    }
+    var unused =
+        last.whenComplete(
+            (response, failure) -> {
+              var unusedToo = deregister().whenComplete((done, error) -> closed.complete(null));
+            });
+    return closed;
+  }
+
+  private CompletableFuture<?> deregister() {
+    long ownRevision;
+    synchronized (this) {
+      boolean isListed = isRegistered && state != State.REPLACED;
+      state = State.CLOSED;
+      firstResult.completeExceptionally(
+          new MusterException(
+              MusterException.CLOSED, this + " was closed before it was registered"));
+      if (!isListed) {
+        return CompletableFuture.completedFuture(null);
+      }
+      ownRevision = modified;
+    }
+    return delete(ownRevision)
+        .thenCompose(
+            response ->
+                response.code().equals(MusterException.REVISION_CONFLICT)
+                    ? deleteIfStillOurs()
+                    : CompletableFuture.completedFuture(response))
+        .whenComplete(this::logDeregistration);
+  }
+
+  /** Deletes only this revision, because another process may have taken over the id. */
+  private CompletableFuture<ApiResponse> delete(long revision) {
+    Call call = Call.lease("DELETE", path, null).withHeader("If-Match", "\"" + revision + "\"");
+    return calls.callWithRetries(call, closeTimeoutMillis);
+  }
+
+  /** Retries after a revision conflict, if the instance still belongs to this registration. */
+  private CompletableFuture<ApiResponse> deleteIfStillOurs() {
+    return calls
+        .callWithRetries(Call.linearizableGet(path), closeTimeoutMillis)
+        .thenCompose(
+            response ->
+                response.status() == 200 && sessionIn(response).equals(session)
+                    ? delete(response.etag())
+                    : CompletableFuture.completedFuture(response));
+  }
+
+  private void logDeregistration(@Nullable ApiResponse response, @Nullable Throwable failure) {
+    if (response == null) {
+      LOG.log(
+          Level.WARNING,
+          this
+              + " may stay registered until its lease expires: "
+              + Futures.toMusterException(failure).getMessage());
+    } else if (!response.isSuccess() && response.status() != 404) {
+      LOG.log(
+          Level.WARNING,
+          this
+              + " could not be deregistered: "
+              + MusterException.from(response, Outcome.NOT_DONE).getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    CompletableFuture<Void> closed = closeAsync();
+    Timer.Task timeout = timer.after(closeTimeoutMillis, () -> closed.complete(null));
+    try {
+      Futures.join(closed);
+    } finally {
+      timeout.cancel();
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "instance " + instance.id() + " of " + service;
+  }
+}

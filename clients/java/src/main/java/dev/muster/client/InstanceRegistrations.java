@@ -1,0 +1,103 @@
+package dev.muster.client;
+
+import dev.muster.client.internal.concurrent.Timer;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** The instances that a client keeps registered. Thread-safe. */
+final class InstanceRegistrations {
+  private static final Logger LOG = System.getLogger(InstanceRegistrations.class.getName());
+
+  private final Muster.ClientContext context;
+  private final Map<String, InstanceRegistration> byName = new HashMap<>();
+  private boolean closed;
+
+  InstanceRegistrations(Muster.ClientContext context) {
+    this.context = context;
+  }
+
+  Registration register(String service, Instance instance) {
+    String name = service + "/" + instance.id();
+    InstanceRegistration registration =
+        new InstanceRegistration(
+            context.namespace(),
+            service,
+            instance,
+            context.calls(),
+            context.timer(),
+            context.random(),
+            context.closeTimeoutMillis(),
+            () -> remove(name));
+    synchronized (this) {
+      if (closed) {
+        throw new IllegalStateException("this client is closed");
+      }
+      if (byName.size() >= Limits.REGISTRATIONS_MAX) {
+        throw new MusterException(
+            MusterException.LIMIT_EXCEEDED,
+            "one client keeps at most " + Limits.REGISTRATIONS_MAX + " instances registered");
+      }
+      if (byName.putIfAbsent(name, registration) != null) {
+        throw new IllegalStateException(
+            "this client has registered " + name + " already: close that registration first");
+      }
+    }
+    CompletableFuture<Registration.State> first = new CompletableFuture<>();
+    Timer.Task timeout =
+        context
+            .timer()
+            .after(
+                context.operationTimeoutMillis(), () -> first.complete(Registration.State.PENDING));
+    var unused =
+        registration
+            .firstResult()
+            .whenComplete(
+                (state, failure) -> {
+                  if (failure == null) {
+                    first.complete(state);
+                  } else {
+                    first.completeExceptionally(failure);
+                  }
+                });
+    registration.start();
+    try {
+      if (Futures.join(first) == Registration.State.PENDING) {
+        LOG.log(Level.WARNING, registration + " is not registered yet; retrying in the background");
+      }
+    } catch (MusterException e) {
+      var unusedClosing = registration.closeAsync();
+      throw e;
+    } finally {
+      timeout.cancel();
+    }
+    return registration;
+  }
+
+  private synchronized void remove(String name) {
+    byName.remove(name);
+  }
+
+  void close() {
+    List<InstanceRegistration> all;
+    synchronized (this) {
+      closed = true;
+      all = List.copyOf(byName.values());
+    }
+    CompletableFuture<?>[] closing =
+        all.stream().map(InstanceRegistration::closeAsync).toArray(CompletableFuture<?>[]::new);
+    CompletableFuture<Void> done = CompletableFuture.allOf(closing).thenApply(ignored -> null);
+    Timer.Task timeout =
+        context.timer().after(context.closeTimeoutMillis(), () -> done.complete(null));
+    try {
+      Futures.join(done);
+    } catch (MusterException e) {
+      LOG.log(Level.WARNING, "Deregistration was interrupted; the leases will expire");
+    } finally {
+      timeout.cancel();
+    }
+  }
+}

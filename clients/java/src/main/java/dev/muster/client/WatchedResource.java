@@ -1,0 +1,337 @@
+package dev.muster.client;
+
+import dev.muster.client.internal.cache.DiskCache;
+import dev.muster.client.internal.cache.ResourceSnapshot;
+import dev.muster.client.internal.concurrent.Mailbox;
+import dev.muster.client.internal.concurrent.Timer;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the latest version of a watched resource and notifies its listeners. A poll updates it, and
+ * it never returns to an older revision. During an outage it keeps the version and marks it stale,
+ * or falls back to the disk cache if it has none. Holds no thread; thread-safe.
+ */
+final class WatchedResource {
+  private static final Logger LOG = System.getLogger(WatchedResource.class.getName());
+
+  private final Resource resource;
+  private final @Nullable DiskCache cache;
+  private final Timer timer;
+  private final Executor executor;
+  private final OutageLog outages;
+  private final Set<Mailbox<ResourceView>> mailboxes = new LinkedHashSet<>();
+  private @Nullable ResourceView view;
+
+  /** Whether the version came from a poll, so that the next poll can wait for a change to it. */
+  private boolean canWait;
+
+  private Timer.@Nullable Task fallbackTask;
+  private @Nullable ResourceSnapshot cached;
+  private @Nullable MusterException failure;
+  private boolean closed;
+  private Delivery delivery = new Delivery(CompletableFuture.completedFuture(null), 0);
+
+  /**
+   * Creates the state without starting a poll.
+   *
+   * @param executor signals the mailboxes, because a direct listener executor would otherwise block
+   *     the poll
+   */
+  WatchedResource(
+      Resource resource,
+      @Nullable DiskCache cache,
+      Timer timer,
+      Executor executor,
+      OutageLog outages) {
+    this.resource = resource;
+    this.cache = cache;
+    this.timer = timer;
+    this.executor = executor;
+    this.outages = outages;
+  }
+
+  /**
+   * The position from which the next poll continues.
+   *
+   * @param etag the revision that last modified the resource, 0 if it does not exist, or {@link
+   *     #UNKNOWN_ETAG} if no poll has returned it. A cached revision is not used, because it may
+   *     come from another cluster
+   * @param asOf the store revision that it was read at, or -1 if unknown
+   * @param isCurrent whether the server may wait for a change; a stale version must be confirmed
+   *     immediately
+   * @param delivery the delivery of this version to the listeners
+   */
+  record Cursor(long etag, long asOf, boolean isCurrent, Delivery delivery) {
+    static final long UNKNOWN_ETAG = -1;
+  }
+
+  /**
+   * The delivery of one version to the listeners.
+   *
+   * @param done completes when all listeners have returned or failed
+   * @param sinceMillis when the delivery began, on the client's timer
+   */
+  record Delivery(CompletableFuture<@Nullable Void> done, long sinceMillis) {}
+
+  synchronized Cursor cursor() {
+    ResourceView latest = view;
+    if (latest == null) {
+      return new Cursor(Cursor.UNKNOWN_ETAG, -1, false, delivery);
+    }
+    ResourceSnapshot snapshot = latest.snapshot();
+    return canWait
+        ? new Cursor(snapshot.modified(), snapshot.asOf(), !latest.stale(), delivery)
+        : new Cursor(Cursor.UNKNOWN_ETAG, snapshot.asOf(), false, delivery);
+  }
+
+  Resource resource() {
+    return resource;
+  }
+
+  /** Returns the latest version, or null until a server or the cache provides one. */
+  synchronized @Nullable ResourceView view() {
+    return view;
+  }
+
+  /** Returns the failure of the last poll, if any. */
+  synchronized Optional<MusterException> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  /** Subscribes a mailbox to future changes. The caller signals it for the current version. */
+  synchronized void add(Mailbox<ResourceView> mailbox) {
+    mailboxes.add(mailbox);
+  }
+
+  /** Unsubscribes a mailbox and returns whether it was the last. */
+  synchronized boolean remove(Mailbox<ResourceView> mailbox) {
+    mailboxes.remove(mailbox);
+    return mailboxes.isEmpty();
+  }
+
+  synchronized void close() {
+    closed = true;
+    setFailure(null);
+    mailboxes.clear();
+    if (fallbackTask != null) {
+      fallbackTask.cancel();
+    }
+  }
+
+  synchronized boolean isClosed() {
+    return closed;
+  }
+
+  /**
+   * Loads the cached version as a fallback.
+   *
+   * @return its revision, which is the minimum for later reads, or 0 if nothing is cached
+   */
+  long start() {
+    ResourceSnapshot found = cache == null ? null : cache.read(resource.path());
+    if (found == null) {
+      return 0;
+    }
+    synchronized (this) {
+      cached = found;
+      if (!closed) {
+        fallbackTask = timer.after(Limits.FIRST_ANSWER_MILLIS_MAX, this::onFirstResponseTimeout);
+      }
+    }
+    return found.asOf();
+  }
+
+  /**
+   * Applies a poll's result.
+   *
+   * @param mayWait whether the next poll can wait for a change
+   * @return whether to poll again immediately, because the version changed or the poll was outdated
+   */
+  boolean update(ResourceSnapshot snapshot, boolean mayWait) {
+    return update(snapshot, mayWait, snapshot.modified());
+  }
+
+  /**
+   * Applies a poll's result whose ETag may have advanced without a visible change.
+   *
+   * @param unchangedEtag the previous ETag that counts as unchanged
+   */
+  private boolean update(ResourceSnapshot snapshot, boolean mayWait, long unchangedEtag) {
+    if (cache != null) {
+      cache.writeWatched(resource.path(), snapshot);
+    }
+    boolean changed;
+    boolean startsWaiting;
+    @Nullable Delivery started;
+    synchronized (this) {
+      ResourceView before = view;
+      if (closed || (before != null && snapshot.asOf() < before.snapshot().asOf())) {
+        return true; // A concurrent read returned a newer version.
+      }
+      changed = before == null || before.snapshot().modified() != unchangedEtag || before.stale();
+      startsWaiting = mayWait && !canWait;
+      canWait = mayWait;
+      view = new ResourceView(snapshot, false);
+      setFailure(null);
+      discardFallback();
+      started = changed ? startDelivery() : null;
+    }
+    if (started != null) {
+      deliver(started);
+    }
+    return changed || startsWaiting;
+  }
+
+  /**
+   * Applies a "not modified" result. Returns the same as {@link #update}.
+   *
+   * @param sentEtag the ETag that the poll sent
+   * @param etag the current ETag, which is newer if a change did not affect this view
+   * @param revision the store revision of the response
+   * @throws MusterException {@link MusterException#INVALID_ANSWER} if the client lacks that version
+   */
+  boolean confirmUnchanged(long sentEtag, long etag, long revision) {
+    ResourceView latest;
+    synchronized (this) {
+      latest = view;
+      if (closed) {
+        return true;
+      }
+    }
+    if (latest != null && latest.snapshot().modified() == sentEtag && sentEtag <= etag) {
+      return update(latest.snapshot().asOf(revision).withModified(etag), true, sentEtag);
+    }
+    if (latest != null && revision < latest.snapshot().asOf()) {
+      return true;
+    }
+    throw new MusterException(
+        MusterException.INVALID_ANSWER,
+        resource.path() + ": the server returned 304 for a version that this client does not have");
+  }
+
+  /** Applies the result of a direct read, so that listeners never get an older version later. */
+  void updateFromRead(ResourceSnapshot snapshot) {
+    Delivery started;
+    synchronized (this) {
+      ResourceView before = view;
+      if (closed || (before != null && snapshot.asOf() <= before.snapshot().asOf())) {
+        return;
+      }
+      discardFallback();
+      // Only polls change staleness. Otherwise it would flap while reads succeed and polls fail.
+      view = new ResourceView(snapshot, before != null && before.stale());
+      started = startDelivery();
+    }
+    deliver(started);
+  }
+
+  private void discardFallback() {
+    cached = null;
+    if (fallbackTask != null) {
+      fallbackTask.cancel();
+      fallbackTask = null;
+    }
+  }
+
+  private void onFirstResponseTimeout() {
+    synchronized (this) {
+      if (!closed && view == null) {
+        serveCached("no server responded within " + Limits.FIRST_ANSWER_MILLIS_MAX + " ms");
+      }
+    }
+    var unused = signal();
+  }
+
+  private void serveCached(String reason) {
+    ResourceSnapshot found = cached;
+    if (found != null) {
+      outages.warn(
+          resource.path()
+              + " is served from the cache, as of revision "
+              + found.asOf()
+              + ": "
+              + reason);
+      discardFallback();
+      view = new ResourceView(found, true);
+    }
+  }
+
+  /** Records that no server responded or the poll was rejected, and marks the version stale. */
+  void markFailed(MusterException latest) {
+    synchronized (this) {
+      if (closed) {
+        return;
+      }
+      ResourceView before = view;
+      if (before != null && !before.stale()) {
+        outages.warn(
+            resource.path()
+                + " cannot be watched; keeping revision "
+                + before.snapshot().asOf()
+                + ": "
+                + latest.getMessage());
+        view = new ResourceView(before.snapshot(), true);
+      } else if (before == null && cached != null) {
+        serveCached(String.valueOf(latest.getMessage()));
+      } else if (failure == null || !failure.code().equals(latest.code())) {
+        outages.warn(resource.path() + " cannot be watched, retrying: " + latest.getMessage());
+      }
+      setFailure(latest);
+    }
+    var unused = signal();
+  }
+
+  private void setFailure(@Nullable MusterException latest) {
+    if (failure == null && latest != null) {
+      outages.onFailure();
+    } else if (failure != null && latest == null) {
+      outages.onRecovery(resource.path());
+    }
+    failure = latest;
+  }
+
+  /** Records an unusable response without marking the version stale. */
+  synchronized void recordUnusableResponse(MusterException latest) {
+    LOG.log(Level.DEBUG, () -> resource.path() + ": " + latest.getMessage());
+    if (!closed) {
+      setFailure(latest);
+    }
+  }
+
+  /**
+   * Starts a delivery. Call it under the lock that sets the view, so that no poll confirms a
+   * version before the listeners have received it.
+   */
+  private Delivery startDelivery() {
+    delivery = new Delivery(new CompletableFuture<>(), timer.nowMillis());
+    return delivery;
+  }
+
+  private void deliver(Delivery started) {
+    var unused = signal().whenComplete((ignored, error) -> started.done.complete(null));
+  }
+
+  /** Signals the current listeners. The result completes when all have returned or failed. */
+  private CompletableFuture<@Nullable Void> signal() {
+    List<Mailbox<ResourceView>> current;
+    synchronized (this) {
+      current = List.copyOf(mailboxes);
+    }
+    CompletableFuture<?>[] all =
+        current.stream()
+            .map(
+                mailbox ->
+                    CompletableFuture.runAsync(mailbox::signal, executor)
+                        .thenCompose(signalled -> mailbox.whenIdle()))
+            .toArray(CompletableFuture<?>[]::new);
+    return CompletableFuture.allOf(all);
+  }
+}

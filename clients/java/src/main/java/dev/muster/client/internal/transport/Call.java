@@ -1,0 +1,121 @@
+package dev.muster.client.internal.transport;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An API request, independent of the server that receives it.
+ *
+ * @param path below {@code /api/v1/}, percent-encoded, with the query
+ * @param waitSeconds how long the server may hold the request, or 0
+ * @param repeatable whether a retry is safe when the outcome of an earlier attempt is unknown
+ */
+@SuppressWarnings("ArrayRecordComponent")
+public // Never compared or modified.
+record Call(
+    Category category,
+    String method,
+    String path,
+    Map<String, String> headers,
+    byte @Nullable [] body,
+    int waitSeconds,
+    boolean repeatable) {
+
+  /** What a request needs from a server. Retry-After applies to each category separately. */
+  public enum Category {
+    /** Served by any server from its local state. */
+    READ,
+    /** Uses one of the server's long-poll slots. */
+    POLL,
+    /** Needs the Raft leader. */
+    LEADER,
+    /** A heartbeat. It needs the leader, and ignores Retry-After because the lease could expire. */
+    LEASE,
+    /** Needs the leader and a long-poll slot. */
+    CLAIM
+  }
+
+  public static Call get(String path) {
+    return new Call(Category.READ, "GET", path, Map.of(), null, 0, true);
+  }
+
+  /** Creates a linearizable read. */
+  public static Call linearizableGet(String path) {
+    return new Call(
+        Category.LEADER, "GET", path + "?consistency=linearizable", Map.of(), null, 0, true);
+  }
+
+  /** Creates a long poll that returns when the ETag changes. */
+  public static Call poll(String path, long etag, int waitSeconds) {
+    return new Call(
+        waitSeconds > 0 ? Category.POLL : Category.READ,
+        "GET",
+        path,
+        Map.of("If-None-Match", "\"" + etag + "\"", "Prefer", "wait=" + waitSeconds),
+        null,
+        waitSeconds,
+        true);
+  }
+
+  /** Creates a long poll that returns when any of the listed items changes. */
+  public static Call batchPoll(byte[] json, int waitSeconds) {
+    return new Call(
+        waitSeconds > 0 ? Category.POLL : Category.READ,
+        "POST",
+        "poll",
+        Map.of("Content-Type", "application/json", "Prefer", "wait=" + waitSeconds),
+        json,
+        waitSeconds,
+        true);
+  }
+
+  public static Call write(String method, String path, byte @Nullable [] body, boolean repeatable) {
+    return new Call(Category.LEADER, method, path, Map.of(), body, 0, repeatable);
+  }
+
+  /** Creates a request that starts, renews or ends a lease. */
+  public static Call lease(String method, String path, byte @Nullable [] body) {
+    return new Call(Category.LEASE, method, path, Map.of(), body, 0, true);
+  }
+
+  /**
+   * Creates an idempotent request to acquire a lock or another claim for a session.
+   *
+   * @param waitSeconds how long to wait in the queue at least, or 0 to respond immediately
+   */
+  public static Call claim(String path, byte[] json, int waitSeconds) {
+    return write("PUT", path, json, true)
+        .withHeader("Content-Type", "application/json")
+        .waiting(waitSeconds);
+  }
+
+  /** Returns a copy that lets the server wait this long for the request's condition. */
+  public Call waiting(int seconds) {
+    return seconds == 0
+        ? this
+        : new Call(
+                category == Category.READ ? Category.POLL : Category.CLAIM,
+                method,
+                path,
+                headers,
+                body,
+                seconds,
+                repeatable)
+            .withHeader("Prefer", "wait=" + seconds);
+  }
+
+  public Call withHeader(String name, String value) {
+    Map<String, String> copy = new LinkedHashMap<>(headers);
+    copy.put(name, value);
+    return new Call(category, method, path, copy, body, waitSeconds, repeatable);
+  }
+
+  public boolean isReadByPost() {
+    return isRead() && method.equals("POST");
+  }
+
+  public boolean isRead() {
+    return category == Category.READ || category == Category.POLL || method.equals("GET");
+  }
+}

@@ -1,0 +1,97 @@
+package dev.muster.client.internal.transport;
+
+import dev.muster.client.internal.concurrent.Timer;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+
+/**
+ * Orders the servers for a request. The last one that responded is preferred for a while. The
+ * others follow in random order, so that a failed server's clients spread evenly. A server that
+ * sent Retry-After is skipped for calls of the same category. Thread-safe.
+ */
+public final class ServerSelector {
+  public static final long STICKY_MILLIS = 15 * 60_000;
+  private final List<URI> servers;
+  private final Map<Call.Category, long[]> notBeforeMillis = new EnumMap<>(Call.Category.class);
+  private final Timer timer;
+  private final RandomGenerator random;
+  private int preferred;
+  private long preferredUntilMillis;
+
+  public ServerSelector(List<URI> servers, Timer timer, RandomGenerator random) {
+    this.servers = List.copyOf(servers);
+    this.timer = timer;
+    this.random = random;
+    for (Call.Category category : Call.Category.values()) {
+      long[] now = new long[servers.size()];
+      Arrays.fill(now, timer.nowMillis());
+      notBeforeMillis.put(category, now);
+    }
+    prefer(random.nextInt(servers.size()));
+  }
+
+  /** Returns the earliest retry time of each server. */
+  private long[] notBefore(Call.Category category) {
+    return Objects.requireNonNull(notBeforeMillis.get(category));
+  }
+
+  private void prefer(int server) {
+    preferred = server;
+    preferredUntilMillis = timer.nowMillis() + STICKY_MILLIS;
+  }
+
+  /** Returns the servers that may be tried now, starting with the preferred one. */
+  public synchronized List<URI> order(Call.Category category) {
+    long now = timer.nowMillis();
+    if (now - preferredUntilMillis > 0) {
+      prefer(random.nextInt(servers.size()));
+    }
+    List<Integer> indexes = new ArrayList<>();
+    for (int i = 0; i < servers.size(); i++) {
+      if (i != preferred) {
+        indexes.add(random.nextInt(indexes.size() + 1), i); // Inside-out Fisher-Yates shuffle.
+      }
+    }
+    indexes.add(0, preferred);
+    if (category
+        != Call.Category.LEASE) { // Heartbeats are rare, and a delay could expire the lease.
+      long[] notBefore = notBefore(category);
+      indexes.removeIf(i -> notBefore[i] - now > 0);
+    }
+    return indexes.stream().map(servers::get).toList();
+  }
+
+  /** Prefers a server that has just responded. */
+  public synchronized void markResponsive(URI server) {
+    int index = servers.indexOf(server);
+    if (index != preferred) {
+      prefer(index);
+    }
+  }
+
+  /** Records a server's Retry-After for one category of call. */
+  public synchronized void notBefore(URI server, Call.Category category, long delayMillis) {
+    notBefore(category)[servers.indexOf(server)] = timer.nowMillis() + delayMillis;
+  }
+
+  /** Returns how long until any server accepts this category of call, or 0 if one does now. */
+  public synchronized long pauseMillis(Call.Category category) {
+    long now = timer.nowMillis();
+    long pause = Long.MAX_VALUE;
+    for (long notBefore : notBefore(category)) {
+      pause = Math.min(pause, Math.max(0, notBefore - now));
+    }
+    return pause;
+  }
+
+  @Override
+  public String toString() {
+    return servers.toString();
+  }
+}
