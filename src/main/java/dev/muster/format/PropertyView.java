@@ -69,20 +69,10 @@ public final class PropertyView {
 
   private Map<String, Property> flatten() {
     Value root = document.root();
-    if (!isNothing(root)) {
+    if (root instanceof Scalar ? !Values.isNull(root) : Values.hasChildren(root)) {
       add("", "", root, root.span());
     }
     return Collections.unmodifiableMap(properties);
-  }
-
-  private static boolean isNothing(Value root) {
-    if (root instanceof Mapping mapping) {
-      return mapping.members().isEmpty();
-    }
-    if (root instanceof Sequence sequence) {
-      return sequence.items().isEmpty();
-    }
-    return ((Scalar) root).type() == Value.ScalarType.NULL;
   }
 
   private void add(String key, String effective, Value value, Span place) {
@@ -161,15 +151,7 @@ public final class PropertyView {
 
   private static Kind kind(Value value) {
     if (value instanceof Scalar scalar) {
-      return switch (scalar.type()) {
-        case STRING -> Kind.STRING;
-        case INTEGER -> Kind.INTEGER;
-        case DECIMAL -> Kind.DECIMAL;
-        case BOOLEAN -> Kind.BOOLEAN;
-        case NULL -> Kind.NULL;
-        case DATE_TIME -> Kind.DATE_TIME;
-        case REFERENCE -> Kind.REFERENCE;
-      };
+      return Kind.valueOf(scalar.type().name()); // Every scalar type has a kind of the same name.
     }
     return value instanceof Mapping ? Kind.EMPTY_MAPPING : Kind.EMPTY_SEQUENCE;
   }

@@ -68,6 +68,12 @@ public final class Values {
     return mapping(members);
   }
 
+  /** Returns whether the value is a mapping or sequence with at least one entry. */
+  public static boolean hasChildren(Value value) {
+    return (value instanceof Mapping mapping && !mapping.members().isEmpty())
+        || (value instanceof Sequence sequence && !sequence.items().isEmpty());
+  }
+
   public static boolean isNull(Value value) {
     return value instanceof Scalar scalar && scalar.type() == ScalarType.NULL;
   }

@@ -21,7 +21,7 @@ class PropertyKeyTest {
         "level[com.acme][0]       | level [com.acme] [0]",
         "[com.acme]               | [com.acme]",
         "a[00]                    | a [00]",
-        // of no such form: one name
+        // A malformed key is a single segment.
         "a..b                     | a..b",
         "a.                       | a.",
         ".a                       | .a",

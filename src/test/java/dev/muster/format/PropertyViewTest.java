@@ -79,7 +79,7 @@ class PropertyViewTest {
             """));
   }
 
-  /** Aliases multiply characters as well as values: 20 MB out of 25 KB. */
+  /** Aliases expand 25 KB of text to 20 MB. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -130,7 +130,7 @@ class PropertyViewTest {
     assertEquals("", view(Format.HOCON, ""));
   }
 
-  /** Java leaves out seconds that are zero; TOML does not. */
+  /** TOML requires seconds, which Java omits if they are zero. */
   @Test
   void timesOfTomlAreWhole() {
     assertEquals(

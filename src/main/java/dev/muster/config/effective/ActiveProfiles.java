@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** Determines the active profiles from the {@code spring.profiles.*} keys, as Spring Boot does. */
 final class ActiveProfiles {
   static final String PREFIX = "spring.profiles.";
-  static final String GROUP = PREFIX + "group.";
 
   private final List<Layer> highestFirst;
   private final Set<String> active = new LinkedHashSet<>();
@@ -54,7 +53,7 @@ final class ActiveProfiles {
     if (active.add(profile)) {
       EffectiveException.checkLimit(
           "active profiles", active.size(), EffectiveLimits.ACTIVE_PROFILES_MAX);
-      names(GROUP + profile).forEach(this::activate);
+      names(Section.PROFILE_GROUP + profile).forEach(this::activate);
     }
   }
 

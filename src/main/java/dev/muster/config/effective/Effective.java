@@ -59,7 +59,7 @@ public record Effective(
    * @param resolve whether to resolve references
    * @throws EffectiveException if references are circular or exceed a limit
    */
-  static Effective of(Layers layers, boolean resolve) {
+  public static Effective of(Layers layers, boolean resolve) {
     NavigableMap<String, Definition> merged = Merge.of(layers.layers());
     References references = new References(merged::get);
     SortedMap<String, Setting> settings = new TreeMap<>();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes effective configurations. Small ones take about a millisecond and can run on an event
- * loop; {@link #layersAtOnce} and {@link Layers#isLarge} detect those that need a worker.
+ * loop; {@link #layersAtOnce} and {@link Extent#isLong} identify those that need a worker.
  */
 @Singleton
 public class EffectiveConfigs {
@@ -80,21 +80,6 @@ public class EffectiveConfigs {
   public Layers layersOnce(State state, Client client, Viewer viewer) {
     return LayerSearch.find(
         state, client, viewer, decrypting(state, client.namespace(), parsed, parsed::once));
-  }
-
-  /** Whether merging these takes long. */
-  public static boolean isLong(Layers layers) {
-    return layers.extent().isLong();
-  }
-
-  /**
-   * The configuration.
-   *
-   * @param resolve whether references are resolved, rather than shown as they are written
-   * @throws EffectiveException if there is none
-   */
-  public static Effective merge(Layers layers, boolean resolve) {
-    return Effective.of(layers, resolve);
   }
 
   /** Lists the applications of a namespace. Parses its layers, so call it on a worker. */

@@ -43,7 +43,7 @@ public record Extent(long bytes, long properties, long chars, long references) {
   }
 
   /** Returns whether merging and rendering take more than about two milliseconds. */
-  boolean isLong() {
+  public boolean isLong() {
     return bytes > EffectiveLimits.AT_ONCE_BYTES_MAX
         || properties > EffectiveLimits.AT_ONCE_PROPERTIES_MAX
         || chars > EffectiveLimits.AT_ONCE_CHARS_MAX

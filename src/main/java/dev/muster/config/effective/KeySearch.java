@@ -237,7 +237,7 @@ public final class KeySearch {
   private Effective merged(Layers layers) {
     mergedProperties += layers.extent().properties();
     mergedChars += layers.extent().chars();
-    Effective effective = EffectiveConfigs.merge(layers, true);
+    Effective effective = Effective.of(layers, true);
     for (Setting setting : effective.properties().values()) {
       mergedChars += setting.raw() == null ? 0 : setting.property().value().length();
     }

@@ -21,6 +21,7 @@ record Section(
     List<String> prefix,
     Map<String, Property> properties,
     List<Include> includes) {
+  static final String PROFILE_GROUP = "spring.profiles.group.";
   static final Section EMPTY = new Section(Activation.ALWAYS, List.of(), Map.of(), List.of());
 
   /** Splits a flattened document into its sections. */
@@ -67,8 +68,8 @@ record Section(
     Set<String> names = new HashSet<>(prefix);
     activation.profiles().keySet().forEach(text -> names.addAll(ProfileExpression.names(text)));
     for (String key : properties.keySet()) {
-      if (key.startsWith(ActiveProfiles.GROUP)) {
-        names.add(key.substring(ActiveProfiles.GROUP.length()).replaceFirst("\\[\\d+]$", ""));
+      if (key.startsWith(PROFILE_GROUP)) {
+        names.add(key.substring(PROFILE_GROUP.length()).replaceFirst("\\[\\d+]$", ""));
       }
     }
     names.removeIf(name -> !Client.isProfile(name));

@@ -3,6 +3,7 @@ package dev.muster.config.secret;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -50,8 +51,7 @@ final class Aes {
     if (sealed.length < OVERHEAD_BYTES) {
       return null;
     }
-    byte[] nonce = new byte[NONCE_BYTES];
-    System.arraycopy(sealed, 0, nonce, 0, NONCE_BYTES);
+    byte[] nonce = Arrays.copyOf(sealed, NONCE_BYTES);
     try {
       return cipher(Cipher.DECRYPT_MODE, key, nonce, context)
           .doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES);

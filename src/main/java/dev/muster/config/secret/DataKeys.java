@@ -8,6 +8,7 @@ import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -80,6 +81,19 @@ public final class DataKeys {
 
   static Path of(String namespace, int number) {
     return of(namespace).child(String.format(Locale.ROOT, "%09d", number));
+  }
+
+  /** Returns the nodes of all namespaces' data keys by path. */
+  static Map<Path, Node> findAll(State state) {
+    Map<Path, Node> keys = new LinkedHashMap<>();
+    Node all = state.tree().find(ALL);
+    if (all != null) {
+      for (var namespace : all.children().entrySet()) {
+        Path parent = of(namespace.getKey());
+        namespace.getValue().children().forEach((name, key) -> keys.put(parent.child(name), key));
+      }
+    }
+    return keys;
   }
 
   /** Returns the id of the master key that wraps a data key. */

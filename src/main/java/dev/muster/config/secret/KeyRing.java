@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * that a key can be added to the file without a restart.
  */
 public final class KeyRing implements MasterKeys {
-  public static final String ID_RULE = "1 to 64 ASCII letters, digits, '.', '_' or '-'";
+  private static final String ID_RULE = "1 to 64 ASCII letters, digits, '.', '_' or '-'";
 
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 

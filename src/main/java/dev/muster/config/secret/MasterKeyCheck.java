@@ -1,6 +1,5 @@
 package dev.muster.config.secret;
 
-import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -37,30 +36,21 @@ public final class MasterKeyCheck {
   }
 
   private List<String> check(State state) {
-    Node all = state.tree().find(DataKeys.ALL);
-    if (all == null) {
-      return List.of();
+    // One data key per master key is enough.
+    Map<String, Map.Entry<Path, Node>> samples = new TreeMap<>();
+    for (Map.Entry<Path, Node> key : DataKeys.findAll(state).entrySet()) {
+      samples.putIfAbsent(DataKeys.master(key.getValue()), key);
     }
-    Map<String, Sample> byMaster = new TreeMap<>();
-    for (var namespace : all.children().entrySet()) {
-      for (var key : namespace.getValue().children().entrySet()) {
-        Path path = DataKeys.of(namespace.getKey()).child(key.getKey());
-        String master = DataKeys.master(key.getValue());
-        byMaster.putIfAbsent(master, new Sample(master, path, key.getValue().data()));
-      }
-    }
-    return byMaster.values().stream()
-        .filter(key -> !unwraps(key))
-        .map(Sample::master)
+    return samples.values().stream()
+        .filter(key -> !unwraps(key.getKey(), key.getValue()))
+        .map(key -> DataKeys.master(key.getValue()))
         .limit(FAILURES_MAX)
         .toList();
   }
 
-  private record Sample(String master, Path path, Bytes wrapped) {}
-
-  private boolean unwraps(Sample key) {
+  private boolean unwraps(Path path, Node key) {
     try {
-      masters.unwrap(key.master, key.wrapped.array(), DataKeys.context(key.path));
+      masters.unwrap(DataKeys.master(key), key.data().array(), DataKeys.context(path));
       return true;
     } catch (SecretException e) {
       return false;

@@ -82,10 +82,10 @@ public final class Rewrapping implements LeaderTask {
     }
     nextPassMillis = tenureMillis + PAUSE_MILLIS;
     Guard fence = leaderTerm.fence();
-    pass = CompletableFuture.runAsync(() -> pass(all, fence), workers);
+    pass = CompletableFuture.runAsync(() -> pass(state, fence), workers);
   }
 
-  private void pass(Node all, Guard fence) {
+  private void pass(State state, Guard fence) {
     try {
       String master = masters.current();
       if (master == null) {
@@ -94,7 +94,8 @@ public final class Rewrapping implements LeaderTask {
                 + " ones");
         return;
       }
-      List<Map.Entry<Path, Node>> left = wrappedByOthers(all, master);
+      List<Map.Entry<Path, Node>> left = new ArrayList<>(DataKeys.findAll(state).entrySet());
+      left.removeIf(key -> DataKeys.master(key.getValue()).equals(master));
       if (left.isEmpty()) {
         tell(
             "all data keys are wrapped by the master key '"
@@ -122,24 +123,11 @@ public final class Rewrapping implements LeaderTask {
       } else {
         told =
             null; // Logs completion again later, because another node may still create a key with
-                  // the old master key.
+        // the old master key.
       }
     } catch (RuntimeException failed) { // For example, the key service is unreachable.
       LOG.errorf(failed, "Secrets: failed to rewrap data keys; retrying");
     }
-  }
-
-  private static List<Map.Entry<Path, Node>> wrappedByOthers(Node all, String master) {
-    List<Map.Entry<Path, Node>> found = new ArrayList<>();
-    for (Map.Entry<String, Node> namespace : all.children().entrySet()) {
-      for (Map.Entry<String, Node> key : namespace.getValue().children().entrySet()) {
-        if (!DataKeys.master(key.getValue()).equals(master)) {
-          Path path = DataKeys.of(namespace.getKey()).child(key.getKey());
-          found.add(Map.entry(path, key.getValue()));
-        }
-      }
-    }
-    return found;
   }
 
   private CompletableFuture<?> rewrap(Path path, Node key, String master, Guard fence) {

@@ -65,8 +65,8 @@ final class ApolloArchive {
     Bundle.Builder bundle = new Bundle.Builder();
     bundle.warn(
         "Apollo exports include unpublished drafts. Importing publishes them, so compare the values with Apollo's latest releases.");
-    bundle.readFiles(
-        archive,
+    archive.forEachFile(
+        bundle,
         (path, content) -> {
           String[] parts = nameParts(path);
           String itsEnvironment = environment(path);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * item with the key {@code content}. Older portals exported the text itself.
  */
 final class ApolloItems {
-  private static final String PROPERTIES = ".properties";
+
   private static final String CONTENT = "content";
 
   /** An Apollo item. Missing fields are empty. */
@@ -40,10 +40,6 @@ final class ApolloItems {
       known = true;
       return text == null ? "" : text;
     }
-
-    long line() {
-      return line;
-    }
   }
 
   private ApolloItems() {}
@@ -57,7 +53,7 @@ final class ApolloItems {
     if (!beginsAsItems(content)) {
       return content;
     }
-    if (file.endsWith(PROPERTIES)) {
+    if (file.endsWith(ApolloNames.PROPERTIES)) {
       return properties(items(file, content)).getBytes(StandardCharsets.UTF_8);
     }
     List<Item> items;
@@ -112,7 +108,7 @@ final class ApolloItems {
                   }
                   items.add(item);
                 }));
-    items.sort(Comparator.comparingLong(Item::line));
+    items.sort(Comparator.comparingLong(item -> item.line));
     return items;
   }
 

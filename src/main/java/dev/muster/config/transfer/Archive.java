@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,18 +21,13 @@ record Archive(Map<String, byte[]> files, List<String> links, String comment) {
   private static final Pattern SYSTEM_FILE =
       Pattern.compile("(^|/)(__MACOSX/|\\._|\\.DS_Store$|Thumbs\\.db$)");
 
-  /** Unpacks; a {@link TransferException} if not all of it can be read. */
-  static Archive read(byte[] bytes) {
-    return ZipReader.read(bytes);
-  }
-
   /** Returns the commit id that {@code git archive} stores in the comment. */
   Optional<String> commit() {
     return COMMIT.matcher(comment).matches() ? Optional.of(comment) : Optional.empty();
   }
 
   /** Returns whether this is a metadata file that an operating system adds. */
-  static boolean isSystemFile(String path) {
+  private static boolean isSystemFile(String path) {
     return SYSTEM_FILE.matcher(path).find();
   }
 
@@ -71,5 +67,17 @@ record Archive(Map<String, byte[]> files, List<String> links, String comment) {
     }
     return new Archive(
         inside, links.stream().filter(link -> link.startsWith(prefix)).toList(), comment);
+  }
+
+  /** Passes each file to the reader, and records system files and links as skipped. */
+  void forEachFile(Bundle.Builder bundle, BiConsumer<String, byte[]> reader) {
+    for (Map.Entry<String, byte[]> file : files.entrySet()) {
+      if (isSystemFile(file.getKey())) {
+        bundle.skip(file.getKey(), "is an operating system file");
+      } else {
+        reader.accept(file.getKey(), file.getValue());
+      }
+    }
+    links.forEach(link -> bundle.skip(link, "is a symbolic link"));
   }
 }

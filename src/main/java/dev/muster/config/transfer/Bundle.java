@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -113,23 +112,6 @@ public record Bundle(
 
     void skip(String file, String why) {
       skipped.add(new Skipped(file, why));
-    }
-
-    /**
-     * Passes each file of an archive to the reader, and records system files and links as skipped.
-     */
-    void readFiles(Archive archive, BiConsumer<String, byte[]> reader) {
-      archive
-          .files()
-          .forEach(
-              (path, content) -> {
-                if (Archive.isSystemFile(path)) {
-                  skip(path, "is an operating system file");
-                } else {
-                  reader.accept(path, content);
-                }
-              });
-      archive.links().forEach(link -> skip(link, "is a symbolic link"));
     }
 
     void warn(String message) {

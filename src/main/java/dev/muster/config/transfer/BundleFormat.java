@@ -2,6 +2,7 @@ package dev.muster.config.transfer;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The supported import formats. */
 public enum BundleFormat {
@@ -16,18 +17,11 @@ public enum BundleFormat {
   /** An export of Apollo's portal. */
   APOLLO;
 
-  /** Returns the name used in requests. */
-  public String text() {
-    return name().toLowerCase(Locale.ROOT);
-  }
-
+  /** Returns the format with this lower-case name, as used in requests. */
   public static Optional<BundleFormat> of(String text) {
-    for (BundleFormat format : values()) {
-      if (format.text().equals(text)) {
-        return Optional.of(format);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values())
+        .filter(format -> format.name().toLowerCase(Locale.ROOT).equals(text))
+        .findFirst();
   }
 
   /** Detects the format of an upload and reads it. */
@@ -38,7 +32,7 @@ public enum BundleFormat {
     if (!ZipReader.isZip(bytes)) {
       return CONSUL.read(bytes, options);
     }
-    Archive archive = Archive.read(bytes).within(options.root());
+    Archive archive = ZipReader.read(bytes).within(options.root());
     return detect(archive).read(archive, options);
   }
 
@@ -50,7 +44,7 @@ public enum BundleFormat {
    */
   public Bundle read(byte[] bytes, ImportOptions options) {
     if (this != CONSUL) {
-      return read(Archive.read(bytes).within(options.root()), options);
+      return read(ZipReader.read(bytes).within(options.root()), options);
     }
     if (!options.root().isEmpty()) {
       throw new TransferException("The 'root' parameter only applies to zip archives.");

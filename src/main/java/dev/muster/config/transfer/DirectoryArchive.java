@@ -6,7 +6,7 @@ final class DirectoryArchive {
 
   static Bundle read(Archive archive) {
     Bundle.Builder bundle = new Bundle.Builder();
-    bundle.readFiles(archive, (path, content) -> add(bundle, path, content));
+    archive.forEachFile(bundle, (path, content) -> add(bundle, path, content));
     archive
         .commonFolder()
         .filter(folder -> folder.endsWith("-main/") || folder.endsWith("-master/"))

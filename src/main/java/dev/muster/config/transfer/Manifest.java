@@ -74,15 +74,7 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
   }
 
   static Manifest read(String file, byte[] json) {
-    if (json.length > TransferLimits.MANIFEST_BYTES_MAX) {
-      throw new TransferException(
-          file,
-          "The file has "
-              + json.length
-              + " bytes; "
-              + TransferLimits.MANIFEST_BYTES_MAX
-              + " are allowed.");
-    }
+    TransferLimits.checkManifestSize(file, json);
     Reader reader = new Reader(file);
     JsonStream.read(file, json, reader::manifest);
     return reader.manifest();

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.zip.ZipEntry;
@@ -38,20 +39,15 @@ public final class MusterArchive {
     demandReadable(bundle);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8)) {
-      List<Manifest.Item> listed = new ArrayList<>();
-      List<String> files = files(bundle);
-      int index = 0;
-      for (Bundle.Item item : bundle.items().values()) {
-        listed.add(Manifest.Item.of(item, files.get(index++)));
-      }
+      List<Manifest.Item> listed = manifestItems(bundle);
       byte[] manifest = new Manifest(Manifest.VERSION, namespace, revision, listed).json();
       if (manifest.length > TransferLimits.MANIFEST_BYTES_MAX) {
         throw tooLarge();
       }
       put(zip, MANIFEST, manifest);
-      index = 0;
-      for (Bundle.Item item : bundle.items().values()) {
-        put(zip, files.get(index++), item.content().data().array());
+      Iterator<Bundle.Item> items = bundle.items().values().iterator();
+      for (Manifest.Item entry : listed) {
+        put(zip, entry.file(), items.next().content().data().array());
       }
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
@@ -85,8 +81,8 @@ public final class MusterArchive {
                 TransferLimits.ARCHIVE_BYTES_MAX));
   }
 
-  /** Returns a unique file name for each item, as close to its name as file systems allow. */
-  private static List<String> files(Bundle bundle) {
+  /** Assigns each item a unique file, named as much like the item as file systems allow. */
+  private static List<Manifest.Item> manifestItems(Bundle bundle) {
     Set<String> folders = new HashSet<>();
     for (String name : bundle.items().keySet()) {
       for (int slash = name.indexOf('/'); slash >= 0; slash = name.indexOf('/', slash + 1)) {
@@ -94,15 +90,15 @@ public final class MusterArchive {
       }
     }
     Set<String> taken = new HashSet<>(folders);
-    List<String> files = new ArrayList<>();
-    for (String name : bundle.items().keySet()) {
-      String file = FOLDER + plain(name);
+    List<Manifest.Item> listed = new ArrayList<>();
+    for (Bundle.Item item : bundle.items().values()) {
+      String file = FOLDER + plain(item.name());
       while (!taken.add(file)) {
         file += '~'; // The name collides with a folder or with another sanitized name.
       }
-      files.add(file);
+      listed.add(Manifest.Item.of(item, file));
     }
-    return files;
+    return listed;
   }
 
   /** Replaces the characters that some file systems forbid. */

@@ -34,8 +34,8 @@ final class NacosArchive {
     Archive archive = unwrap(upload);
     NacosMetadata metadata = NacosMetadata.read(archive);
     Bundle.Builder bundle = new Bundle.Builder();
-    bundle.readFiles(
-        archive,
+    archive.forEachFile(
+        bundle,
         (path, content) -> {
           if (path.indexOf('/') > 0) {
             add(bundle, path, content, metadata.of(path));

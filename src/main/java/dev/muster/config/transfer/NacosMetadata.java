@@ -73,15 +73,7 @@ final class NacosMetadata {
   }
 
   private static String text(String file, byte[] content) {
-    if (content.length > TransferLimits.MANIFEST_BYTES_MAX) {
-      throw new TransferException(
-          file,
-          "The file has "
-              + content.length
-              + " bytes; "
-              + TransferLimits.MANIFEST_BYTES_MAX
-              + " are allowed.");
-    }
+    TransferLimits.checkManifestSize(file, content);
     return new String(content, StandardCharsets.UTF_8);
   }
 

@@ -21,4 +21,12 @@ public final class TransferLimits {
   public static final long JSON_TOKENS_MAX = 2_000_000;
 
   private TransferLimits() {}
+
+  static void checkManifestSize(String file, byte[] content) {
+    if (content.length > MANIFEST_BYTES_MAX) {
+      throw new TransferException(
+          file,
+          "The file has " + content.length + " bytes; " + MANIFEST_BYTES_MAX + " are allowed.");
+    }
+  }
 }

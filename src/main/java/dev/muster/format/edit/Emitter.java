@@ -6,7 +6,9 @@ import dev.muster.format.Value.Member;
 import dev.muster.format.Value.Scalar;
 import dev.muster.format.Value.ScalarType;
 import dev.muster.format.Value.Sequence;
+import dev.muster.format.Values;
 import dev.muster.format.parse.YamlScalars;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -85,10 +87,7 @@ final class Emitter {
 
   static String yaml(String name, Value value, String indent, String terminator) {
     String start = indent + yamlText(name) + ":";
-    boolean block =
-        (value instanceof Mapping mapping && !mapping.members().isEmpty())
-            || (value instanceof Sequence sequence && !sequence.items().isEmpty());
-    return block
+    return Values.hasChildren(value)
         ? start + terminator + yaml(value, indent + "  ", terminator)
         : start + " " + yamlScalar(value) + terminator;
   }
@@ -104,7 +103,7 @@ final class Emitter {
     boolean plain =
         PLAIN.matcher(text).matches()
             && YamlScalars.plainType(text) == ScalarType.STRING
-            && !BOOLEANS_OF_OLD.contains(text.toLowerCase(java.util.Locale.ROOT));
+            && !BOOLEANS_OF_OLD.contains(text.toLowerCase(Locale.ROOT));
     return plain ? text : quoted(text);
   }
 

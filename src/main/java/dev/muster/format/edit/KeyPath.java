@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,8 +79,6 @@ record KeyPath(List<Object> steps, Value last, String rest) {
   }
 
   private static List<Object> and(List<Object> steps, Object step) {
-    List<Object> more = new ArrayList<>(steps);
-    more.add(step);
-    return List.copyOf(more);
+    return Stream.concat(steps.stream(), Stream.of(step)).toList();
   }
 }

@@ -7,14 +7,15 @@ import dev.muster.format.parse.PropertiesReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Sets or removes one key of a properties file and leaves all other bytes unchanged. */
 final class PropertiesEditor {
   static String set(Document document, String key, String value) {
     String text = document.text();
     SourceText source = new SourceText(text);
-    PropertiesReader.Entry entry = entry(source, document, key);
+    List<Map<String, PropertiesReader.Entry>> documents = PropertiesReader.entries(source);
+    PropertiesReader.Entry entry =
+        documents.isEmpty() ? null : documents.get(document.index()).get(key);
     if (entry == null) {
       // The end of the file may belong to another document.
       int end = source.nextLineStart(document.root().span().end());
@@ -64,12 +65,6 @@ final class PropertiesEditor {
     }
     throw new FormatException(
         "Removing this key would put a comment after a document separator and join two documents. Publish the whole file instead.");
-  }
-
-  private static PropertiesReader.@Nullable Entry entry(
-      SourceText source, Document document, String key) {
-    List<Map<String, PropertiesReader.Entry>> documents = PropertiesReader.entries(source);
-    return documents.isEmpty() ? null : documents.get(document.index()).get(key);
   }
 
   /** Formats a property as a line without a terminator. */

@@ -137,7 +137,7 @@ public final class PropertyText {
           return false;
         }
       }
-      return !below.isEmpty() && below.keySet().stream().allMatch(PropertyKey::isIndex);
+      return !below.isEmpty();
     }
 
     /** Returns whether this subtree can be written as one value, without dotted names. */

@@ -18,6 +18,7 @@ import dev.muster.format.edit.TreeEditor.NotInPlaceException;
 import dev.muster.format.parse.Document;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Reads, sets and removes one property by its dotted key; see {@link PropertyView} for keys. */
@@ -156,10 +157,7 @@ public final class SingleProperty {
   }
 
   private static void requireLeaf(Value old, String key) {
-    boolean branch =
-        (old instanceof Mapping mapping && !mapping.members().isEmpty())
-            || (old instanceof Sequence sequence && !sequence.items().isEmpty());
-    if (branch) {
+    if (Values.hasChildren(old)) {
       throw new FormatException(
           "Key '" + Strings.shorten(key) + "' has nested keys. Edit one of them, or use a patch.");
     }
@@ -237,11 +235,7 @@ public final class SingleProperty {
     if (step instanceof Integer index) {
       return ((Sequence) value).items().get(index);
     }
-    Value.Member member = ((Mapping) value).members().get((String) step);
-    if (member == null) {
-      throw new IllegalArgumentException(step + " is not a member");
-    }
-    return member.value();
+    return Objects.requireNonNull(((Mapping) value).members().get((String) step)).value();
   }
 
   private SingleProperty() {}

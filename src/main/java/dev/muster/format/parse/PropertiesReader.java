@@ -12,6 +12,7 @@ import dev.muster.format.Value.Member;
 import dev.muster.format.Value.Scalar;
 import dev.muster.format.Value.ScalarType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -223,7 +224,7 @@ public final class PropertiesReader {
 
   private void append(int offset) {
     if (line.length() == offsets.length) {
-      offsets = java.util.Arrays.copyOf(offsets, offsets.length * 2);
+      offsets = Arrays.copyOf(offsets, offsets.length * 2);
     }
     offsets[line.length()] = offset;
     line.append(text.charAt(offset));

@@ -2,12 +2,11 @@ package dev.muster.format.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.networknt.schema.ValidationMessage;
 import dev.muster.format.Numbers;
 import java.math.BigDecimal;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +39,10 @@ final class Coercion {
     }
     boolean fits =
         switch (message.getType()) {
-          case "type" -> types(asked).contains(typeName(literal)) || wantsNumber(asked, literal);
+          case "type" ->
+              literal.isBoolean()
+                  ? allowsType(asked, "boolean")
+                  : allowsType(asked, "number") || allowsType(asked, "integer");
           case "enum" -> contains(asked, literal);
           case "const" -> same(asked, literal);
           default -> false;
@@ -48,22 +50,9 @@ final class Coercion {
     return fits ? literal : null;
   }
 
-  private static boolean wantsNumber(JsonNode asked, JsonNode literal) {
-    return literal.isNumber()
-        && (types(asked).contains("number") || types(asked).contains("integer"));
-  }
-
-  private static Set<String> types(JsonNode asked) {
-    Set<String> types = new TreeSet<>();
-    if (asked.isTextual()) {
-      types.add(asked.asText());
-    }
-    asked.forEach(type -> types.add(type.asText()));
-    return types;
-  }
-
-  private static String typeName(JsonNode literal) {
-    return literal.isBoolean() ? "boolean" : "number";
+  /** Returns whether a {@code type} keyword, which is a name or a list of names, has the type. */
+  private static boolean allowsType(JsonNode types, String type) {
+    return type.equals(types.textValue()) || contains(types, TextNode.valueOf(type));
   }
 
   private static boolean contains(JsonNode asked, JsonNode literal) {

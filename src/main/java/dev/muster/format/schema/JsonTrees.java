@@ -63,7 +63,12 @@ final class JsonTrees {
   }
 
   private static String below(String pointer, String name, Map<String, JsonNode> instead) {
-    return instead.isEmpty() ? "" : pointer + "/" + name.replace("~", "~0").replace("/", "~1");
+    return instead.isEmpty() ? "" : pointer + "/" + escape(name);
+  }
+
+  /** Escapes a name for use in a JSON pointer. */
+  static String escape(String name) {
+    return name.replace("~", "~0").replace("/", "~1");
   }
 
   private static JsonNode scalar(Scalar scalar) {

@@ -66,7 +66,10 @@ record NestedProperties(Value root, List<Violation> conflicts) {
       branch.below.forEach(
           (name, child) ->
               members.put(
-                  name, new Member(child.name, build(child, below(pointer, name), conflicts))));
+                  name,
+                  new Member(
+                      child.name,
+                      build(child, pointer + "/" + JsonTrees.escape(name), conflicts))));
       return new Mapping(members, false, branch.name);
     }
     List<Value> items = new ArrayList<>();
@@ -85,9 +88,5 @@ record NestedProperties(Value root, List<Violation> conflicts) {
       items.add(build(child, pointer + "/" + i, conflicts));
     }
     return new Sequence(items, false, branch.name);
-  }
-
-  private static String below(String pointer, String name) {
-    return pointer + "/" + name.replace("~", "~0").replace("/", "~1");
   }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.format.FormatException;
 import dev.muster.format.Strings;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -100,9 +102,7 @@ final class SchemaWalk {
       boolean found;
       try {
         String pointer =
-            java.net.URLDecoder.decode(
-                reference.substring(1).replace("+", "%2B"),
-                java.nio.charset.StandardCharsets.UTF_8);
+            URLDecoder.decode(reference.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8);
         found = !root.at(JsonPointer.compile(pointer)).isMissingNode();
       } catch (IllegalArgumentException e) {
         found = false;

@@ -6,15 +6,15 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Reads expressions, by recursive descent.
+ * Parses selectors by recursive descent.
  *
  * <pre>
- * selector   = [ demand *( "," demand ) ]
- * demand     = [ "!" ] text
- *            | text ( "=" | "==" | "!=" ) text
- *            | text ( "in" | "notin" ) "(" text *( "," text ) ")"
- *            | text ( "&lt;" | "&gt;" ) number
- * text       = word | quoted
+ * selector    = [ requirement *( ( "," | "and" ) requirement ) ]
+ * requirement = [ "!" ] text
+ *             | text ( "=" | "==" | "!=" ) text
+ *             | text ( "in" | "notin" ) "(" text *( "," text ) ")"
+ *             | text ( "&lt;" | "&lt;=" | "&gt;" | "&gt;=" ) ( number | version )
+ * text        = word | quoted
  * </pre>
  */
 final class SelectorParser {
@@ -64,10 +64,10 @@ final class SelectorParser {
     }
     String label = text("the name of a label");
     if (take("!=")) {
-      return new Demand.Membership(label, only(text("a value")), false);
+      return new Demand.Membership(label, singleValue(), false);
     }
     if (take("==") || take("=")) {
-      return new Demand.Membership(label, only(text("a value")), true);
+      return new Demand.Membership(label, singleValue(), true);
     }
     for (String sign : COMPARISONS) {
       if (take(sign)) {
@@ -83,10 +83,8 @@ final class SelectorParser {
     return new Demand.Presence(label, true);
   }
 
-  private static SortedSet<String> only(String value) {
-    SortedSet<String> values = new TreeSet<>();
-    values.add(value);
-    return values;
+  private SortedSet<String> singleValue() {
+    return new TreeSet<>(List.of(text("a value")));
   }
 
   private SortedSet<String> values() {

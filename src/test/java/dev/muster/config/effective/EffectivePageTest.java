@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The limits that {@code docs/effective-configuration.md} tells are {@link EffectiveLimits}. */
+/** Checks the limits in {@code docs/effective-configuration.md} against {@link EffectiveLimits}. */
 class EffectivePageTest {
   @Test
   void thePageTellsTheLimits() throws IOException {

@@ -73,7 +73,7 @@ class KeySearchTest {
   @Test
   @Tag("extended")
   void whatOneSearchLooksAtIsBounded() {
-    // 101,110 properties of 226 bytes
+    // 226 bytes expand to 101,110 properties.
     StringBuilder laughs = new StringBuilder("a0: &a0 [x,x,x,x,x,x,x,x,x,x]\n");
     for (int i = 1; i < 5; i++) {
       String below = ("*a" + (i - 1) + ",").repeat(i == 4 ? 9 : 10);

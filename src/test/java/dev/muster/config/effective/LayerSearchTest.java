@@ -167,7 +167,9 @@ class LayerSearchTest {
 
   @Test
   void inclusionsOfInclusionsAreBounded() {
-    for (int i = 0; i < 14; i++) { // each includes the next twice: 2^14 layers
+    for (int i = 0;
+        i < 14;
+        i++) { // Each item includes the next one twice, which gives 2^14 layers.
       shop.put(
           "s" + i + ".properties",
           "muster.include=s" + (i + 1) + ".properties, s" + (i + 1) + ".properties");
@@ -247,7 +249,7 @@ class LayerSearchTest {
     assertEquals(
         first.layers().get(0).properties(),
         shop.configs.layers(shop.state(), client).layers().get(0).properties());
-    assertTrue(EffectiveConfigs.isLong(first));
+    assertTrue(first.extent().isLong());
   }
 
   @ParameterizedTest
@@ -260,14 +262,14 @@ class LayerSearchTest {
     String[] parts = item.split("\\|", -1);
     shop.put(parts[0], parts[1]);
     assertNull(shop.configs.layersAtOnce(shop.state(), Shop.client("x"), secret -> false));
-    assertFalse(EffectiveConfigs.isLong(shop.layers("x")));
+    assertFalse(shop.layers("x").extent().isLong());
     assertNotNull(shop.configs.layersAtOnce(shop.state(), Shop.client("x"), secret -> false));
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        // 1,000 properties; 100 KB of values; 2^10 times a value
+        // These expand to 1,000 properties, to 100 KB of values, and by nine references.
         "a: &a [1,1,1,1,1,1,1,1,1,1]\nb: &b [*a,*a,*a,*a,*a,*a,*a,*a,*a,*a]\n"
             + "c: [*b,*b,*b,*b,*b,*b,*b,*b,*b]",
         "a: &a [X,X,X,X,X,X,X,X,X,X]\nb: [*a,*a,*a,*a,*a,*a,*a,*a,*a]",
@@ -275,7 +277,7 @@ class LayerSearchTest {
       })
   void aShortContentMayBeALongConfiguration(String content) {
     shop.put("application.yaml", content.replace("X", "x".repeat(1_000)));
-    assertTrue(EffectiveConfigs.isLong(shop.layers("x")));
+    assertTrue(shop.layers("x").extent().isLong());
   }
 
   @Test
@@ -291,7 +293,7 @@ class LayerSearchTest {
       shop.put(app + "/application.yaml", big);
       assertEquals(101_110, shop.layers(app).extent().properties());
     }
-    // not assertNull, which would print hundreds of thousands of properties
+    // A failing assertNull would print about 100,000 properties.
     assertTrue(shop.configs.layersAtOnce(shop.state(), Shop.client("a"), secret -> false) == null);
     assertTrue(shop.configs.layersAtOnce(shop.state(), Shop.client("d"), secret -> false) != null);
   }

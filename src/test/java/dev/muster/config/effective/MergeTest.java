@@ -48,7 +48,7 @@ class MergeTest {
         "a: [2]");
   }
 
-  /** Spring Boot's way to write names with dots. */
+  /** Spring Boot uses brackets for names that contain dots. */
   @Test
   void namesInBracketsAreNoList() {
     check(

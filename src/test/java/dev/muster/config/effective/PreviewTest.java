@@ -36,7 +36,7 @@ class PreviewTest {
     assertNull(outcome.refused());
     assertNull(outcome.unknown());
     assertSame(before, shop.state());
-    return Shop.text(EffectiveConfigs.merge(shop.configs.layers(outcome.state(), client), true));
+    return Shop.text(Effective.of(shop.configs.layers(outcome.state(), client), true));
   }
 
   @Test

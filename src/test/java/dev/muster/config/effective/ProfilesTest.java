@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Profile rules that the differential tests do not reach. */
+/** Tests the profile rules that the differential tests do not cover. */
 class ProfilesTest {
   private final Shop shop = new Shop();
 

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/** Generates configuration files from a seed. Every value is unique, so its origin shows. */
+/**
+ * Generates configuration files from a seed. Every value is unique, which identifies its origin.
+ */
 final class RandomFiles {
   static final List<String> PROFILES = List.of("dev", "prod", "eu", "canary");
 
@@ -18,7 +20,8 @@ final class RandomFiles {
   }
 
   /**
-   * Returns the seeds of a differential test; {@code -Dmuster.differential.seeds} asks for more.
+   * Returns the number of seeds for a differential test, which {@code -Dmuster.differential.seeds}
+   * overrides.
    */
   static int seeds() {
     return Integer.getInteger("muster.differential.seeds", 300);
@@ -38,12 +41,15 @@ final class RandomFiles {
     return shuffled.subList(0, random.nextInt(min, max + 1));
   }
 
-  /** Returns a value in one of the forms, whose {@code #} becomes a new number. */
+  /** Picks one of the templates and replaces its {@code #} with a unique number. */
   String value(String... forms) {
     return pick(List.of(forms)).replace("#", Integer.toString(++values));
   }
 
-  /** Joins documents the way that the file's format separates them, as any editor might save it. */
+  /**
+   * Joins documents with the format's separator, sometimes adding a byte order mark or CRLF line
+   * endings.
+   */
   String file(boolean isYaml, List<String> documents) {
     String text = String.join(isYaml ? "---\n" : "#---\n", documents);
     return (isYaml && oneIn(5) ? "\uFEFF" : "") + (oneIn(5) ? text.replace("\n", "\r\n") : text);

@@ -137,7 +137,10 @@ class ReferencesTest {
     assertEquals(List.of(), effective.unresolved());
   }
 
-  /** What is defined nowhere in the item, and what others say of it. */
+  /**
+   * Each row has the HOCON text, then its value with and without another item that defines the
+   * references.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -216,7 +219,8 @@ class ReferencesTest {
       chain.append("b%d: '${b%d}'%n".formatted(i, i - 1));
     }
     shop.put("application.yaml", chain.toString().replace("b", "z"));
-    // The order of keys decides how deep it goes at once: z0, z1, z10, z100 ...
+    // Keys are resolved in sorted order (z0, z1, z10, z100, ...), so z100 follows a long uncached
+    // chain.
     tooLarge();
     shop.put("application.properties", "c=" + "${a:".repeat(100) + "}".repeat(100));
     shop.delete("application.yaml");

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.pcollections.TreePMap;
 
-/** A namespace {@code shop} whose items tests write as they need them. */
+/** A test fixture: an in-memory store with the namespace {@code shop}. */
 final class Shop implements AutoCloseable {
   static final String NAMESPACE = "shop";
 
@@ -57,7 +57,7 @@ final class Shop implements AutoCloseable {
     return put(item, content, Map.of());
   }
 
-  /** With labels, which are attributes of the item's node. */
+  /** Writes an item with labels, which are stored as node attributes. */
   Shop put(String item, String content, Map<String, String> labels) {
     return put(item, Format.ofName(item).orElseThrow().contentType(), content, labels);
   }
@@ -90,7 +90,7 @@ final class Shop implements AutoCloseable {
   }
 
   Effective effective(Client client) {
-    return EffectiveConfigs.merge(configs.layers(state(), client), true);
+    return Effective.of(configs.layers(state(), client), true);
   }
 
   Layers layers(String app, String... profiles) {
@@ -101,14 +101,14 @@ final class Shop implements AutoCloseable {
     return layers(app, profiles).revision();
   }
 
-  /** {@code key=value} for each property. */
+  /** Formats the properties as {@code key=value} lines. */
   static String text(Effective effective) {
     return effective.properties().values().stream()
         .map(setting -> setting.property().key() + "=" + setting.property().value())
         .collect(Collectors.joining("\n"));
   }
 
-  /** The names of layers, lowest first. */
+  /** Returns the layers' item names, lowest precedence first. */
   static String names(Layers layers) {
     return layers.layers().stream().map(Layer::item).collect(Collectors.joining(" "));
   }

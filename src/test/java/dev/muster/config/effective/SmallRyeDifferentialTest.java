@@ -29,7 +29,7 @@ class SmallRyeDifferentialTest {
           "cart/application.yaml",
           "cart/application.properties");
 
-  /** Each key, and how YAML writes it. */
+  /** The YAML template for each key. */
   private static final SortedMap<String, String> KEYS =
       new TreeMap<>(
           Map.of(

@@ -23,7 +23,7 @@ import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
-/** Loads random repositories with Muster and with Spring Boot, set up as Config Server does it. */
+/** Loads random repositories with Muster and with Spring Boot, configured as in Config Server. */
 @Tag("extended")
 class SpringDifferentialTest {
   private static final List<String> KEYS =
@@ -77,7 +77,9 @@ class SpringDifferentialTest {
     return environment;
   }
 
-  /** Like a Spring Boot application's, it leaves the profile properties to the loader. */
+  /**
+   * Creates an environment that, like Spring Boot's, leaves the profile properties to the loader.
+   */
   private static ConfigurableEnvironment environment(Map<String, Object> properties) {
     ConfigurableEnvironment environment =
         new AbstractEnvironment() {

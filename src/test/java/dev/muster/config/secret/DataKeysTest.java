@@ -26,7 +26,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // ends also what joins
+@Timeout(
+    value = 300,
+    threadMode =
+        Timeout.ThreadMode.SEPARATE_THREAD) // A separate thread also times out a blocked join().
 class DataKeysTest {
   private static final int READERS = 8;
 
@@ -41,7 +44,7 @@ class DataKeysTest {
     store.close();
   }
 
-  /** Has the master key, and does something else before it answers. */
+  /** A fake key service that runs a hook before each call. */
   private static final class Service implements MasterKeys {
     private final MasterKeys keys = Keys.of("a");
     private final AtomicInteger unwrapped = new AtomicInteger();
@@ -66,7 +69,7 @@ class DataKeysTest {
     }
   }
 
-  /** By a data key that no reader has unwrapped. */
+  /** Encrypts with a separate instance, so that the data key is not in the tested cache. */
   private void seal(String namespace) {
     sealed.put(namespace, seal(new Secrets(Keys.of("a")), namespace));
   }
@@ -85,7 +88,7 @@ class DataKeysTest {
   }
 
   private static void fail() {
-    throw new SecretException(ErrorCode.NO_MASTER_KEY, "away");
+    throw new SecretException(ErrorCode.NO_MASTER_KEY, "unavailable");
   }
 
   private static void await(CountDownLatch latch, long millis) {
@@ -101,7 +104,7 @@ class DataKeysTest {
     seal("n");
     CountDownLatch second = new CountDownLatch(2);
     service.before =
-        () -> { // takes long enough for a second one to come, if it is let in
+        () -> { // Blocks long enough for a second concurrent call to arrive, if one is allowed.
           second.countDown();
           await(second, 500);
         };
@@ -129,7 +132,7 @@ class DataKeysTest {
         };
     CompletableFuture<String> retry = inThread(() -> open("n"));
     await(asked, Long.MAX_VALUE);
-    assertEquals("away", assertThrows(SecretException.class, () -> open("n")).getMessage());
+    assertEquals("unavailable", assertThrows(SecretException.class, () -> open("n")).getMessage());
     answers.countDown();
     assertEquals("hunter2", retry.join());
     assertEquals("hunter2", open("n"));
@@ -172,7 +175,7 @@ class DataKeysTest {
     seal("n");
     open("n");
     clockMillis.addAndGet(DataKeys.AGE_MILLIS_MAX + 1);
-    seal("other"); // by which time goes on
+    seal("other"); // This write advances the state's clock.
     service.before = DataKeysTest::fail;
     sealed.put("n", seal(secrets, "n"));
     assertEquals("hunter2", open("n"));

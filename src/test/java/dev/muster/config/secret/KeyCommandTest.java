@@ -43,7 +43,7 @@ class KeyCommandTest {
     assertEquals("wrap a", Keys.runs(folder).get(0));
   }
 
-  /** Also by a service that does not notice it. */
+  /** The test's key service does not detect tampering itself. */
   @Test
   void aDataKeyThatWasChangedIsNotTaken() throws IOException {
     MasterKey key = KeyCommand.of(Keys.command(folder)).key("a");
@@ -53,7 +53,6 @@ class KeyCommandTest {
     assertNull(key.unwrap(wrapped, CONTEXT));
   }
 
-  /** From a key of the file to one of the command, and back. */
   @Test
   void standsBesideOtherKeys() throws IOException {
     KeyCommand command = KeyCommand.of(Keys.command(folder));
@@ -116,7 +115,8 @@ class KeyCommandTest {
     Path file = Files.createFile(folder.resolve("kms.pid"));
     for (int seconds = 1;
         seconds < 100 && Files.size(file) == 0;
-        seconds *= 3) { // it may not have come so far
+        seconds *=
+            3) { // Retries with a longer timeout if the program was killed before it wrote the pid.
       LineProgram program =
           program("sleep 600 & echo $! > \"$0.pid\"; wait", Duration.ofSeconds(seconds));
       assertThrows(TimeoutException.class, () -> program.answer(List.of(), "x"));
@@ -165,11 +165,11 @@ class KeyCommandTest {
 
     Files.createFile(folder.resolve("kms.healed"));
     Await.until(
-        "it is used again",
+        "the key command works again",
         () -> {
           try {
             return Arrays.equals(DATA_KEY, key.unwrap(key.wrap(DATA_KEY, CONTEXT), CONTEXT));
-          } catch (SecretException late) { // on a machine that is busy
+          } catch (SecretException late) { // A busy machine can exceed the timeout.
             return false;
           }
         });

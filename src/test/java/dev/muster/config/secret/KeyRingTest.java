@@ -18,7 +18,7 @@ class KeyRingTest {
   @Test
   void theFirstKeyOfAFileWrapsAndItIsReadAnew(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("keys");
-    Files.writeString(file, "# made in spring\n" + Keys.text("a") + "\n");
+    Files.writeString(file, "# a comment\n" + Keys.text("a") + "\n");
     KeyRing ring = KeyRing.of(file, null);
     assertEquals("a", ring.current());
     byte[] wrapped = ring.wrap("a", new byte[] {1, 2, 3}, new byte[0]);

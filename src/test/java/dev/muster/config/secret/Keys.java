@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 public final class Keys {
   private Keys() {}
 
-  /** As an operator writes them, the same for the same ids. */
+  /** Returns keys in the configuration syntax. Each key is derived from its id. */
   public static String text(String... ids) {
     return Arrays.stream(ids)
         .map(
@@ -29,9 +29,8 @@ public final class Keys {
   }
 
   /**
-   * A command that has every key, and writes down how it is run.
-   *
-   * @param folder gets the program
+   * Writes a fake key command into the folder and returns its command line. It accepts any id and
+   * records its invocations.
    */
   public static String command(Path folder) throws IOException {
     return program(
@@ -52,7 +51,7 @@ public final class Keys {
     return "/bin/sh " + Files.writeString(folder.resolve("kms"), shell);
   }
 
-  /** How the program of a folder was run, from the first time on. */
+  /** Returns the recorded invocations of the folder's key command, oldest first. */
   static List<String> runs(Path folder) throws IOException {
     return Files.readAllLines(folder.resolve("kms.runs"));
   }

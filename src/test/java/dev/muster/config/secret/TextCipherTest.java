@@ -14,7 +14,8 @@ import org.bouncycastle.asn1.pkcs.RSAPrivateKey;
 import org.junit.jupiter.api.Test;
 
 /**
- * Spring Security 6.5 made the ciphertexts. Key stores are tested in {@code compatibility/spring}.
+ * The ciphertexts were produced by Spring Security 6.5. Key stores are tested in {@code
+ * compatibility/spring}.
  */
 class TextCipherTest {
   private static final String PLAIN = "päss";

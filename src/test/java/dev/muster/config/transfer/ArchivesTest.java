@@ -46,7 +46,7 @@ class ArchivesTest {
     return new ImportOptions(environment, "", StandardCharsets.UTF_8);
   }
 
-  // ---- our own
+  // Muster's format
 
   @Test
   void ourArchiveHoldsAllThatAnItemHas() {
@@ -77,7 +77,7 @@ class ArchivesTest {
             "a/b.yaml", new Content("application/yaml", Bytes.utf8("x: 1\n")), ItemMetadata.NONE);
     SortedMap<String, Bundle.Item> items = new TreeMap<>(Map.of("a/b.yaml", item));
     Archive archive =
-        Archive.read(
+        ZipReader.read(
             MusterArchive.write(new Bundle(items, List.of(), List.of(), List.of(), ""), "shop", 1));
     assertEquals(
         "x: 1\n", new String(archive.files().get("items/a/b.yaml"), StandardCharsets.UTF_8));
@@ -142,7 +142,7 @@ class ArchivesTest {
                     refusal(BundleFormat.MUSTER, Zips.of("muster.json", manifest, "f", ""), "")));
   }
 
-  /** They are counted before anything is made of them. */
+  /** The limits apply while streaming, before the values are materialized. */
   @Test
   void manySmallValuesOfJsonAreRefused() {
     String item = "{\"name\":\"a\",\"file\":\"f\",\"contentType\":\"a/b\"},";
@@ -170,7 +170,7 @@ class ArchivesTest {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  // ---- plain files
+  // Plain files
 
   @Test
   void plainFilesAreItemsByTheirPaths() {
@@ -200,7 +200,7 @@ class ArchivesTest {
     assertEquals("", read(Zips.withComment("a comment", "a", "x")).origin());
   }
 
-  // ---- Nacos
+  // Nacos
 
   @Test
   void whatNacosKnowsOfItsConfigurationsIsKept() {
@@ -262,7 +262,7 @@ class ArchivesTest {
     assertEquals("old", bundle.items().get("G.1/plain").metadata().owner());
   }
 
-  /** What is said of 9,999 configurations is longer than any of them may be. */
+  /** The metadata of 9,999 configurations exceeds the size limit of a single item. */
   @Test
   void nacosMayTellOfAsManyConfigurationsAsAnArchiveHolds() {
     String[] files = new String[2 * TransferLimits.FILES_MAX];
@@ -313,7 +313,7 @@ class ArchivesTest {
         refusal(BundleFormat.NACOS, Zips.of("G/a", "", ".meta.yml", "a=b"), ""));
   }
 
-  // ---- Consul
+  // Consul
 
   @Test
   void consulsKeysAreItems() {
@@ -350,7 +350,7 @@ class ArchivesTest {
     }
   }
 
-  // ---- Apollo
+  // Apollo
 
   private static final byte[] APOLLO =
       Zips.of(
@@ -364,7 +364,7 @@ class ArchivesTest {
 
   @Test
   void oneOfApollosEnvironmentsIsTaken() {
-    assertEquals(BundleFormat.APOLLO, BundleFormat.detect(Archive.read(APOLLO)));
+    assertEquals(BundleFormat.APOLLO, BundleFormat.detect(ZipReader.read(APOLLO)));
     Bundle bundle = BundleFormat.APOLLO.read(APOLLO, options("DEV"));
     assertEquals(3, bundle.items().size());
     assertItem(bundle, "shop/application.properties", "text/x-java-properties", "a=1");
@@ -374,7 +374,7 @@ class ArchivesTest {
     assertEquals("Apollo, DEV", bundle.origin());
   }
 
-  /** As the portal writes them since 2.0: what it knows of each item, whatever the format. */
+  /** Since version 2.0, the portal exports an array of items for every format. */
   @Test
   void apollosItemsBecomeTexts() {
     Bundle bundle =
@@ -503,7 +503,7 @@ class ArchivesTest {
     assertEquals(1, read(Zips.of("cipher-db.yml", "a: 1")).warnings().size());
   }
 
-  // ---- archives as such
+  // Limits and damaged archives
 
   @Test
   void whatUnpacksToTooMuchIsRefused() {

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 
 class ZipReaderTest {
   /**
-   * What Info-ZIP 3.0 writes for {@code zip -qrX - .} in a folder with {@code a.txt}, "hello" and a
-   * line end, and {@code empty}: as it writes to a pipe, lengths and checksums come after the
-   * contents, and in the directory.
+   * The output of Info-ZIP 3.0's {@code zip -qrX - .} for a folder with {@code a.txt} ("hello" and
+   * a newline) and {@code empty}. Because it was written to a pipe, sizes and checksums are missing
+   * from the local headers.
    */
   private static final byte[] OF_A_PIPE =
       HexFormat.of()
@@ -35,7 +35,7 @@ class ZipReaderTest {
 
   private static String refusal(byte[] zip) {
     return String.valueOf(
-        assertThrows(TransferException.class, () -> Archive.read(zip)).getMessage());
+        assertThrows(TransferException.class, () -> ZipReader.read(zip)).getMessage());
   }
 
   private static ByteBuffer littleEndian(byte[] zip) {
@@ -48,7 +48,7 @@ class ZipReaderTest {
 
   @Test
   void whatZipWritesToAPipeIsRead() {
-    Map<String, byte[]> files = Archive.read(OF_A_PIPE).files();
+    Map<String, byte[]> files = ZipReader.read(OF_A_PIPE).files();
     assertEquals(List.of("empty", "a.txt"), List.copyOf(files.keySet()));
     assertArrayEquals("hello\n".getBytes(StandardCharsets.UTF_8), files.get("a.txt"));
     assertArrayEquals(new byte[0], files.get("empty"));
@@ -59,9 +59,9 @@ class ZipReaderTest {
     byte[] zip = Zips.of("link.yaml", "/etc/passwd", "file.yaml", "a: 1");
     ByteBuffer bytes = littleEndian(zip);
     int entry = directory(zip);
-    bytes.put(entry + 5, (byte) 3); // made on Unix
+    bytes.put(entry + 5, (byte) 3); // Marks the entry as created on Unix.
     bytes.putInt(entry + 38, 0120777 << 16);
-    Archive archive = Archive.read(zip);
+    Archive archive = ZipReader.read(zip);
     assertEquals(List.of("file.yaml"), List.copyOf(archive.files().keySet()));
     assertEquals(List.of("link.yaml"), archive.links());
   }
@@ -125,7 +125,7 @@ class ZipReaderTest {
     assertEquals("a: Unsupported compression method 93. Use deflate.", refusal(packedOtherwise));
   }
 
-  /** Else a small archive would be unpacked a thousand times. */
+  /** Overlapping entries would let a small archive be inflated many times. */
   @Test
   void entriesDoNotShareTheirBytes() {
     String[] files = new String[200];
@@ -138,17 +138,17 @@ class ZipReaderTest {
     int first = directory(zip);
     for (int i = 1; i < files.length / 2; i++) {
       int entry = first + i * (46 + 3);
-      System.arraycopy(zip, first + 16, zip, entry + 16, 12); // checksum and lengths
-      System.arraycopy(zip, first + 42, zip, entry + 42, 4); // where it is
+      System.arraycopy(zip, first + 16, zip, entry + 16, 12); // Checksum and sizes.
+      System.arraycopy(zip, first + 42, zip, entry + 42, 4); // Local header offset.
     }
     String refusal = refusal(zip);
     assertTrue(refusal.endsWith(" has an invalid offset."), refusal);
   }
 
-  /** A folder has no content, whatever it says, and nobody unpacks it. */
+  /** A directory entry is never inflated, whatever size it declares. */
   @Test
   void aFolderCostsNothing() {
     byte[] zip = Zips.of("a/", "\u0000".repeat(TransferLimits.CONTENTS_BYTES_MAX + 1), "b", "x");
-    assertEquals(List.of("b"), List.copyOf(Archive.read(zip).files().keySet()));
+    assertEquals(List.of("b"), List.copyOf(ZipReader.read(zip).files().keySet()));
   }
 }

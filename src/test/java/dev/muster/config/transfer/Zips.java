@@ -11,7 +11,7 @@ import java.util.zip.ZipOutputStream;
 public final class Zips {
   private Zips() {}
 
-  /** With files: path, content, path, content ... */
+  /** Builds an archive from alternating paths and contents. */
   public static byte[] of(String... files) {
     return withComment("", files);
   }

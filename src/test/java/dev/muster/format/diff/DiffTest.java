@@ -28,7 +28,7 @@ class DiffTest {
             Format.YAML,
             "server: {port: 1, host: a}\nlist: [a, b]\ntype: 1\n",
             Format.YAML,
-            "# order and comments say nothing\nnew: x\ntype: '1'\nlist: [a]\nserver:\n  host: a\n  port: 2\n"));
+            "# order and comments are ignored\nnew: x\ntype: '1'\nlist: [a]\nserver:\n  host: a\n  port: 2\n"));
   }
 
   @Test
@@ -93,7 +93,7 @@ class DiffTest {
     return LongStream.range(0, 300);
   }
 
-  /** Both texts can be read back from the rows and from the unified form. */
+  /** Both texts can be reconstructed from the rows and from the unified diff. */
   @ParameterizedTest
   @MethodSource("seeds")
   void nothingIsLost(long seed) {

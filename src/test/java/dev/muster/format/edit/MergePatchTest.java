@@ -108,7 +108,7 @@ class MergePatchTest {
     assertTrue(patched.inPlace());
   }
 
-  /** As Kubernetes' own files are written. */
+  /** Kubernetes manifests use this indentation. */
   @Test
   void aSequenceAsFarLeftAsItsKeyIsReplaced() {
     String yaml = "# top\na: # list\n- x # one\n- y\nb:\n  c:\n  - 1\n  d: 2 # two\n";
@@ -177,7 +177,7 @@ class MergePatchTest {
     return LongStream.range(0, 600);
   }
 
-  /** Whatever the layout, the patched text says what the RFC says. */
+  /** The result must match RFC 7396 in every layout. */
   @ParameterizedTest
   @MethodSource("seeds")
   void randomPatches(long seed) {

@@ -93,7 +93,7 @@ class SinglePropertyTest {
         "fresh | 1 | last: end  # tail | last: end  # tail<LF>fresh: 1"
       })
   void yamlKeepsEverythingElse(String key, String value, String old, String now) {
-    // what is below base is also below copy and merged, where it is no property of its own
+    // Changing base would also change copy and merged, which alias it.
     String expected = YAML.replace(old, now.replace("<LF>", "\n"));
     if (key.startsWith("base")) {
       assertThrows(FormatException.class, () -> set(Format.YAML, YAML, key, value));
@@ -108,10 +108,10 @@ class SinglePropertyTest {
     "merged.k, by an alias",
     "server, a branch",
     "server.port.x, below a value",
-    "list[5], a hole",
+    "list[5], a gap in the list",
     "list[02], another spelling of an index",
     "list[1]name, no dot",
-    "server.[x], a dot too many",
+    "server.[x], an extra dot",
     "fresh[0], no list",
     "'', no key"
   })
@@ -184,7 +184,7 @@ class SinglePropertyTest {
     return LongStream.range(0, 500);
   }
 
-  /** Many sets in a row: each is read back, and no other property changes. */
+  /** Applies several edits in a row. Each must be read back, and no other property may change. */
   @ParameterizedTest
   @MethodSource("seeds")
   void whatIsSetIsReadAndNothingElseChanges(long seed) {
@@ -201,7 +201,7 @@ class SinglePropertyTest {
       try {
         text = SingleProperty.set(before, key, value);
       } catch (FormatException e) {
-        continue; // refused: nothing changed
+        continue; // A rejected edit changes nothing.
       }
       Document after = Document.parse(format, text.getBytes(UTF_8));
       Map<String, Property> now = new LinkedHashMap<>(PropertyView.of(after));
@@ -230,7 +230,7 @@ class SinglePropertyTest {
     return values;
   }
 
-  /** The comments of the text that the seeds begin with. */
+  /** Returns the comments of the initial text that are still present. */
   private static List<String> comments(String text) {
     return List.of("# head", "# the server", "# its port", "# after the text", "# foot", "! more")
         .stream()
@@ -278,7 +278,7 @@ class SinglePropertyTest {
         "list[0] | an element",
         "copy.k | by an alias",
         "merged.k | by a merge key",
-        "base.k | an alias shows it too",
+        "base.k | used by an alias",
         "twice.a | in two spellings",
         "only.one | the mapping would be null",
       })

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Java's own reader is the authority on what properties say. */
+/** Compares the parser with {@code java.util.Properties} on random input. */
 class PropertiesReaderTest {
   private static final String[] PIECES = {
     "a",
@@ -63,7 +63,7 @@ class PropertiesReaderTest {
     for (int i = 0; i < pieces; i++) {
       text.append(PIECES[random.nextInt(PIECES.length)]);
     }
-    // Java makes an empty key of a backslash and a line break at the very end; that is no promise
+    // The JDK yields an empty key for a trailing line continuation, which is unspecified behaviour.
     return text.toString().replaceFirst("(?:\\\\[\\n\\r])+$", "");
   }
 }

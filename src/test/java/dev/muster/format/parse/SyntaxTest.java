@@ -25,14 +25,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SyntaxTest {
   private static final Path CORPUS = Path.of("src/test/resources/format");
 
-  /** {@code name.L2C5.yaml}: wrong in line 2, column 5. */
+  /** A file named {@code name.L2C5.yaml} has an error at line 2, column 5. */
   private static final Pattern PLACE = Pattern.compile("\\.L(\\d+)C(\\d+)\\.");
 
-  static List<Path> bad() throws IOException {
+  static List<Path> invalidFiles() throws IOException {
     return files("bad");
   }
 
-  static List<Path> good() throws IOException {
+  static List<Path> validFiles() throws IOException {
     return files("good");
   }
 
@@ -43,7 +43,7 @@ class SyntaxTest {
   }
 
   @ParameterizedTest
-  @MethodSource("bad")
+  @MethodSource("invalidFiles")
   void badFilesAreRefusedWhereTheyAreBad(Path file) throws IOException {
     Matcher place = PLACE.matcher(file.getFileName().toString());
     assertTrue(place.find());
@@ -56,21 +56,21 @@ class SyntaxTest {
         place.group(1) + ":" + place.group(2),
         first.line() + ":" + first.column(),
         first.message());
-    assertTrue(first.message().matches("(?s)\\P{Ll}.*\\."), "no sentence: " + first.message());
+    assertTrue(first.message().matches("(?s)\\P{Ll}.*\\."), "not a sentence: " + first.message());
   }
 
   @ParameterizedTest
-  @MethodSource("good")
+  @MethodSource("validFiles")
   void goodFilesPass(Path file) throws IOException {
     assertEquals(List.of(), Syntax.check(format(file), Files.readAllBytes(file)));
   }
 
-  /** Each format is in the corpus with its own mistakes, not only with those of any text. */
+  /** Each format needs its own syntax errors in the corpus, not only encoding errors. */
   @ParameterizedTest
   @EnumSource
   void theCorpusHasEveryTextFormat(Format format) throws IOException {
     if (format.isText()) {
-      assertTrue(bad().stream().filter(file -> format(file) == format).count() >= 3);
+      assertTrue(invalidFiles().stream().filter(file -> format(file) == format).count() >= 3);
     }
   }
 
@@ -93,7 +93,7 @@ class SyntaxTest {
     assertEquals(List.of(), Syntax.check(Format.BINARY, new byte[] {-1, 0, -2}));
   }
 
-  /** As much nesting as fits: no parser may answer with a stack overflow. */
+  /** Very deep nesting must not overflow any parser's stack. */
   @ParameterizedTest
   @EnumSource
   void deepNestingIsRefused(Format format) {
@@ -117,7 +117,7 @@ class SyntaxTest {
         problems.get(0)::message);
   }
 
-  /** Dots nest too. */
+  /** Dotted keys also count as nesting. */
   @ParameterizedTest
   @EnumSource(names = {"TOML", "HOCON"})
   void deepKeysAreRefused(Format format) {
@@ -125,7 +125,7 @@ class SyntaxTest {
     assertFalse(Syntax.check(format, deep.getBytes(UTF_8)).isEmpty());
   }
 
-  /** One long line with wide characters: finding columns must not take the square of it. */
+  /** Computing columns on a long line with surrogate pairs must not take quadratic time. */
   @Test
   void aLongLineIsReadInGoodTime() {
     String line = "[" + "\"\uD83D\uDE00\",".repeat(100_000) + "1]";

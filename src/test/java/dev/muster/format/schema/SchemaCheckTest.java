@@ -49,7 +49,7 @@ class SchemaCheckTest {
 
   private static final SchemaCheck CHECK = SchemaCheck.compile(SCHEMA.getBytes(UTF_8));
 
-  /** A tree, and a long chain that ends. */
+  /** Neither a recursive tree schema nor a long finite chain of references is a cycle. */
   @Test
   void referencesThatStepIntoTheValueEnd() {
     String tree =
@@ -106,7 +106,7 @@ class SchemaCheckTest {
     assertEquals("/server 1", check(Format.JSON, "{\"server\":{}}"));
   }
 
-  /** One spelling must not hide what another says. */
+  /** {@code hosts[00]} must not hide the invalid value of {@code hosts[0]}. */
   @Test
   void anotherSpellingOfAnIndexIsNoElement() {
     assertTrue(
@@ -199,7 +199,7 @@ class SchemaCheckTest {
     assertEquals(0, check.check(document(Format.JSON, "{\"a\":1}")).size());
   }
 
-  /** Names and data that look like keywords are none. */
+  /** Property names and constant data are not treated as keywords. */
   @Test
   void wordsThatAreNoKeywords() {
     SchemaCheck check =
@@ -226,7 +226,7 @@ class SchemaCheckTest {
     assertEquals(1, check.check(document(Format.JSON, "{\"a\":\"x\"}")).size());
   }
 
-  /** A schema can ask for more than there is time. */
+  /** These schemas need infinitely or exponentially many steps. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -244,7 +244,7 @@ class SchemaCheckTest {
         () -> assertThrows(FormatException.class, () -> check.check(document(Format.JSON, deep))));
   }
 
-  /** What backtracking engines need years for. */
+  /** A backtracking engine would need years for this pattern. */
   @Test
   void patternsTakeLinearTime() {
     SchemaCheck check = SchemaCheck.compile("{\"pattern\":\"^(a+)+$\"}".getBytes(UTF_8));

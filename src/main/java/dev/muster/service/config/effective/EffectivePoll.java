@@ -157,7 +157,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
             query.cacheKey() + '\n' + layers.revision() + inputs,
             Objects.requireNonNull(state.tree().find(NamespaceNodes.configs(namespace))));
     return Observation.of(layers.revision(), () -> deliver(state, layers, key))
-        .slowIf((EffectiveConfigs.isLong(layers) || !canaries.isEmpty()) && !renderer.isCached(key))
+        .slowIf((layers.extent().isLong() || !canaries.isEmpty()) && !renderer.isCached(key))
         .withFingerprint(() -> inputs.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -165,8 +165,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     boolean secret = layers.layers().stream().anyMatch(Layer::isSecret);
     try {
       R rendered =
-          renderer.render(
-              secret ? null : key, () -> EffectiveConfigs.merge(layers, query.resolve()));
+          renderer.render(secret ? null : key, () -> Effective.of(layers, query.resolve()));
       if (tracked) {
         layers
             .revisions()
@@ -203,7 +202,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   private boolean failsWith(State state, @Nullable String canary) {
     try {
       Layers layers = configs.layers(state, query.client(), new OneCanary(this, canary));
-      EffectiveConfigs.merge(layers, query.resolve());
+      Effective.of(layers, query.resolve());
       return !layers.withheld().isEmpty();
     } catch (SecretException notTheCanary) {
       throw notTheCanary;

@@ -209,7 +209,7 @@ public class EffectiveService {
     Effective after;
     try {
       after =
-          EffectiveConfigs.merge(
+          Effective.of(
               query.requireComplete(configs.layersOnce(edited, query.client(), viewer)),
               query.resolve());
     } catch (EffectiveException e) {
@@ -220,7 +220,7 @@ public class EffectiveService {
     if (diff) {
       try {
         Layers before = configs.layers(state, query.client(), viewer);
-        changes = EffectiveDiff.between(EffectiveConfigs.merge(before, query.resolve()), after);
+        changes = EffectiveDiff.between(Effective.of(before, query.resolve()), after);
       } catch (EffectiveException e) {
         problemBefore = e.detail();
       }

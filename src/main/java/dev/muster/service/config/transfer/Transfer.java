@@ -29,7 +29,7 @@ public record Transfer(
     int deleted,
     int unchanged,
     List<TransferStep> steps,
-    List<SkippedFile> skipped,
+    List<Bundle.Skipped> skipped,
     List<String> warnings) {
   private static final int CONTEXT_LINES = 3;
 
@@ -67,8 +67,6 @@ public record Transfer(
     }
   }
 
-  public record SkippedFile(String file, String why) {}
-
   static Transfer of(
       String namespace,
       Bundle bundle,
@@ -95,7 +93,7 @@ public record Transfer(
         Collections.frequency(actions, Plan.Action.DELETE),
         Collections.frequency(actions, Plan.Action.UNCHANGED),
         steps,
-        bundle.skipped().stream().map(each -> new SkippedFile(each.file(), each.why())).toList(),
+        bundle.skipped(),
         Stream.of(bundle.warnings(), plan.warnings(), misplaced(plan), publishWarnings)
             .flatMap(List::stream)
             .toList());

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Tests of effective configurations: a namespace of their own for each, and how to ask there. */
+/**
+ * Base class for tests of effective configuration, with a new namespace per test and request
+ * helpers.
+ */
 public abstract class EffectiveRequests extends WaitingRequests {
   public String namespace = "";
 
@@ -31,7 +34,7 @@ public abstract class EffectiveRequests extends WaitingRequests {
     int status =
         given()
             .config(Http.AS_IS)
-            .contentType("application/octet-stream") // the type is what the name stands for
+            .contentType("application/octet-stream") // The type is inferred from the name.
             .body(content.getBytes(java.nio.charset.StandardCharsets.UTF_8))
             .put(Http.item(namespace, item))
             .statusCode();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What effective configurations are, and what is refused. */
+/** Tests reading effective configurations through the REST API. */
 @QuarkusTest
 class EffectiveResourceTest extends EffectiveRequests {
   @Test
@@ -143,7 +143,7 @@ class EffectiveResourceTest extends EffectiveRequests {
         .body("line", equalTo(3));
   }
 
-  // ---- values
+  // References
 
   @Test
   void referencesAreResolvedAcrossItems() {
@@ -181,7 +181,7 @@ class EffectiveResourceTest extends EffectiveRequests {
     get("x", "?as=yaml").statusCode(422);
   }
 
-  // ---- forms
+  // Output formats
 
   @ParameterizedTest
   @CsvSource({
@@ -192,7 +192,7 @@ class EffectiveResourceTest extends EffectiveRequests {
   void theContentAloneIsTheSameBytesEachTime(String as, String type) {
     put("application.yaml", "b: {c: größer, a: [1, x]}\na: '8080'\nn: 5\n");
     byte[] first = get("x", "?as=" + as).statusCode(200).contentType(type).extract().asByteArray();
-    put("other", "x"); // makes it computed again
+    put("other", "x"); // Invalidates the cached response.
     assertArrayEquals(first, get("x", "?as=" + as).extract().asByteArray());
     String expected =
         switch (as) {

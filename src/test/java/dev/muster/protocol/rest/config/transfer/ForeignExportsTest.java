@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Exports of other systems, shaped as those write them, and what they become. */
+/** Imports exports in the formats of Nacos, Consul and Apollo through the REST API. */
 @QuarkusTest
 class ForeignExportsTest {
   private static ValidatableResponse take(String namespace, String query, byte[] export) {
@@ -151,7 +151,7 @@ class ForeignExportsTest {
     assertItem(namespace, "shop/logging.yml", "application/yaml", "level: info\n");
   }
 
-  /** What no request could write does not get in by an archive; each item is named. */
+  /** An archive cannot bypass request validation, and the error names every invalid item. */
   @Test
   void whatAnArchiveSaysOfItemsIsCheckedAsARequestIs() {
     String namespace = Http.namespace();

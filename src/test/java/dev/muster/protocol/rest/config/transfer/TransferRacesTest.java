@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Transfers beside writers, and beside each other. */
+/** Tests transfers that run concurrently with writers and with each other. */
 @QuarkusTest
 class TransferRacesTest {
   private static String url(String namespace, String what) {
@@ -58,7 +58,7 @@ class TransferRacesTest {
     Response[] refused = new Response[1];
     try {
       Http.await(
-          "an import was overtaken by a writer",
+          "an import conflicts with the writer",
           () -> {
             refused[0] = take(namespace, archive);
             return refused[0].statusCode() == 409;
@@ -85,7 +85,7 @@ class TransferRacesTest {
     given().get(Http.item(namespace, "contested")).then().body(equalTo("imported"));
   }
 
-  /** Nothing but the contested item was refused, whichever attempt it was. */
+  /** Returns the expected error detail: in any attempt, only the contested item is rejected. */
   private static String detail(Response refused) {
     int written = refused.path("transfer.steps.findAll { it.action != 'unchanged' }.size()");
     return "1 of " + written + " items were not written. Repeat the request to write the rest.";
@@ -100,7 +100,7 @@ class TransferRacesTest {
         waiting.add(takeATurn(namespace));
       }
       Http.await(
-          "all turns are taken",
+          "all transfer slots are in use",
           () -> {
             takeRefusedTurnsAgain(namespace, waiting);
             return export(namespace).statusCode() == 429;
@@ -117,11 +117,12 @@ class TransferRacesTest {
         socket.close();
       }
     }
-    Http.await("who gave up gives its turn back", () -> export(namespace).statusCode() == 200);
+    Http.await(
+        "closed connections release their slots", () -> export(namespace).statusCode() == 200);
     assertEquals(200, take(namespace, Zips.of("a", "b")).statusCode());
   }
 
-  /** An import whose body does not come. */
+  /** Starts an import whose body never arrives, which holds one transfer slot. */
   private static Socket takeATurn(String namespace) throws IOException {
     Socket socket = Http.connect();
     Http.write(
@@ -132,7 +133,9 @@ class TransferRacesTest {
     return socket;
   }
 
-  /** The exports that look whether all turns are taken take one themselves for a moment. */
+  /**
+   * Restarts stalled imports that were rejected because a probing export briefly held their slot.
+   */
   private static void takeRefusedTurnsAgain(String namespace, List<Socket> waiting) {
     waiting.replaceAll(
         socket -> {
