@@ -1,22 +1,22 @@
 package dev.muster.config.effective;
 
-import dev.muster.format.Property;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Determines the active profiles from the {@code spring.profiles.*} keys, as Spring Boot does. */
 final class ActiveProfiles {
   static final String PREFIX = "spring.profiles.";
 
+  private final List<Layer> lowestFirst;
   private final List<Layer> highestFirst;
   private final Set<String> active = new LinkedHashSet<>();
 
   private ActiveProfiles(List<Layer> layers) {
+    lowestFirst = layers;
     highestFirst = new ArrayList<>(layers);
     Collections.reverse(highestFirst);
   }
@@ -67,26 +67,15 @@ final class ActiveProfiles {
 
   /** Skips placeholders that only the client or its build can fill, such as {@code @env@}. */
   private List<String> names(Layer layer, String key) {
-    References references = new References(this::lookUp);
+    References references = new References(name -> Merge.Definition.find(lowestFirst, name));
     return ListProperty.keys(layer.properties(), key).stream()
         .map(
             element ->
-                references.resolve(element, Objects.requireNonNull(definition(layer, element))))
+                references.resolve(
+                    element,
+                    Objects.requireNonNull(Merge.Definition.find(List.of(layer), element))))
         .flatMap(resolved -> ListProperty.split(resolved.value()).stream())
         .filter(Client::isProfile)
         .toList();
-  }
-
-  private Merge.@Nullable Definition lookUp(String key) {
-    return highestFirst.stream()
-        .map(layer -> definition(layer, key))
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElse(null);
-  }
-
-  private static Merge.@Nullable Definition definition(Layer layer, String key) {
-    Property property = layer.properties().get(key);
-    return property == null ? null : new Merge.Definition(layer, property, null);
   }
 }

@@ -53,20 +53,25 @@ public final class KeySearch {
    * A configuration that defines or references the key, for clients without labels.
    *
    * @param profile null for clients without a profile
-   * @param winner the effective definition; null if the key is only referenced
+   * @param item the item with the effective definition; null if the key is only referenced
    * @param through the keys whose values depend on it, directly or indirectly
-   * @param fault why the configuration cannot be computed; null if it can
+   * @param problem why the configuration cannot be computed; null if it can
    */
-  public record Affected(
+  public record AffectedApplication(
       String app,
       @Nullable String profile,
-      @Nullable Setting winner,
+      @Nullable String item,
+      @Nullable Integer line,
+      @Nullable String value,
       List<String> through,
-      @Nullable String fault) {}
+      @Nullable String problem) {}
 
   /** The definitions of a key, the references to it and the affected configurations. */
   public record Uses(
-      List<Place> places, List<User> users, List<Affected> affected, boolean truncated) {}
+      List<Place> places,
+      List<User> users,
+      List<AffectedApplication> affected,
+      boolean truncated) {}
 
   /** A key and the items that define it. */
   public record Key(String key, List<String> items) {}
@@ -161,7 +166,7 @@ public final class KeySearch {
                     users.add(new User(defined, item.name, property.line(), property.value()));
                   }
                 }));
-    List<Affected> affected = affected(key);
+    List<AffectedApplication> affected = findAffected(key);
     return new Uses(places, users, affected, truncated);
   }
 
@@ -179,8 +184,8 @@ public final class KeySearch {
   }
 
   /** Computes each application without a profile and with each of its profiles. */
-  private List<Affected> affected(String key) {
-    List<Affected> affected = new ArrayList<>();
+  private List<AffectedApplication> findAffected(String key) {
+    List<AffectedApplication> affected = new ArrayList<>();
     Node settings = NamespaceNodes.find(state, namespace);
     boolean optedIn = settings != null && Namespaces.hasAppNamedLayers(settings);
     int computed = 0;
@@ -193,8 +198,8 @@ public final class KeySearch {
           truncated = true;
           return affected;
         }
-        Affected one = affectedOrNull(client, key);
-        if (one != null && isRoomFor(affected, length(one))) {
+        AffectedApplication one = affectedOrNull(client, key);
+        if (one != null && isRoomFor(affected, length(one, key))) {
           affected.add(one);
         }
       }
@@ -207,31 +212,32 @@ public final class KeySearch {
         || mergedChars > EffectiveLimits.KEYS_MERGED_CHARS_MAX;
   }
 
-  private static long length(Affected affected) {
-    long length = affected.app().length();
-    for (String key : affected.through()) {
-      length += key.length();
-    }
-    Setting winner = affected.winner();
-    return winner == null
+  private static long length(AffectedApplication affected, String key) {
+    long length = affected.app.length() + affected.through.stream().mapToLong(String::length).sum();
+    return affected.item == null || affected.value == null
         ? length
-        : length + length(winner.property()) + winner.layer().item().length();
+        : length + key.length() + affected.value.length() + affected.item.length();
   }
 
-  private @Nullable Affected affectedOrNull(Client client, String key) {
+  private @Nullable AffectedApplication affectedOrNull(Client client, String key) {
     String app = client.app();
     String profile = client.profiles().isEmpty() ? null : client.profiles().get(0);
     Effective effective;
     try {
       effective = merged(configs.layers(state, client));
     } catch (EffectiveException refused) {
-      return new Affected(app, profile, null, List.of(), refused.detail());
+      return new AffectedApplication(app, profile, null, null, null, List.of(), refused.detail());
     }
     Setting winner = effective.properties().get(key);
     List<String> through = dependents(effective, key);
-    return winner == null && through.isEmpty()
-        ? null
-        : new Affected(app, profile, winner, through, null);
+    if (winner == null) {
+      return through.isEmpty()
+          ? null
+          : new AffectedApplication(app, profile, null, null, null, through, null);
+    }
+    Property property = winner.property();
+    return new AffectedApplication(
+        app, profile, winner.layer().item(), property.line(), property.value(), through, null);
   }
 
   private Effective merged(Layers layers) {

@@ -24,6 +24,17 @@ final class Merge {
    * @param below the definition that this one overrides
    */
   record Definition(Layer layer, Property property, @Nullable Definition below) {
+    /** Returns the definition in the highest layer that has the key, or null. */
+    static @Nullable Definition find(List<Layer> lowestFirst, String key) {
+      for (int i = lowestFirst.size() - 1; i >= 0; i--) {
+        Property property = lowestFirst.get(i).properties().get(key);
+        if (property != null) {
+          return new Definition(lowestFirst.get(i), property, null);
+        }
+      }
+      return null;
+    }
+
     /** Returns the overridden definitions, nearest first. */
     List<Definition> overridden() {
       List<Definition> all = new ArrayList<>();

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Merges layers and resolves placeholders as Config Server does. It is not thread-safe. */
 public final class SpringEnvironment {
@@ -17,7 +16,7 @@ public final class SpringEnvironment {
   private static final Pattern ESCAPED = Pattern.compile("\\\\{1,2}\\$\\{");
 
   private final List<Layer> lowestFirst;
-  private final References references = new References(this::lookUp);
+  private final References references;
 
   public SpringEnvironment(List<Layer> layers, Map<String, String> overrides) {
     Map<String, Property> properties = new LinkedHashMap<>();
@@ -25,6 +24,7 @@ public final class SpringEnvironment {
         (key, value) -> properties.put(key, new Property(key, value, Property.Kind.STRING, 0, 0)));
     lowestFirst = new ArrayList<>(layers);
     lowestFirst.add(new Layer(OVERRIDES, 0, 0, "", OVERRIDES, false, false, -1, properties));
+    references = new References(key -> Merge.Definition.find(lowestFirst, key));
   }
 
   /** Returns the layers, lowest precedence first. The last one holds the overrides. */
@@ -67,15 +67,5 @@ public final class SpringEnvironment {
   public String resolve(String text) {
     String masked = ESCAPED.matcher(text).replaceAll("\\$_{");
     return references.interpolate(masked).replace("$_{", "${");
-  }
-
-  private Merge.@Nullable Definition lookUp(String key) {
-    for (int i = lowestFirst.size() - 1; i >= 0; i--) {
-      Property property = lowestFirst.get(i).properties().get(key);
-      if (property != null) {
-        return new Merge.Definition(lowestFirst.get(i), property, null);
-      }
-    }
-    return null;
   }
 }

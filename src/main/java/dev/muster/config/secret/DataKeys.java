@@ -89,8 +89,8 @@ public final class DataKeys {
     Node all = state.tree().find(ALL);
     if (all != null) {
       for (var namespace : all.children().entrySet()) {
-        Path parent = of(namespace.getKey());
-        namespace.getValue().children().forEach((name, key) -> keys.put(parent.child(name), key));
+        Path folder = of(namespace.getKey());
+        namespace.getValue().children().forEach((name, key) -> keys.put(folder.child(name), key));
       }
     }
     return keys;

@@ -19,15 +19,10 @@ public final class ContentTypes {
   }
 
   private static Format ofContent(byte[] content) {
-    for (byte b : content) {
-      if (b == 0) {
-        return Format.BINARY;
-      }
-    }
     try {
-      StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content));
-      return Format.TEXT;
-    } catch (CharacterCodingException binary) {
+      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
+      return text.indexOf(0) < 0 ? Format.TEXT : Format.BINARY;
+    } catch (CharacterCodingException e) {
       return Format.BINARY;
     }
   }

@@ -52,7 +52,8 @@ final class HoconLeaves {
       Matcher token = TOKEN.matcher(text);
       while (token.find()) {
         if (token.group(2) != null) {
-          Reference reference = new Reference(path(token.group(2)), !token.group(1).isEmpty());
+          Reference reference =
+              new Reference(canonicalPath(token.group(2)), !token.group(1).isEmpty());
           references.add(reference);
           if (depth == 0) {
             own.add(reference);
@@ -98,7 +99,7 @@ final class HoconLeaves {
   /**
    * Returns the leaves by path, with names joined by {@link #BETWEEN}.
    *
-   * @throws FormatException if nesting by braces or dotted keys is too deep
+   * @throws dev.muster.format.FormatException if nesting by braces or dotted keys is too deep
    */
   static NavigableMap<String, Leaf> of(ConfigObject root) {
     HoconLeaves all = new HoconLeaves();
@@ -127,7 +128,7 @@ final class HoconLeaves {
   }
 
   /** Returns a path in the library's canonical form, or unchanged if it is invalid. */
-  static String path(String expression) {
+  static String canonicalPath(String expression) {
     try {
       return ConfigUtil.joinPath(ConfigUtil.splitPath(expression.strip()));
     } catch (ConfigException e) {

@@ -70,7 +70,7 @@ final class HoconReader {
   /** Checks the syntax without resolving substitutions. */
   static void check(SourceText source) {
     try {
-      HoconLeaves.of(parse(source));
+      var unused = ParseLimit.call(source, () -> HoconLeaves.of(parse(source)));
     } catch (ConfigException e) {
       throw refused(source, e);
     }

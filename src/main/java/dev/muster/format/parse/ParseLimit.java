@@ -14,16 +14,6 @@ final class ParseLimit {
 
   private ParseLimit() {}
 
-  static void run(SourceText source, Runnable parse) {
-    var unused =
-        call(
-            source,
-            () -> {
-              parse.run();
-              return source;
-            });
-  }
-
   static <T> T call(SourceText source, Supplier<T> parse) {
     int length = source.text().length();
     if (length <= EXEMPT_CHARS) {

@@ -45,7 +45,7 @@ public final class Syntax {
       XmlReader.checkDeclaredEncoding(source);
     }
     switch (format) {
-      case HOCON -> ParseLimit.run(source, () -> HoconReader.check(source));
+      case HOCON -> HoconReader.check(source);
       case TEXT -> {}
       default -> Document.parseAll(format, source);
     }

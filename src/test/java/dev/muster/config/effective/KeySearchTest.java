@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.effective.KeySearch.Affected;
+import dev.muster.config.effective.KeySearch.AffectedApplication;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -22,12 +22,12 @@ class KeySearchTest {
     return shop.configs.keys(shop.state(), Shop.NAMESPACE).uses(key);
   }
 
-  private static String line(Affected affected) {
+  private static String line(AffectedApplication affected) {
     return affected.app()
         + " "
         + affected.profile()
         + " "
-        + (affected.winner() == null ? "-" : affected.winner().layer().item())
+        + (affected.item() == null ? "-" : affected.item())
         + " "
         + affected.through();
   }
@@ -114,7 +114,7 @@ class KeySearchTest {
     shop.put("a/application.yaml", "k: ${k}").put("other.yaml", "k: 1\n---\n- 2");
     KeySearch.Uses uses = uses("k");
     assertEquals(1, uses.places().size());
-    assertTrue(uses.affected().get(0).fault().contains("k -> k"));
+    assertTrue(uses.affected().get(0).problem().contains("k -> k"));
   }
 
   @Test

@@ -123,7 +123,7 @@ class ProfilesTest {
     assertEquals(List.of(1, 4), uses.places().stream().map(KeySearch.Place::line).toList());
     assertEquals(
         List.of("1", "30"),
-        uses.affected().stream().map(use -> use.winner().property().value()).toList());
+        uses.affected().stream().map(KeySearch.AffectedApplication::value).toList());
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.config.effective.Effective.Setting;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.KeySearch;
 import dev.muster.error.ErrorCode;
@@ -36,34 +35,13 @@ public class KeySearchService {
     this.queries = queries;
   }
 
-  public record AffectedApplication(
-      String app,
-      @Nullable String profile,
-      @Nullable String item,
-      @Nullable Integer line,
-      @Nullable String value,
-      List<String> through,
-      @Nullable String problem) {
-    static AffectedApplication of(KeySearch.Affected affected) {
-      Setting winner = affected.winner();
-      return new AffectedApplication(
-          affected.app(),
-          affected.profile(),
-          winner == null ? null : winner.layer().item(),
-          winner == null ? null : winner.property().line(),
-          winner == null ? null : winner.property().value(),
-          affected.through(),
-          affected.fault());
-    }
-  }
-
   /** The uses of one key, or a page of keys. */
   public record Keys(
       String namespace,
       @Nullable String key,
       @Nullable List<KeySearch.Place> definitions,
       @Nullable List<KeySearch.User> references,
-      @Nullable List<AffectedApplication> affected,
+      @Nullable List<KeySearch.AffectedApplication> affected,
       @Nullable List<KeySearch.Key> keys,
       @Nullable String next,
       boolean truncated) {}
@@ -95,7 +73,7 @@ public class KeySearchService {
               key,
               uses.places(),
               uses.users(),
-              uses.affected().stream().map(AffectedApplication::of).toList(),
+              uses.affected(),
               null,
               null,
               uses.truncated());
