@@ -105,7 +105,7 @@ final class Blockers {
   }
 
   /**
-   * Returns the synchronizers of which the session is a holder or a waiter, as the part selects.
+   * Returns the synchronizers of which the session is a holder or a waiter, depending on the part.
    */
   static List<SyncKey> contended(State state, long session, SyncKey.Part as) {
     List<SyncKey> found = new ArrayList<>();

@@ -88,8 +88,8 @@ public final class Claims {
       if (wait) {
         claims.forEach((key, claim) -> plan.passOn(key, session, claim.request()));
       }
-      if (plan.isEmpty()) { // Otherwise the grant follows in a separate write, which sees these
-        // changes.
+      if (plan.isEmpty()) {
+        // Otherwise the grant follows in a separate write, which sees these changes.
         plan.settleAll();
       }
       return tellOrSubmit(state, plan, now -> standing(now, claims.keySet(), session));

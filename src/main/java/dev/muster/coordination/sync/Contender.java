@@ -88,10 +88,8 @@ public record Contender(
     if (!note.isEmpty()) {
       attributes = attributes.plus(NOTE, note);
     }
-    if (request
-        != Claim
-            .NO_REQUEST) { // The fixed width lets a retry replace the id even if the data budget is
-      // exhausted.
+    if (request != Claim.NO_REQUEST) {
+      // The fixed width lets a retry replace the id even if the data budget is exhausted.
       attributes = attributes.plus(REQUEST, HexFormat.of().toHexDigits(request));
     }
     return together.isEmpty() ? attributes : attributes.plus(TOGETHER, format(together));

@@ -40,10 +40,8 @@ public final class FencedStore implements ReplicatedStore {
     List<Guard> guards;
     try {
       guards = fenceGuards(store.local());
-    } catch (
-        RuntimeException
-            stale) { // The token may have been granted at a revision that this node has not applied
-      // yet.
+    } catch (RuntimeException stale) {
+      // The token may have been granted at a revision that this node has not applied yet.
       return store.linearizable().thenCompose(fresh -> carryOut(command, fenceGuards(fresh)));
     }
     return carryOut(command, guards);

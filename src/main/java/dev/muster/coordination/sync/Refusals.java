@@ -156,10 +156,7 @@ final class Refusals {
         .with(members(state, keys, plan));
   }
 
-  /**
-   * Describes what blocks a claim, such as {@code The lock 'orders' is held by 'backup', with 2
-   * waiters.}
-   */
+  /** Describes the holders, waiters and lock delay that block a claim. */
   static String inTheWay(State state, Synchronizer sync, int waiters) {
     List<Contender> holders = sync.holders();
     StringBuilder detail = new StringBuilder("The " + sync.key());

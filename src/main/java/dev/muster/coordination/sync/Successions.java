@@ -202,9 +202,8 @@ public final class Successions implements LeaderTask {
         lifted++;
       }
     }
-    if (lifted
-        == 0) { // A grant can exceed the data budget, so it must not share a command with ending a
-      // delay.
+    if (lifted == 0) {
+      // A grant can exceed the data budget, so it must not share a command with ending a delay.
       plan.settle(key);
     }
     if (keptBack.isEmpty()) {
