@@ -11,14 +11,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Something that was done.
+ * The description of an operation that is audited in the replicated tree.
  *
- * @param action such as {@code lock.force-release}
- * @param subject what it was done to, as a path of the API below {@code /api/v1}
- * @param author who says to have done it; may be empty
- * @param message why; may be empty
- * @param from the address that it was asked from
- * @param facts what else tells about it, in names that programs know
+ * @param action for example {@code lock.force-release}
+ * @param subject the target resource, relative to {@code /api/v1/}
+ * @param author the author given by the caller; may be empty
+ * @param message the reason given by the caller; may be empty
+ * @param from the caller's address
+ * @param facts machine-readable details
  */
 public record Act(
     String action,
@@ -33,8 +33,10 @@ public record Act(
   private static final String MESSAGE = "message";
 
   /**
-   * @throws MusterException if who or why is not plain text; why may have several lines
-   * @throws dev.muster.store.core.LimitExceededException if it is too long
+   * Validates the author and the message. Only the message may have several lines.
+   *
+   * @throws MusterException if either is not plain text
+   * @throws dev.muster.store.core.LimitExceededException if either is too long
    */
   public Act {
     check("author", author, AUTHOR_BYTES_MAX);

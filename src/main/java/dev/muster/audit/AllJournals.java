@@ -1,12 +1,9 @@
 package dev.muster.audit;
 
-import dev.muster.store.core.State;
 import dev.muster.store.replicated.AllNodes;
 import dev.muster.store.replicated.PeerBytes;
 import dev.muster.store.replicated.Peers;
 import dev.muster.store.replicated.ReplicatedStore;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,16 +18,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journals of all nodes. Each looks through its own, on threads for that. Methods return at
- * once, from any thread; what depends on their futures must not wait.
+ * Searches and verifies the audit logs of all nodes. Each node reads its own files. Thread-safe and
+ * non-blocking. Callbacks on the returned futures must not block.
  */
 public final class AllJournals implements AutoCloseable {
   private static final int VERSION = 1;
 
-  /** How long a node may take. */
   private static final long ANSWER_MILLIS = 5_000;
 
-  /** The same where it reads all that it has. */
+  /** Longer than a search, because a verification reads all of a node's files. */
   private static final long CHECK_MILLIS = 60_000;
 
   private final ReplicatedStore store;
@@ -39,7 +35,7 @@ public final class AllJournals implements AutoCloseable {
   private final Journal own;
   private final ScheduledExecutorService thread = Journal.thread("muster-audit-search");
 
-  /** Who looks for something does not wait for whoever checks all there is. */
+  /** A separate thread, so that searches do not queue behind a verification. */
   private final ScheduledExecutorService checks = Journal.thread("muster-audit-check");
 
   public AllJournals(ReplicatedStore store, Peers peers, Journal own) {
@@ -49,12 +45,12 @@ public final class AllJournals implements AutoCloseable {
     this.own = own;
   }
 
-  /** Answers, from now on, what other nodes ask, and this one. */
+  /** Starts serving searches and verifications of this node's log. */
   public void listen() {
-    peers.onQuestion(Peers.Topic.AUDIT, this::answer);
+    peers.onQuestion(Peers.Topic.AUDIT, this::serve);
   }
 
-  /** Has the cluster remember, from now on, where this node's journal ends. */
+  /** Starts checkpointing this node's log periodically. */
   public void start() {
     HeadKeeper keeper = new HeadKeeper(store, peers.self(), own, checks);
     var unused =
@@ -65,56 +61,44 @@ public final class AllJournals implements AutoCloseable {
             TimeUnit.MILLISECONDS);
   }
 
-  // ---- answering
-
-  private CompletableFuture<byte[]> answer(byte[] question) {
-    long askedAt = System.nanoTime();
-    Optional<Wish> wish =
+  /** Serves a search or, if the request has no query, a verification. */
+  private CompletableFuture<byte[]> serve(byte[] request) {
+    long receivedNanos = System.nanoTime();
+    Optional<Wish> query =
         PeerBytes.read(
             VERSION,
-            question,
+            request,
             in -> in.readBoolean() ? Optional.of(Wish.read(in)) : Optional.empty());
-    return wish.isPresent()
-        ? CompletableFuture.supplyAsync(
-            () -> reading(askedAt, ANSWER_MILLIS, () -> find(wish.get())), thread)
-        : store
-            .linearizable()
-            .thenApplyAsync(state -> reading(askedAt, CHECK_MILLIS, () -> check(state)), checks);
+    if (query.isPresent()) {
+      PeerBytes.Writer search = out -> own.find(query.get()).write(out);
+      return CompletableFuture.supplyAsync(
+          () -> respond(receivedNanos, ANSWER_MILLIS, search), thread);
+    }
+    return store
+        .linearizable()
+        .thenApplyAsync(
+            state ->
+                respond(
+                    receivedNanos,
+                    CHECK_MILLIS,
+                    out -> own.check(Head.of(state, peers.self())).write(out)),
+            checks);
   }
 
-  private byte[] find(Wish wish) throws IOException {
-    return PeerBytes.write(VERSION, own.find(wish)::write);
-  }
-
-  private byte[] check(State state) throws IOException {
-    return PeerBytes.write(VERSION, own.check(Head.of(state, peers.self()))::write);
-  }
-
-  private interface Reading {
-    byte[] read() throws IOException;
-  }
-
-  private static byte[] reading(long askedAt, long millis, Reading reading) {
-    if (System.nanoTime() - askedAt >= TimeUnit.MILLISECONDS.toNanos(millis)) {
+  private static byte[] respond(long receivedNanos, long timeoutMillis, PeerBytes.Writer response) {
+    if (System.nanoTime() - receivedNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
       throw new IllegalStateException("The request timed out before it was processed.");
     }
-    try {
-      return reading.read();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return PeerBytes.write(VERSION, response);
   }
 
-  // ---- asking
-
-  /** The names of all nodes. */
   public SortedSet<String> nodes() {
     return nodes.all();
   }
 
   /**
-   * What one node has; {@link dev.muster.store.replicated.UnansweredException} if it does not
-   * answer.
+   * Searches one node's log. Fails with {@link dev.muster.store.replicated.UnansweredException} if
+   * the node does not respond.
    */
   public CompletableFuture<Found> of(String node, Wish wish) {
     return peers
@@ -133,14 +117,10 @@ public final class AllJournals implements AutoCloseable {
         });
   }
 
-  /**
-   * What the nodes found.
-   *
-   * @param silent those that did not answer
-   */
+  /** The result of each node that responded, and the names of the others. */
   public record Verdicts(SortedMap<String, Verdict> byNode, SortedSet<String> silent) {}
 
-  /** Has each node check its journal; the future ends well. */
+  /** Verifies every node's log. A node that does not respond does not fail the future. */
   public CompletableFuture<Verdicts> check() {
     return nodes
         .ask(nodes.all(), question(null), CHECK_MILLIS)
@@ -157,17 +137,17 @@ public final class AllJournals implements AutoCloseable {
   }
 
   /**
-   * Some records of all nodes.
+   * A page of records from all nodes.
    *
-   * @param next where those after them begin; null if there are none. There may be none even so
-   * @param silent nodes that did not answer: what they have is missing
+   * @param next the position to continue from, or null at the end. The next page may be empty
+   * @param silent the nodes that did not respond, whose records are missing
    */
   public record Page(List<String> lines, @Nullable Place next, SortedSet<String> silent) {}
 
   /**
-   * Records of all nodes, the newest first; the future ends well.
+   * Searches all nodes, newest record first. A node that does not respond does not fail the future.
    *
-   * @param before the {@code next} of the page before; null for the newest
+   * @param before the {@code next} of the previous page, or null for the first page
    */
   public CompletableFuture<Page> newest(Filter filter, @Nullable Place before, int max) {
     return nodes
@@ -182,7 +162,10 @@ public final class AllJournals implements AutoCloseable {
                     answers.silent()));
   }
 
-  /** What is older than a node has looked waits for the next page: that node may have some too. */
+  /**
+   * Merges the nodes' results. The page ends at the newest position where a node stopped searching,
+   * because that node may have more matches beyond it.
+   */
   static Page merge(List<Found> answers, int max, SortedSet<String> silent) {
     Place floor = null;
     SortedMap<Place, String> byPlace = new TreeMap<>(Collections.reverseOrder());

@@ -8,19 +8,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody tried to do, and what came of it. Takes any text: what is too long is cut, and a
- * token that somebody put where it does not belong loses what is secret of it.
+ * An action and its outcome, to be written to the audit log. The constructor accepts any text: it
+ * truncates long values and redacts the secret part of any token.
  *
- * @param who is known to have tried it, such as a token's name; empty if nobody was asked
- * @param kind how they are known, such as {@code token}; empty if they are not
- * @param author for whom, as the sender says; empty if they do not
- * @param from the address that it was asked from
- * @param action such as {@code config.put}
- * @param subject what it was done to, as a path of the API below {@code /api/v1/}
- * @param message why, as the sender says; empty if they do not
- * @param code of the problem; null if there was none
- * @param revision that it made; 0 if it made none
- * @param facts what else tells about it, in names that programs know
+ * @param who the authenticated caller, such as a token's name; empty if there is none
+ * @param kind the type of credential, such as {@code token}; empty if there is none
+ * @param author the author given by the caller; may be empty
+ * @param from the caller's address
+ * @param action for example {@code config.put}
+ * @param subject the target resource, relative to {@code /api/v1/}
+ * @param message the reason given by the caller; may be empty
+ * @param code the error code, or null on success
+ * @param revision the revision that the action created, or 0
+ * @param facts machine-readable details
  */
 public record Attempt(
     String who,
@@ -35,8 +35,9 @@ public record Attempt(
     long revision,
     Map<String, String> facts) {
   /**
-   * Tokens have this form so that they can be found; see {@code dev.muster.access.Secret}. Of those
-   * of single sign-on, the last part is the signature. Bounded, so that no text takes long.
+   * Matches Muster tokens and JWTs. The groups capture the part that is not secret: a token's
+   * prefix and name, or a JWT without its signature. The quantifiers are bounded or possessive to
+   * keep matching fast.
    */
   private static final Pattern TOKEN =
       Pattern.compile(
@@ -56,12 +57,12 @@ public record Attempt(
     facts = Collections.unmodifiableSortedMap(tidied);
   }
 
-  /** What a node did by itself, to its part of the trail. */
+  /** Creates an entry for something that the node did to its own audit log. */
   public static Attempt byNode(String action, Map<String, String> facts) {
     return byNode(action, "audit", facts);
   }
 
-  /** What a node did by itself. */
+  /** Creates an entry for something that the node did without a caller. */
   public static Attempt byNode(String action, String subject, Map<String, String> facts) {
     return new Attempt("", "", "", "", action, subject, "", Outcome.DONE, null, 0, facts);
   }

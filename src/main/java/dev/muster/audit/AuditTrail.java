@@ -10,19 +10,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * Remembers acts. A record is written in the transaction of what it tells of: there is neither one
- * without the other. The oldest ones go as new ones come.
+ * Stores audit events in the replicated tree. An event is written in the same transaction as its
+ * operation, so neither can exist without the other. At the limit, each new event replaces the
+ * oldest.
  */
 public final class AuditTrail {
-  /** Records that are kept. */
   public static final int RECORDS_MAX = 10_000;
 
-  /** Where the records are, in the order in which they were made. */
+  /** The parent of the events, which are sequential nodes. */
   public static final Path PATH = Path.of("/muster/audit/records");
 
   private static final String PREFIX = "record-";
@@ -35,14 +34,10 @@ public final class AuditTrail {
 
   private AuditTrail() {}
 
-  /**
-   * An act that happened.
-   *
-   * @param id grows
-   */
+  /** A stored event. IDs sort in the order of creation. */
   public record Recorded(String id, long atMillis, long revision, Act act) {}
 
-  /** What records an act; to be part of the transaction that is the act. */
+  /** Returns the changes that store an event. Add them to the operation's transaction. */
   public static List<Change> record(State state, Act act) {
     List<Change> changes = new ArrayList<>();
     Node records = state.tree().find(PATH);
@@ -57,7 +52,7 @@ public final class AuditTrail {
     return changes;
   }
 
-  /** What a node says of an act. */
+  /** Encodes an operation as the attributes of a tree node. */
   static PSortedMap<String, String> attributes(Act act) {
     PSortedMap<String, String> attributes =
         TreePMap.singleton(ACTION, act.action())
@@ -72,50 +67,42 @@ public final class AuditTrail {
   }
 
   /**
-   * Some of the records, the newest first.
+   * Lists events, newest first.
    *
-   * @param beforeId of those before this one; {@code ""} for the newest
+   * @param beforeId the last ID of the previous page, or empty for the first page
    */
   public static List<Recorded> newest(State state, String beforeId, int limit) {
     Node all = state.tree().find(PATH);
-    List<Recorded> found = new ArrayList<>();
-    if (all != null) {
-      var older = beforeId.isEmpty() ? all.children() : all.children().headMap(beforeId, false);
-      for (Map.Entry<String, Node> child : older.descendingMap().entrySet()) {
-        if (found.size() == limit) {
-          break;
-        }
-        found.add(read(child.getKey(), child.getValue()));
-      }
+    if (all == null) {
+      return List.of();
     }
-    return found;
+    var older = beforeId.isEmpty() ? all.children() : all.children().headMap(beforeId, false);
+    return older.descendingMap().entrySet().stream()
+        .limit(limit)
+        .map(child -> read(child.getKey(), child.getValue()))
+        .toList();
   }
 
   private static Recorded read(String id, Node node) {
     return new Recorded(id, node.stat().createdMillis(), node.stat().createdRevision(), act(node));
   }
 
-  /** The act that a node tells of. */
+  /** Decodes the operation from a node's attributes. */
   static Act act(Node node) {
+    Map<String, String> attributes = node.attributes();
     Map<String, String> facts = new TreeMap<>();
-    node.attributes()
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith(FACT)) {
-                facts.put(name.substring(FACT.length()), value);
-              }
-            });
+    attributes.forEach(
+        (name, value) -> {
+          if (name.startsWith(FACT)) {
+            facts.put(name.substring(FACT.length()), value);
+          }
+        });
     return new Act(
-        get(node, ACTION),
-        get(node, SUBJECT),
-        get(node, AUTHOR),
-        get(node, MESSAGE),
-        get(node, FROM),
+        attributes.getOrDefault(ACTION, ""),
+        attributes.getOrDefault(SUBJECT, ""),
+        attributes.getOrDefault(AUTHOR, ""),
+        attributes.getOrDefault(MESSAGE, ""),
+        attributes.getOrDefault(FROM, ""),
         facts);
-  }
-
-  private static String get(Node node, String attribute) {
-    @Nullable String value = node.attributes().get(attribute);
-    return value == null ? "" : value;
   }
 }

@@ -1,17 +1,15 @@
 package dev.muster.audit;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the hashes of a journal anew, and compares. */
+/** Verifies an audit log by recomputing its hash chain. */
 final class ChainCheck {
-  /** How often it begins, if files are forgotten while it reads them. */
+  /** Verification restarts if retention deletes a file while it is being read. */
   private static final int TRIES = 10;
 
   private final List<Known> known;
@@ -19,10 +17,12 @@ final class ChainCheck {
   private long last;
   private String lastHash = "";
 
-  /** What is before was forgotten when its time was over. */
+  /** The first record that must exist. Retention has deleted the earlier ones. */
   private long keptFrom = 1;
 
-  /** A record that has to be there, and who says so, as in "the cluster remembers". */
+  /**
+   * A record that must exist. The source is a phrase for error messages, such as "the node wrote".
+   */
   private record Known(String who, Head head) {}
 
   private ChainCheck(List<Known> known) {
@@ -30,9 +30,9 @@ final class ChainCheck {
   }
 
   /**
-   * Looks through all of a journal.
+   * Verifies the whole log.
    *
-   * @param remembered what the cluster remembers of it; null if nothing
+   * @param remembered the cluster's checkpoint of this log, or null if there is none
    */
   static Verdict of(JournalWriter writer, @Nullable Head remembered) throws IOException {
     for (int left = TRIES; ; left--) {
@@ -46,14 +46,17 @@ final class ChainCheck {
       }
       try {
         Verdict verdict = new ChainCheck(known).check(extent.files());
-        // Asked again: what was written meanwhile is no fault.
+        // Reads the writer's position again, because it may have appended records meanwhile.
         return verdict.fault().isEmpty() && verdict.last() > writer.newest().number()
             ? new Verdict(
                 verdict.first(),
                 verdict.last(),
                 "Record " + verdict.last() + " was not written by this node.")
             : verdict;
-      } catch (NoSuchFileException forgotten) { // just now: a file that was not listed tells so
+      } catch (
+          NoSuchFileException
+              forgotten) { // Retry with a new listing, which includes the file that records the
+                           // deletion.
         if (left == 1) {
           throw forgotten;
         }
@@ -62,20 +65,18 @@ final class ChainCheck {
   }
 
   private Verdict check(List<JournalFile> files) throws IOException {
-    String fault = "";
     for (JournalFile file : files) {
-      String text = new String(Files.readAllBytes(file.path()), StandardCharsets.UTF_8);
-      int start = 0;
-      for (int end = text.indexOf('\n'); end >= 0 && fault.isEmpty(); ) {
-        fault = add(text.substring(start, end));
-        start = end + 1;
-        end = text.indexOf('\n', start);
+      for (String line : file.lines()) {
+        String fault = add(line);
+        if (!fault.isEmpty()) {
+          return new Verdict(first, last, fault);
+        }
       }
     }
-    return new Verdict(first, last, fault.isEmpty() ? atEnd() : fault);
+    return new Verdict(first, last, atEnd());
   }
 
-  /** Whether a journal has the record that the cluster remembers. */
+  /** Checks whether the log contains the record with this number and hash. */
   static boolean has(Path directory, Head head) throws IOException {
     JournalFile at = null;
     for (JournalFile file : JournalFile.list(directory)) {
@@ -84,10 +85,7 @@ final class ChainCheck {
       }
       at = file;
     }
-    return at != null
-        && new String(Files.readAllBytes(at.path()), StandardCharsets.UTF_8)
-            .lines()
-            .anyMatch(line -> isOf(line, head));
+    return at != null && at.lines().stream().anyMatch(line -> isOf(line, head));
   }
 
   private static boolean isOf(String line, Head head) {
@@ -95,7 +93,7 @@ final class ChainCheck {
     return place != null && place.number() == head.number() && Line.hash(line).equals(head.hash());
   }
 
-  /** What is wrong with this line; empty if nothing is. */
+  /** Verifies the next line, and returns a description of the fault, or an empty string. */
   private String add(String line) {
     Place place = Line.place(line);
     if (place == null) {

@@ -9,23 +9,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
- * Which records are looked for.
+ * Selects audit records. Both ends of the time range are inclusive.
  *
- * @param sinceMillis when they were made at the earliest
- * @param untilMillis when they were made at the latest
- * @param texts by the name of a field, what it is. A subject is meant with all below it, an action
- *     with all that begin with it and a dot
+ * @param texts the required value of each field. A subject also matches the resources below it, and
+ *     an action such as {@code config} also matches {@code config.put}
  */
 public record Filter(long sinceMillis, long untilMillis, Map<String, String> texts) {
-  public static final String WHO = Line.WHO;
-  public static final String KIND = Line.KIND;
-  public static final String AUTHOR = Line.AUTHOR;
-  public static final String FROM = Line.FROM;
-  public static final String ACTION = Line.ACTION;
-  public static final String SUBJECT = Line.SUBJECT;
-  public static final String OUTCOME = Line.OUTCOME;
+  public static final String WHO = "who";
+  public static final String KIND = "kind";
+  public static final String AUTHOR = "author";
+  public static final String FROM = "from";
+  public static final String ACTION = "action";
+  public static final String SUBJECT = "subject";
+  public static final String OUTCOME = "outcome";
 
   public static final Filter ALL = new Filter(0, Long.MAX_VALUE, Map.of());
 
@@ -34,8 +33,11 @@ public record Filter(long sinceMillis, long untilMillis, Map<String, String> tex
     texts = Collections.unmodifiableSortedMap(sorted);
   }
 
-  /** Looks at lines as they are: to parse each would take ten times as long. */
-  Matcher matcher() {
+  /**
+   * Returns a test of the fields, without the time range. It matches the raw line, because parsing
+   * would take ten times as long.
+   */
+  Predicate<String> matcher() {
     List<List<String>> wanted = new ArrayList<>();
     texts.forEach(
         (name, text) -> {
@@ -47,14 +49,7 @@ public record Filter(long sinceMillis, long untilMillis, Map<String, String> tex
                 default -> List.of(field + '"');
               });
         });
-    return line ->
-        wanted.stream().allMatch(either -> either.stream().anyMatch(part -> line.contains(part)));
-  }
-
-  /** Tells whether a line has what is looked for, but for its time. */
-  @FunctionalInterface
-  interface Matcher {
-    boolean matches(String line);
+    return line -> wanted.stream().allMatch(either -> either.stream().anyMatch(line::contains));
   }
 
   void write(DataOutputStream out) throws IOException {

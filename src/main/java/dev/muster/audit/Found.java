@@ -9,10 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node found in its journal.
+ * The result of searching one node's log.
  *
- * @param lines records as they were written
- * @param reached how far it has looked; null if there is nothing beyond
+ * @param lines the matching records, as stored
+ * @param reached the position to continue from, or null if the search reached the end
  */
 public record Found(List<String> lines, @Nullable Place reached) {
   public Found {

@@ -12,11 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Where a node's journal ended some time ago. All nodes remember it: whoever rewrites a journal can
- * compute its hashes anew, but not what the others have.
- *
- * @param number of the newest record
- * @param hash of its line
+ * The number and hash of the newest record of a node's log at some moment. It is replicated as a
+ * checkpoint: an attacker who rewrites a log can recompute its hashes, but cannot change the copy
+ * on the other nodes.
  */
 record Head(long number, String hash) {
   static final Path PATH = Path.of("/muster/audit/heads");
@@ -24,7 +22,7 @@ record Head(long number, String hash) {
   private static final String NUMBER = "number";
   private static final String HASH = "sha256";
 
-  /** What the cluster remembers of a node; null if nothing. */
+  /** Reads a node's checkpoint, or returns null if it has none. */
   static @Nullable Head of(State state, String node) {
     Node found = state.tree().find(PATH.child(node));
     return found == null
@@ -34,7 +32,7 @@ record Head(long number, String hash) {
             found.attributes().getOrDefault(HASH, ""));
   }
 
-  /** What has the cluster remember it. */
+  /** Returns the command that stores this as a node's checkpoint. */
   Command remembered(String node) {
     return new Command.Transact(
         List.of(),

@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Has the cluster remember where the journal of this node ends. */
+/** Checkpoints the head of this node's audit log in the replicated tree. */
 final class HeadKeeper {
   private static final Logger LOG = Logger.getLogger(HeadKeeper.class);
 
@@ -15,10 +15,10 @@ final class HeadKeeper {
   private final String node;
   private final Journal journal;
 
-  /** Reads files. */
+  /** Runs the steps that read files. */
   private final Executor executor;
 
-  /** What the cluster was told last; null if nothing since the start. */
+  /** The last checkpoint stored, or null if there was none since the node started. */
   private volatile @Nullable Head told;
 
   HeadKeeper(ReplicatedStore store, String node, Journal journal, Executor executor) {
@@ -28,7 +28,10 @@ final class HeadKeeper {
     this.executor = executor;
   }
 
-  /** The first time after a start, what was remembered before has to be there still. */
+  /**
+   * Stores a checkpoint if the head has changed. The first call after a start verifies the previous
+   * checkpoint.
+   */
   void keep() {
     Head head = journal.head();
     if (head.number() == 0 || head.equals(told)) {
@@ -42,14 +45,16 @@ final class HeadKeeper {
         store.linearizable().thenAcceptAsync(state -> compare(Head.of(state, node)), executor);
   }
 
-  /** If something is missing, the record that tells so is remembered in its place. */
+  /**
+   * Verifies the previous checkpoint, then stores a new one that covers any record of a mismatch.
+   */
   private void compare(@Nullable Head before) {
     try {
       if (before != null) {
         journal.demand(before);
       }
       tell(journal.head());
-    } catch (IOException unreadable) { // tried again the next time
+    } catch (IOException unreadable) { // The next run tries again.
       LOG.warn("Cannot compare the audit log with the cluster's checkpoint", unreadable);
     }
   }

@@ -22,13 +22,13 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was tried on this node. One thread writes down together what has come meanwhile; whoever
- * records something goes on at once.
+ * This node's audit log. Callers queue entries without blocking, and one thread writes them in
+ * batches.
  */
 public final class Journal implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger(Journal.class);
 
-  /** Every record goes here too: to wherever an operator has this category sent. */
+  /** Receives a copy of every record, so that operators can forward them. */
   private static final Logger RECORDS = Logger.getLogger("muster.audit");
 
   private static final long CLOSE_SECONDS = 5;
@@ -42,7 +42,7 @@ public final class Journal implements AutoCloseable {
   private final AtomicBoolean awake = new AtomicBoolean();
   private final ScheduledExecutorService thread = thread("muster-audit");
 
-  /** Waits for the disk, so that those who record something need not. */
+  /** Runs fsync, so that it does not delay the writer thread. */
   private final ScheduledExecutorService disk = thread("muster-audit-disk");
 
   private volatile boolean failing;
@@ -50,17 +50,16 @@ public final class Journal implements AutoCloseable {
   private record Waiting(Attempt attempt, CompletableFuture<Void> written) {}
 
   /**
-   * How long records are kept: whichever is reached first.
+   * Old files are deleted when either limit is reached.
    *
-   * @param bytes of all files, but for the newest one
+   * @param bytes the total size of the files, excluding the newest
    */
   public record Retention(Duration time, long bytes) {}
 
   /**
-   * Opens the journal of a node, and goes on where it ended.
+   * Opens a node's log for appending, and creates the directory if necessary.
    *
-   * @param directory of its own; created if it is not there
-   * @param clock the time in milliseconds since 1970
+   * @param clock returns epoch milliseconds
    */
   public static Journal open(Path directory, String node, Retention retention, LongSupplier clock)
       throws IOException {
@@ -88,23 +87,18 @@ public final class Journal implements AutoCloseable {
     var unused = disk.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
   }
 
-  // ---- recording
-
   /**
-   * Whether there is room to record one more attempt that came to this; else it is counted. To be
-   * asked once for each, before its record is made.
-   *
-   * @param from the address that it was asked from
+   * Checks whether an entry may be recorded. Denied and failed requests are rate-limited per
+   * address, and only counted beyond the limit. Call it once per entry, before building the entry.
    */
   public boolean admits(Outcome outcome, String from) {
     return (outcome != Outcome.REFUSED && outcome != Outcome.FAILED) || undone.admits(from);
   }
 
   /**
-   * Records an attempt.
-   *
-   * @return ends well, on the writer's thread, when the record is in the file: there it outlives
-   *     this process. If it cannot be written it is counted, and the next one that can tells so
+   * Queues an entry. The future completes on the writer thread once the record is in the file,
+   * where it survives a crash of the process. It never fails: an entry that cannot be written is
+   * counted, and the next successful write records that count.
    */
   public CompletableFuture<Void> record(Attempt attempt) {
     Waiting one = new Waiting(attempt, new CompletableFuture<>());
@@ -125,13 +119,13 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Records what must not be missing, all of it or nothing.
-   *
-   * @return ends well when the records outlive a power failure; else they do not count as lost, for
-   *     who gave them tries again
+   * Writes all entries or none, and completes once they are fsynced. On an error the future fails
+   * and the entries are not counted as lost, because the caller retries.
    */
   public CompletableFuture<Void> keep(List<Attempt> attempts) {
-    return CompletableFuture.completedFuture(attempts) // a thread that has ended fails what follows
+    return CompletableFuture.completedFuture(
+            attempts) // Starting from a completed future turns a rejection by a closed executor
+                      // into a failed future.
         .thenAcceptAsync(all -> insist(() -> log(writer.write(all))), thread)
         .thenRunAsync(() -> insist(writer::force), disk);
   }
@@ -150,7 +144,7 @@ public final class Journal implements AutoCloseable {
   }
 
   private List<Waiting> take() {
-    awake.set(false); // who comes from now on wakes the thread again
+    awake.set(false); // Any entry queued from now on schedules another write.
     List<Waiting> some = new ArrayList<>();
     for (Waiting one = queue.poll(); one != null; one = queue.poll()) {
       some.add(one);
@@ -195,7 +189,7 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** Once, and not for each of many that fail alike. */
+  /** Logs only the first of consecutive failures. */
   private void tell(Exception failed) {
     if (!failing) {
       failing = true;
@@ -204,12 +198,10 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** The fact that tells how many. */
+  /** Returns the facts of an entry that reports a number of missing records. */
   static Map<String, String> records(int count) {
     return Map.of("records", Integer.toString(count));
   }
-
-  // ---- from time to time
 
   void force() {
     try {
@@ -219,7 +211,7 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** Tells what was left out since the last time. */
+  /** Starts a new rate limit window, and records how many entries the last one suppressed. */
   void tellLeftOut() {
     int count = undone.next();
     if (count > 0) {
@@ -227,29 +219,27 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  // ---- looking
-
-  /** Looks for records. Reads files, and takes a while. */
+  /** Searches the log. Blocks while it reads files. */
   Found find(Wish wish) throws IOException {
     return JournalSearch.find(directory, wish);
   }
 
   /**
-   * Compares the files with themselves, with what was written last, and with what the cluster
-   * remembers; null if nothing. Takes a while, and others can write meanwhile.
+   * Verifies the hash chain against the last write and the cluster's checkpoint, if there is one.
+   * Blocks while it reads all files, but does not block writers.
    */
   Verdict check(@Nullable Head remembered) throws IOException {
     return ChainCheck.of(writer, remembered);
   }
 
-  /** The newest record that outlives a power failure. */
+  /** Returns the newest record that is fsynced. */
   Head head() {
     return writer.forced();
   }
 
   /**
-   * Sees to it that a record that the cluster remembers is still there. If it is not, then this is
-   * recorded, and on the disk when this returns. Takes a while.
+   * Checks that the log still contains a checkpointed record. If not, writes and fsyncs an {@code
+   * audit.break} record before it returns. Blocks while it reads a file.
    */
   void demand(Head remembered) throws IOException {
     if (!ChainCheck.has(directory, remembered)) {
@@ -266,12 +256,12 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** The cluster remembers this record: those in older files may be forgotten. */
+  /** Allows retention to delete the files before a checkpointed record. */
   void remembered(Head head) {
     writer.remembered(head.number());
   }
 
-  /** Writes what waits, and ends. */
+  /** Writes the queued entries and closes the file. */
   @Override
   public void close() {
     disk.shutdown();
@@ -283,7 +273,7 @@ public final class Journal implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     thread.shutdownNow();
-    lose(take()); // whoever came too late does not wait for ever
+    lose(take()); // Completes the futures of entries that were queued too late.
   }
 
   private void finish() {

@@ -10,15 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a journal goes on.
- *
- * @param file that the last record is in; null if there is none yet
- * @param last number 0 if there is none yet
- * @param hash of the last record; empty if there is none yet
+ * The last record of a log, after which writing continues. An empty log has a null file, record
+ * number 0 and an empty hash.
  */
 record JournalEnd(@Nullable JournalFile file, Place last, String hash) {
 
-  /** Looks for the end, and cuts off what a power failure has left of a line. */
+  /** Finds the last record, and truncates a partial line left by a power failure. */
   static JournalEnd mend(Path directory, String node) throws IOException {
     List<JournalFile> files = JournalFile.list(directory);
     for (int i = files.size() - 1; i >= 0; i--) {
@@ -35,12 +32,15 @@ record JournalEnd(@Nullable JournalFile file, Place last, String hash) {
         String line = new String(bytes, start, end - 1 - start, StandardCharsets.UTF_8);
         return new JournalEnd(file, place(line, file, node), Line.hash(line));
       }
-      Files.delete(file.path()); // its first line was never whole
+      Files.delete(file.path()); // The file has no complete line.
     }
     return new JournalEnd(null, new Place(0, node, 0), "");
   }
 
-  /** Somebody may have changed the line: what follows it tells so, by its hash. */
+  /**
+   * Parses a line's position, or uses the start of the file if the line is damaged. Verification
+   * reports the damage.
+   */
   private static Place place(String line, JournalFile file, String node) {
     Place written = Line.place(line);
     return written == null
@@ -48,7 +48,7 @@ record JournalEnd(@Nullable JournalFile file, Place last, String hash) {
         : new Place(written.atMillis(), node, written.number());
   }
 
-  /** Behind the last line that ends before this index; 0 if none does. */
+  /** Returns the index after the last newline before an index, or 0 if there is none. */
   private static int endOfLine(byte[] bytes, int before) {
     int end = before;
     while (end > 0 && bytes[end - 1] != '\n') {

@@ -1,8 +1,12 @@
 package dev.muster.audit;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -11,10 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of a journal. Its name tells where it begins, so that nobody has to open it to find out.
- *
- * @param first the number of its first record
- * @param sinceMillis when that was made
+ * A file of the audit log. Its name holds the number and time of its first record, so that a search
+ * can skip the file without opening it.
  */
 record JournalFile(Path path, long first, long sinceMillis) {
   private static final Pattern NAME = Pattern.compile("(\\d{12,18})-(\\d{13,18})\\.jsonl");
@@ -24,19 +26,23 @@ record JournalFile(Path path, long first, long sinceMillis) {
     return new JournalFile(directory.resolve(name), first, sinceMillis);
   }
 
-  /** Those in a directory, the oldest first. */
+  /** Lists the log files in a directory, oldest first. */
   static List<JournalFile> list(Path directory) throws IOException {
     try (Stream<Path> paths = Files.list(directory)) {
       return paths
           .map(JournalFile::of)
           .filter(Objects::nonNull)
-          .sorted(JournalFile::compare)
+          .sorted(Comparator.comparingLong(JournalFile::first))
           .toList();
     }
   }
 
-  private static int compare(JournalFile one, JournalFile other) {
-    return Long.compare(one.first, other.first);
+  /** Reads the complete lines. A last line without a newline may still be being written. */
+  List<String> lines() throws IOException {
+    String text = new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
+    List<String> lines = new ArrayList<>(Arrays.asList(text.split("\n", -1)));
+    lines.remove(lines.size() - 1);
+    return lines;
   }
 
   private static @Nullable JournalFile of(Path path) {

@@ -1,19 +1,21 @@
 package dev.muster.audit;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Looks through the files of a journal, while it is written. Bounded; goes on where it stopped. */
+/**
+ * A search of one node's log files, which may run during writes. It stops at a size limit and
+ * returns the position to continue from.
+ */
 final class JournalSearch {
   private final Wish wish;
-  private final Filter.Matcher matcher;
+  private final Predicate<String> matcher;
   private final List<String> found = new ArrayList<>();
   private @Nullable Place reached;
   private long foundChars;
@@ -38,8 +40,7 @@ final class JournalSearch {
       if (lookedChars >= AuditLimits.SEARCH_BYTES_MAX) {
         return new Found(found, reached);
       }
-      List<String> lines = lines(files.get(at).path());
-      for (String line : lines) {
+      for (String line : lines(files.get(at))) {
         if (!look(line)) {
           return new Found(found, reached);
         }
@@ -60,27 +61,20 @@ final class JournalSearch {
             : newest >= beyond.atMillis());
   }
 
-  /** In the order that is wished for; the last one may be under way, and is left for later. */
-  private List<String> lines(Path file) throws IOException {
-    String text;
+  /** Reads a file's lines in the query's order. A file that retention has deleted has none. */
+  private List<String> lines(JournalFile file) throws IOException {
     try {
-      text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-    } catch (NoSuchFileException forgotten) {
+      List<String> lines = file.lines();
+      if (wish.newestFirst()) {
+        Collections.reverse(lines);
+      }
+      return lines;
+    } catch (NoSuchFileException deleted) {
       return List.of();
     }
-    List<String> lines = new ArrayList<>();
-    int start = 0;
-    for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
-      lines.add(text.substring(start, end));
-      start = end + 1;
-    }
-    if (wish.newestFirst()) {
-      Collections.reverse(lines);
-    }
-    return lines;
   }
 
-  /** False: this is enough. */
+  /** Examines a line. Returns false if the line matches but the result is full. */
   private boolean look(String line) {
     Place place = Line.place(line);
     if (place == null || !wish.isBeyond(place)) {
@@ -89,7 +83,7 @@ final class JournalSearch {
     long atMillis = place.atMillis();
     if (atMillis >= wish.filter().sinceMillis()
         && atMillis <= wish.filter().untilMillis()
-        && matcher.matches(line)) {
+        && matcher.test(line)) {
       if (found.size() == wish.max() || foundChars >= AuditLimits.ANSWER_CHARS_MAX) {
         return false;
       }

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Adds lines to the files of a journal, each with the hash of the one before. */
+/** Appends hash-chained records to the log's files, rotates the files and applies retention. */
 final class JournalWriter {
   private static final Logger LOG = Logger.getLogger(JournalWriter.class);
 
@@ -29,13 +29,13 @@ final class JournalWriter {
   private Place last;
   private String lastHash;
 
-  /** The newest record that the cluster remembers; 0 if that is not known. */
+  /** The number of the checkpointed record, or 0 if it is not known yet. */
   private volatile long remembered;
 
-  /** The newest record that outlives a power failure. */
+  /** The newest record that is fsynced. */
   private volatile Head forced;
 
-  /** Goes on where the journal ended. */
+  /** Opens the log for appending after its last complete record. */
   JournalWriter(Path directory, String node, Journal.Retention retention, LongSupplier clock)
       throws IOException {
     this.directory = directory;
@@ -60,16 +60,12 @@ final class JournalWriter {
     return forced;
   }
 
-  /** The newest record; number 0 if there is none yet. */
+  /** Returns the newest record, whose number is 0 if the log is empty. */
   synchronized Head newest() {
     return new Head(last.number(), lastHash);
   }
 
-  /**
-   * A journal at one moment.
-   *
-   * @param newest the last record of the last file then; number 0 if there is none yet
-   */
+  /** The files and the newest record at one moment. */
   record Extent(List<JournalFile> files, Head newest) {}
 
   synchronized Extent extent() throws IOException {
@@ -80,9 +76,9 @@ final class JournalWriter {
     remembered = number;
   }
 
-  /** Writes all of them or none, and returns their lines, with those that it adds itself. */
+  /** Writes all entries or none. Returns their lines, including any record of deleted files. */
   synchronized List<String> write(List<Attempt> attempts) throws IOException {
-    long atMillis = Math.max(last.atMillis(), clock.getAsLong()); // the clock may go back
+    long atMillis = Math.max(last.atMillis(), clock.getAsLong()); // The clock can go backwards.
     long next = last.number() + 1;
     FileChannel file = channel;
     List<JournalFile> outlived = List.of();
@@ -123,7 +119,7 @@ final class JournalWriter {
         file.write(bytes, fileBytes + bytes.position());
       }
     } catch (IOException failed) {
-      file.truncate(fileBytes); // no half of a line stays before the next one
+      file.truncate(fileBytes); // Removes the partial line.
       throw failed;
     }
     fileBytes += bytes.position();
@@ -141,19 +137,17 @@ final class JournalWriter {
         FileChannel.open(file.path(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     channel = begun;
     try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-      names.force(true); // else a power failure takes the file, whatever of it was forced
+      names.force(true); // Without this, a power failure can lose even a file that was fsynced.
     }
     fileBytes = 0;
     fileSinceMillis = file.sinceMillis();
     return begun;
   }
 
-  // ---- forgetting
-
-  /** How many files, the oldest first, had their time, or have no room beside those after them. */
+  /** Counts the oldest files that exceed the retention time or size. */
   private int outlived(List<JournalFile> files, long nowMillis) throws IOException {
     long bytes = 0;
-    long endMillis = nowMillis; // of a file: where the next one begins
+    long endMillis = nowMillis; // A file ends where the next one starts.
     for (int i = files.size() - 1; i >= 0; i--) {
       bytes += Files.size(files.get(i).path());
       if (bytes > retention.bytes() || endMillis < nowMillis - retention.time().toMillis()) {
@@ -165,8 +159,8 @@ final class JournalWriter {
   }
 
   /**
-   * How many files, the oldest first, are older than what the cluster remembers. That stays: who
-   * removes all could else say that it was forgotten.
+   * Counts the files before the one with the checkpointed record. That file is never deleted, so
+   * that an attacker cannot pass off the removal of the whole log as retention.
    */
   private int beforeRemembered(List<JournalFile> files) {
     int before = 0;
@@ -176,7 +170,7 @@ final class JournalWriter {
     return before;
   }
 
-  /** Recorded first: else nobody could tell it from a file that somebody took away. */
+  /** Returns the entry written before a deletion, which distinguishes retention from tampering. */
   private static Attempt forgetting(long before) {
     return Attempt.byNode(Line.FORGET, Map.of(Line.BEFORE, Long.toString(before)));
   }
@@ -187,12 +181,12 @@ final class JournalWriter {
       for (JournalFile file : files) {
         Files.deleteIfExists(file.path());
       }
-    } catch (IOException failed) { // tried again with the next file
+    } catch (IOException failed) { // The next rotation tries again.
       LOG.warnf(failed, "Cannot delete old audit log files in %s", directory);
     }
   }
 
-  /** Sees to it that what was written outlives a power failure. Others can write meanwhile. */
+  /** Fsyncs the current file without blocking writers. */
   void force() throws IOException {
     FileChannel file;
     Head newest;
@@ -206,7 +200,7 @@ final class JournalWriter {
     try {
       file.force(false);
     } catch (ClosedChannelException over) {
-      return; // it was forced before it was closed; the next time tells how far
+      return; // Rotation fsynced and closed the file. The next call updates the position.
     }
     forced = newest;
   }

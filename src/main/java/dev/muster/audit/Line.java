@@ -20,29 +20,25 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as a line of JSON. Each has, as {@code previous}, the SHA-256 of the line before it:
+ * Encodes an audit record as one line of JSON. The field {@code previous} holds the SHA-256 hash of
+ * the preceding line.
  *
- * <pre>
- * {"node":"n1","number":7,"at":"2026-12-19T08:00:00.000Z","who":"ci", ... ,"previous":"5f2c..."}
- * </pre>
+ * <pre> {"node":"n1","number":7,"at":"2026-12-19T08:00:00.000Z","who":"ci", ...
+ * ,"previous":"5f2c..."} </pre>
  */
 final class Line {
-  static final String WHO = "who";
-  static final String KIND = "kind";
-  static final String AUTHOR = "author";
-  static final String FROM = "from";
-  static final String ACTION = "action";
-  static final String SUBJECT = "subject";
-  static final String OUTCOME = "outcome";
 
-  /** The action of a journal that deletes its oldest records, and the fact that tells which. */
+  /**
+   * The action recorded when retention deletes files. Its fact {@code before} is the first retained
+   * record.
+   */
   static final String FORGET = "audit.forget";
 
   static final String BEFORE = "before";
 
   private static final JsonFactory JSON = new JsonFactory();
 
-  /** Always with milliseconds, so that times are as long as each other. */
+  /** Always includes milliseconds, so that all timestamps have the same length. */
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX").withZone(ZoneOffset.UTC);
 
@@ -55,9 +51,9 @@ final class Line {
   private Line() {}
 
   /**
-   * Writes a record, without the end of the line.
+   * Encodes a record, without a newline.
    *
-   * @param previous the {@link #hash} of the line before; empty for the first one
+   * @param previous the {@link #hash} of the preceding line, or empty for the first record
    */
   static String write(Place place, Attempt attempt, String previous) {
     StringWriter text = new StringWriter(512);
@@ -66,13 +62,13 @@ final class Line {
       json.writeStringField("node", place.node());
       json.writeNumberField("number", place.number());
       json.writeStringField("at", TIME.format(Instant.ofEpochMilli(place.atMillis())));
-      writeIfAny(json, WHO, attempt.who());
-      writeIfAny(json, KIND, attempt.kind());
-      writeIfAny(json, AUTHOR, attempt.author());
-      writeIfAny(json, FROM, attempt.from());
-      json.writeStringField(ACTION, attempt.action());
-      json.writeStringField(SUBJECT, attempt.subject());
-      json.writeStringField(OUTCOME, attempt.outcome().text());
+      writeIfAny(json, Filter.WHO, attempt.who());
+      writeIfAny(json, Filter.KIND, attempt.kind());
+      writeIfAny(json, Filter.AUTHOR, attempt.author());
+      writeIfAny(json, Filter.FROM, attempt.from());
+      json.writeStringField(Filter.ACTION, attempt.action());
+      json.writeStringField(Filter.SUBJECT, attempt.subject());
+      json.writeStringField(Filter.OUTCOME, attempt.outcome().text());
       writeIfAny(json, "code", attempt.code());
       if (attempt.revision() > 0) {
         json.writeNumberField("revision", attempt.revision());
@@ -85,7 +81,7 @@ final class Line {
       json.writeEndObject();
       json.writeStringField("previous", previous);
       json.writeEndObject();
-    } catch (IOException impossible) { // in memory
+    } catch (IOException impossible) { // A StringWriter does not fail.
       throw new UncheckedIOException(impossible);
     }
     return text.toString();
@@ -98,7 +94,7 @@ final class Line {
     }
   }
 
-  /** Where a line is; null if it is none that {@link #write} wrote. */
+  /** Parses a line's position, or returns null if the line is not a record. */
   static @Nullable Place place(String line) {
     Matcher head = PLACE.matcher(line);
     if (!head.lookingAt()) {
@@ -114,18 +110,18 @@ final class Line {
     }
   }
 
-  /** The first record that is kept, if this one tells that those before are forgotten; else 0. */
+  /** Returns the first retained record if the line records a deletion, otherwise 0. */
   static long keptFrom(String line) {
-    if (!line.contains(fieldBeginning(ACTION, FORGET))) {
-      return 0; // quickly: so it is nearly always
+    if (!line.contains(fieldBeginning(Filter.ACTION, FORGET))) {
+      return 0; // This check avoids the regular expression for almost all lines.
     }
     Matcher kept = KEPT_FROM.matcher(line);
     return kept.find() ? Long.parseLong(kept.group(1)) : 0;
   }
 
   /**
-   * How a field begins that has this value, or one that begins so. Within a text no quote stands
-   * without a backslash before it: a line that has this has the field.
+   * Returns the encoded start of a field whose value begins with this text. Quotes within JSON
+   * strings are escaped, so the result cannot match inside another field's value.
    */
   static String fieldBeginning(String name, String value) {
     return "\"" + name + "\":\"" + new String(JsonStringEncoder.getInstance().quoteAsString(value));
@@ -136,7 +132,7 @@ final class Line {
       MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
       return HexFormat.of().formatHex(sha256.digest(line.getBytes(StandardCharsets.UTF_8)));
     } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException(missing); // every JDK has it
+      throw new IllegalStateException(missing); // Every Java platform supports SHA-256.
     }
   }
 }

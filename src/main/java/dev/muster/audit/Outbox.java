@@ -20,16 +20,17 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * What the cluster has done by itself and no journal has yet. An act comes here in the transaction
- * that is the act, and goes when the journal of the node that leads has it for good: whatever
- * happens to a leader in between, the next one writes what is left. Both may have written the same
- * then; its revision tells so.
+ * A transactional outbox for operations that the cluster performs without a caller. An event is
+ * added in the operation's transaction, and deleted once the leader has fsynced it to its audit
+ * log.
+ *
+ * <p>Delivery is at least once: after a change of leader, both leaders may have written an event.
+ * The duplicates have the same revision.
  */
 public final class Outbox implements LeaderTask {
-  /** Written and deleted together. */
   static final int ACTS_AT_ONCE_MAX = 100;
 
-  /** After which a journal that refused something is asked again; later and later. */
+  /** The delay after the first failure. It doubles with each further failure. */
   static final long RETRY_MILLIS = 2_000;
 
   private static final long RETRY_MILLIS_MAX = 60_000;
@@ -42,34 +43,37 @@ public final class Outbox implements LeaderTask {
   private final ReplicatedStore store;
   private final Function<List<Attempt>, CompletableFuture<Void>> journal;
 
-  /** Guarded by this, as all below: answers come on other threads. */
+  /**
+   * This field and the following ones are guarded by this, because futures complete on other
+   * threads.
+   */
   private LeaderTerm leaderTerm = new LeaderTerm(0);
 
   private long tenureMillis;
   private long nextMillis;
   private long retryMillis = RETRY_MILLIS;
 
-  /** The newest act that is written, in this tenure: it may be that it only cannot be deleted. */
+  /** The newest event written in this term. It is not written again if only its deletion failed. */
   private String written = "";
 
   /**
-   * @param journal writes all of them or none; ends well when they outlive a power failure
+   * Creates the task. The function must write all entries or none, and complete once they are
+   * fsynced.
    */
   public Outbox(ReplicatedStore store, Function<List<Attempt>, CompletableFuture<Void>> journal) {
     this.store = store;
     this.journal = journal;
   }
 
-  // ---- putting in
-
-  /**
-   * What has the audit trail tell that an act is done; to be part of the transaction that it is.
-   */
+  /** Returns the changes that record a completed operation. Add them to its transaction. */
   public static List<Change> done(Act act) {
     return put(act, Outcome.DONE);
   }
 
-  /** The same of an act that is given up; to be part of the transaction that does so. */
+  /**
+   * Returns the changes that record a failed operation. Add them to the transaction that abandons
+   * it.
+   */
   public static List<Change> failed(Act act) {
     return put(act, Outcome.FAILED);
   }
@@ -84,8 +88,6 @@ public final class Outbox implements LeaderTask {
             Life.persistent(),
             true));
   }
-
-  // ---- taking out
 
   @Override
   public synchronized void begin(LeaderTerm newTenure) {
@@ -105,12 +107,13 @@ public final class Outbox implements LeaderTask {
     if (acts == null || acts.children().isEmpty() || tenureMillis < nextMillis) {
       return;
     }
-    nextMillis = Long.MAX_VALUE; // until it is known what came of these
+    nextMillis = Long.MAX_VALUE; // Only one batch is in flight.
     LeaderTerm under = leaderTerm;
     List<String> names = acts.children().keySet().stream().limit(ACTS_AT_ONCE_MAX).toList();
     boolean isFull = acts.children().size() > AuditLimits.OUTBOX_ACTS_MAX;
     var unused =
-        CompletableFuture.completedFuture(acts) // so that whatever is thrown is tried again
+        CompletableFuture.completedFuture(
+                acts) // Starting from a completed future turns any exception into a retry.
             .thenCompose(all -> write(all, names))
             .thenApply(
                 done -> {
@@ -151,7 +154,10 @@ public final class Outbox implements LeaderTask {
         facts);
   }
 
-  /** They stay if there is room for more; else one act tells how many are missing. */
+  /**
+   * Handles a failed write. Rethrows the failure to retry the batch or, if the outbox is full,
+   * replaces the batch with one event that counts it.
+   */
   private static List<Change> giveUp(int count, boolean isFull, Throwable refused) {
     if (!isFull) {
       throw new CompletionException(refused);
@@ -175,7 +181,6 @@ public final class Outbox implements LeaderTask {
   private synchronized void settled(LeaderTerm under, boolean isDone) {
     if (under.equals(leaderTerm)) {
       nextMillis = isDone ? 0 : tenureMillis + retryMillis;
-      // Some of it may be in the journal, and is written there once more.
       retryMillis = isDone ? RETRY_MILLIS : Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
     }
   }

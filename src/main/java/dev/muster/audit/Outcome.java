@@ -1,31 +1,19 @@
 package dev.muster.audit;
 
 import java.util.Locale;
-import java.util.Optional;
 
-/** What came of an attempt. */
+/** The outcome of an audited action. The names are stored and must not change. */
 public enum Outcome {
-  /** It happened. */
   DONE,
-  /** Whoever tried it may not, or did not prove who they are. Nothing happened. */
+  /** The caller was not authenticated or not authorized. Nothing changed. */
   REFUSED,
-  /** It was not possible. Nothing happened. */
+  /** The action failed for another reason. Nothing changed. */
   FAILED,
-  /** Nobody answered in time: it may have happened, or not. */
+  /** The request timed out, and may or may not have been applied. */
   UNKNOWN;
 
-  /** As the API and the journal write it. */
+  /** Returns the name used in the API and the log files. */
   public String text() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  /** The one of this text. */
-  public static Optional<Outcome> of(String text) {
-    for (Outcome outcome : values()) {
-      if (outcome.text().equals(text)) {
-        return Optional.of(outcome);
-      }
-    }
-    return Optional.empty();
   }
 }

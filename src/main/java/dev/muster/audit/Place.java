@@ -2,7 +2,7 @@ package dev.muster.audit;
 
 import java.util.Comparator;
 
-/** Where a record is among those of all nodes, in the order of time. */
+/** The position of a record among those of all nodes, ordered by time. */
 public record Place(long atMillis, String node, long number) implements Comparable<Place> {
   private static final Comparator<Place> ORDER =
       Comparator.comparingLong(Place::atMillis)

@@ -4,15 +4,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Bounds how much is recorded of what was not done: whoever may do nothing could fill the trail
- * with it, and have it forget what others did.
+ * Limits how many denied or failed requests are recorded per window. Without it, a client with no
+ * permissions could flood the log until retention deletes other records.
  */
 final class Undone {
   private final Map<String, Integer> byAddress = new HashMap<>();
   private int recorded;
   private int leftOut;
 
-  /** Whether one more from this address is recorded; else it is counted. */
+  /** Checks whether another failure from this address may be recorded, and counts it either way. */
   synchronized boolean admits(String address) {
     if (recorded >= AuditLimits.UNDONE_MAX
         || byAddress.getOrDefault(address, 0) >= AuditLimits.UNDONE_PER_ADDRESS_MAX) {
@@ -24,7 +24,7 @@ final class Undone {
     return true;
   }
 
-  /** Begins anew, and tells how many were left out since the last time. */
+  /** Starts a new window, and returns how many failures the last one suppressed. */
   synchronized int next() {
     int count = leftOut;
     recorded = 0;

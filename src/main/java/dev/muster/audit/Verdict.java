@@ -5,11 +5,11 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * Whether a journal is as it was written.
+ * The result of verifying one node's log.
  *
- * @param first the number of the oldest record; 0 if there is none
- * @param last the number of the newest
- * @param fault what is wrong; empty if nothing is
+ * @param first the number of the oldest record, or 0 if the log is empty
+ * @param last the number of the newest record
+ * @param fault a description of the first fault, or empty if the log is intact
  */
 public record Verdict(long first, long last, String fault) {
   void write(DataOutputStream out) throws IOException {

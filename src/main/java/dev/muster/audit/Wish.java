@@ -6,11 +6,10 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is asked of a node's journal.
+ * A search of one node's log.
  *
- * @param newestFirst or the oldest
- * @param beyond the place that they follow in that order; null for the first ones
- * @param max how many
+ * @param beyond the position to continue after, in the order of the search, or null to start at the
+ *     beginning
  */
 public record Wish(Filter filter, boolean newestFirst, @Nullable Place beyond, int max) {
   boolean isBeyond(Place place) {

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
-/** The script that the documentation gives to auditors. */
+/** The verification script from {@code docs/audit.md}. */
 public final class AuditorsScript {
   private AuditorsScript() {}
 
-  /** What it says of the lines of an export; the test is skipped where there is no Python. */
+  /** Runs the script on an export and returns its output. Skips the test if Python is missing. */
   public static String run(Path folder, List<String> lines) throws Exception {
     String page = Files.readString(Path.of("docs", "audit.md"));
     int start = page.indexOf("```python\n") + "```python\n".length();
@@ -28,7 +28,7 @@ public final class AuditorsScript {
               .redirectErrorStream(true)
               .start();
     } catch (IOException missing) {
-      return Assumptions.abort("there is no python3: " + missing.getMessage());
+      return Assumptions.abort("python3 is not installed:" + missing.getMessage());
     }
     String told = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, python.waitFor(), told);

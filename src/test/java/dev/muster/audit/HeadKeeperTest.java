@@ -72,7 +72,7 @@ class HeadKeeperTest {
       keep(journal);
       String told = lines(journal).get(1);
       assertTrue(told.contains("\"audit.break\""), told);
-      // Nobody can take that away in turn.
+      // The break record is itself checkpointed, so it cannot be removed unnoticed.
       assertEquals(new Head(2, Line.hash(told)), Head.of(store.local(), "n1"));
       record(journal, "next");
       keep(journal);

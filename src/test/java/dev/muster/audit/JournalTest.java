@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JournalTest {
   private static final Journal.Retention ALL = new Journal.Retention(Duration.ofDays(9), 1 << 30);
 
-  /** As in the server, unless somebody wants them there; kept, or it would forget its level. */
+  /** Held in a field, because the logger would lose its level if it were garbage-collected. */
   private static final Logger RECORDS = Logger.getLogger("muster.audit");
 
   @TempDir private Path directory;
@@ -130,7 +130,7 @@ class JournalTest {
     }
     Path file = JournalFile.list(directory).get(0).path();
     Files.writeString(file, "{\"node\":\"n1\",\"num", StandardOpenOption.APPEND);
-    clock.addAndGet(-60_000); // the clock was put back
+    clock.addAndGet(-60_000); // The clock goes backwards.
     try (Journal journal = open(ALL)) {
       record(journal, attempt("b", "", Outcome.DONE));
       List<String> lines = all(journal, Filter.ALL);
@@ -163,7 +163,7 @@ class JournalTest {
       assertEquals("", journal.check(journal.head()).fault());
       assertEquals(
           "Record 1 is missing, although the cluster checkpointed it.",
-          journal.check(new Head(1, "not forgotten by the journal itself")).fault());
+          journal.check(new Head(1, "hash of a deleted record")).fault());
       Files.delete(JournalFile.list(directory).get(0).path());
       long first = JournalFile.list(directory).get(0).first();
       assertEquals("The records before " + first + " are missing.", journal.check(null).fault());
@@ -176,7 +176,9 @@ class JournalTest {
       CompletableFuture<Void> written =
           CompletableFuture.runAsync(
               () -> {
-                for (int i = 0; i < 300; i++) { // each begins a file, and ends the oldest one
+                for (int i = 0;
+                    i < 300;
+                    i++) { // Each iteration starts a new file and deletes the oldest.
                   journal.record(attempt("a", "", Outcome.DONE)).join();
                   journal.force();
                   journal.remembered(journal.head());
@@ -207,7 +209,8 @@ class JournalTest {
 
   @Test
   void whoRecordsDoesNotWaitForTheDisk() throws Exception {
-    CompletableFuture<Long> disk = new CompletableFuture<>(); // the writer asks for the time first
+    CompletableFuture<Long> disk =
+        new CompletableFuture<>(); // Blocks the writer, which reads the clock first.
     int total = 2 * AuditLimits.WAITING_MAX + 1;
     try (Journal journal = Journal.open(directory, "n1", ALL, disk::join)) {
       List<CompletableFuture<Void>> written =
@@ -230,7 +233,7 @@ class JournalTest {
   @Test
   void whatCannotBeWrittenIsCountedAndHoldsUpNobody() throws Exception {
     try (Journal journal = open(ALL)) {
-      Files.delete(directory); // as good as a full disk
+      Files.delete(directory); // Simulates a full disk.
       record(journal, attempt("a", "", Outcome.DONE));
       record(journal, attempt("b", "", Outcome.DONE));
       Files.createDirectory(directory);
@@ -250,12 +253,12 @@ class JournalTest {
     assertThrows(ExecutionException.class, () -> journal.keep(some).get(60, TimeUnit.SECONDS));
     Files.createDirectory(directory);
     journal.keep(some).get(60, TimeUnit.SECONDS);
-    assertEquals(2, journal.head().number(), "and nothing counts as lost");
+    assertEquals(2, journal.head().number(), "the failed write is not counted as lost");
     journal.close();
     assertThrows(ExecutionException.class, () -> journal.keep(some).get(60, TimeUnit.SECONDS));
   }
 
-  /** A file's worth. */
+  /** Writes about one file of records. */
   private static void fill(Journal journal, String message) throws Exception {
     List<CompletableFuture<Void>> written =
         IntStream.range(0, AuditLimits.FILE_BYTES_MAX / 1_200)
@@ -365,14 +368,14 @@ class JournalTest {
     switch (how) {
       case "changed" -> lines.set(3, lines.get(3).replace("10.0.0.7", "10.0.0.8"));
       case "removed" -> lines.remove(3);
-      case "renamed" -> { // the fifth takes the place of the fourth
+      case "renamed" -> { // The fifth record replaces the fourth.
         lines.set(3, lines.get(4).replace("\"number\":5", "\"number\":4"));
         lines.set(3, lines.get(3).replaceAll("\"previous\":.*", previous(lines.get(2))));
       }
       case "reordered" -> Collections.swap(lines, 3, 4);
       case "garbled" -> lines.set(3, "{}");
       case "cut" -> lines.remove(5);
-      case "forged" -> { // all hashes are right
+      case "forged" -> { // All hashes are consistent.
         lines.set(4, lines.get(4).replace("10.0.0.7", "10.0.0.8"));
         lines.set(5, lines.get(5).replaceAll("\"previous\":.*", previous(lines.get(4))));
       }
@@ -447,7 +450,7 @@ class JournalTest {
     return "\"previous\":\"" + Line.hash(line) + "\"}";
   }
 
-  /** What is below where the other node has looked has to wait: that one may have some between. */
+  /** A page must end where a node stopped searching, because that node may have more records. */
   @Test
   void pagesOfSeveralNodesLeaveNothingOut() throws Exception {
     List<String> ones = lines("n1", 1, 2, 3, 4, 5, 6);

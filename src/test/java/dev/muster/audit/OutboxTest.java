@@ -42,7 +42,7 @@ class OutboxTest {
 
   private CompletableFuture<Void> write(List<Attempt> attempts) {
     if (isRefused) {
-      return CompletableFuture.failedFuture(new IOException("no room"));
+      return CompletableFuture.failedFuture(new IOException("disk full"));
     }
     written.addAll(attempts);
     return CompletableFuture.completedFuture(null);
@@ -52,7 +52,7 @@ class OutboxTest {
     return ((Reply.Done) store.submit(command).join()).revision();
   }
 
-  /** Does something, and has it told. */
+  /** Commits an event to the outbox, and returns its revision. */
   private long act(String subject) {
     Act act = new Act("rollout.step", subject, "", "", "", Map.of("percent", "5"));
     return submit(new Command.Transact(List.of(), Outbox.done(act)));
@@ -116,14 +116,14 @@ class OutboxTest {
     assertEquals(0, waiting());
   }
 
-  /** A leader that was replaced does not know yet. */
+  /** The former leader does not know yet that it was replaced. */
   @Test
   void whatIsToldTwiceHasTheSameRevision() {
     Outbox former = leader();
     act("a");
     Outbox next = leader();
     former.tick(0);
-    assertEquals(1, waiting(), "it deletes nothing any more");
+    assertEquals(1, waiting(), "a deposed leader cannot delete events");
     next.tick(0);
     assertEquals(0, waiting());
     assertEquals(2, written.size());
@@ -153,7 +153,10 @@ class OutboxTest {
     }
     leader.tick(0);
     int missing = Outbox.ACTS_AT_ONCE_MAX;
-    assertEquals(AuditLimits.OUTBOX_ACTS_MAX + 1 - missing + 1, waiting(), "and one that tells");
+    assertEquals(
+        AuditLimits.OUTBOX_ACTS_MAX + 1 - missing + 1,
+        waiting(),
+        "one audit.lose event replaces the dropped batch");
     leader.tick(1);
     isRefused = false;
     for (long tick = 1 + Outbox.RETRY_MILLIS; waiting() > 0; tick++) {

@@ -46,9 +46,11 @@ public class AuditService {
   /**
    * The integrity of one node's log, whose records are numbered from {@code first} to {@code last}.
    */
+  @Schema(name = "CheckedJournal")
   public record CheckedJournal(
       String node, long first, long last, boolean intact, @Nullable String fault) {}
 
+  @Schema(name = "CheckedJournals")
   public record CheckedJournals(List<CheckedJournal> nodes, Set<String> silentNodes) {}
 
   /** A forced operation or access change, recorded in the same revision as the change. */

@@ -54,7 +54,7 @@ public class BlockingQueries {
   }
 
   /**
-   * Polls for a tracked subscriber: reports the version sent, and always leaves the subscription.
+   * Polls for a tracked subscriber: reports the version sent, and always closes the subscription.
    */
   public <T> Uni<Versioned<T>> poll(
       Call call,
@@ -82,7 +82,7 @@ public class BlockingQueries {
                 });
   }
 
-  /** Returns a state that is as fresh as the options require. */
+  /** Returns a state that satisfies the options' consistency and minimum revision. */
   public Uni<State> state(Call call, ReadOptions options) {
     if (!options.linearizable()) {
       // Deferred, or a wait that follows would retain this state through its upstream.

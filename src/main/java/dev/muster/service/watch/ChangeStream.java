@@ -53,7 +53,7 @@ public final class ChangeStream {
     return this;
   }
 
-  /** Reports progress to a subscription, which is left when the stream ends or fails to open. */
+  /** Reports progress to a subscription, which is closed when the stream ends or fails to open. */
   public ChangeStream trackedBy(Subscription tracked) {
     subscription = tracked;
     return this;

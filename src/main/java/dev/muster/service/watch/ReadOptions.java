@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * How fresh a read must be, and whether it waits for a change.
+ * The consistency of a read, and whether it waits for a change.
  *
  * @param minRevision the newest revision that the caller has seen on any node
  * @param known the versions that the caller already has

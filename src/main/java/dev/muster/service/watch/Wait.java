@@ -64,7 +64,10 @@ public abstract class Wait<T> {
     return ticket;
   }
 
-  /** Waits for slightly less than the timeout, so that polls that start together end apart. */
+  /**
+   * Starts waiting. The timeout is shortened by a random jitter, so that polls that start together
+   * do not end together.
+   */
   public final Uni<T> start(Duration timeout) {
     return Uni.createFrom()
         .completionStage(

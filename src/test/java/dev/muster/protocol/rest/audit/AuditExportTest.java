@@ -39,10 +39,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What ends an export before all is sent, on a server with nothing else. */
+/** Tests exports that end early, on a bare Vert.x server. */
 @Timeout(300)
 class AuditExportTest {
-  /** More than are sent at once. */
+  /** One more than a batch. */
   private static final int RECORDS = RequestLimits.PAGE_ITEMS_MAX + 1;
 
   private final Vertx vertx = Vertx.vertx();
@@ -93,9 +93,9 @@ class AuditExportTest {
   }
 
   /**
-   * Begins an export.
+   * Starts an export.
    *
-   * @param again as a request is looked at again
+   * @param again runs whenever the request is authenticated
    */
   private Socket export(Filter filter, Runnable again) throws Exception {
     Router router = Router.router(vertx);
@@ -141,7 +141,7 @@ class AuditExportTest {
             Filter.ALL,
             () -> {
               if (asked.get() > 0) {
-                throw new MusterException(ErrorCode.INVALID_TOKEN, "it was deleted");
+                throw new MusterException(ErrorCode.INVALID_TOKEN, "The token was deleted.");
               }
             })) {
       String told = read(socket);
@@ -156,7 +156,7 @@ class AuditExportTest {
     Filter nothing = new Filter(0, 0, Map.of());
     Socket socket = export(nothing, () -> {});
     try {
-      Http.await("the first node is asked", () -> asked.get() == 1);
+      Http.await("the first node is queried", () -> asked.get() == 1);
     } finally {
       socket.close();
     }

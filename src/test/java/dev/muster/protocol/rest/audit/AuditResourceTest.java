@@ -52,9 +52,10 @@ class AuditResourceTest {
   @BeforeEach
   void createNamespace() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the first token is there", () -> Files.exists(file));
+    Http.await("the admin token file exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await("it counts", () -> as(admin).get(API + "/access/me").statusCode() == 200);
+    Http.await(
+        "the admin token is accepted", () -> as(admin).get(API + "/access/me").statusCode() == 200);
     namespace = "audited-" + NAMES.incrementAndGet() + "-" + System.nanoTime();
     as(admin).put(API + "/namespaces/" + namespace).then().statusCode(201);
   }
@@ -75,7 +76,7 @@ class AuditResourceTest {
     return "namespaces/" + namespace + "/configs/" + name;
   }
 
-  /** What there is of this namespace, the newest first. */
+  /** Lists this namespace's records, newest first. */
   private ValidatableResponse records(String... filter) {
     RequestSpecification request =
         as(admin).queryParam("subject", "namespaces/" + namespace).queryParam("limit", 1_000);
@@ -173,13 +174,14 @@ class AuditResourceTest {
         .body("records[0].facts.holders", equalTo("dns:a.shop; group:devs"));
 
     String user = "access/users/" + name;
-    for (String password : List.of("new", "same")) { // it is drawn for who has none
+    for (String password :
+        List.of("new", "same")) { // A password is generated only for a user that has none.
       as(admin).contentType(ContentType.JSON).body("{\"roles\":[]}").put(API + "/" + user);
       last(user).body("records[0].facts.password", equalTo(password));
     }
   }
 
-  /** The limits of a role are those of what tells of it, too. */
+  /** A large role is accepted, and its audit facts are truncated. */
   @Test
   void tellsOfARoleWithMuchInIt() {
     String role = "access/roles/" + namespace + "-much";
@@ -326,7 +328,7 @@ class AuditResourceTest {
         .body("records[0].subject", equalTo(subject("paged/0")));
   }
 
-  /** It is done all the same. */
+  /** The write is applied even though the client disconnects. */
   @Test
   void whoHangsUpIsRecordedToo() throws IOException {
     try (Socket socket = Http.connect()) {
@@ -339,7 +341,7 @@ class AuditResourceTest {
               + "\r\nContent-Length: 1\r\n\r\na");
     }
     Http.await(
-        "it is recorded",
+        "the write is audited",
         () -> records("action", "config").extract().<List<Object>>path("records").size() == 1);
   }
 

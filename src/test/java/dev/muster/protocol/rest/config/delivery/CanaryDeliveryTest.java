@@ -115,7 +115,7 @@ class CanaryDeliveryTest extends EffectiveRequests {
     get("cart", "").body("properties[0].value", equalTo("3"));
 
     canary = nextChange("canary");
-    put("application.yml", "retries: 1"); // a layer that is newer than the canary
+    put("application.yml", "retries: 1"); // This layer is newer than the canary.
     assertEquals("retries=5\n", canary.join().body());
     assertEquals(
         canary.join().headers().firstValue("ETag"), other.join().headers().firstValue("ETag"));

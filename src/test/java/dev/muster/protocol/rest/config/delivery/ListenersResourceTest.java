@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who follows configuration, whichever way; and which clients there are. */
+/** Tests the listings of configuration listeners and of clients. */
 @QuarkusTest
 class ListenersResourceTest extends WaitingRequests {
   private String namespace;
@@ -72,7 +72,7 @@ class ListenersResourceTest extends WaitingRequests {
     return socket;
   }
 
-  /** As a client that reads now and then, and says what it has. */
+  /** Sends a conditional read that does not wait. */
   private void reads(String client, String item, long revision) {
     given()
         .header("If-None-Match", "\"" + revision + "\"")
@@ -105,7 +105,7 @@ class ListenersResourceTest extends WaitingRequests {
       Http.readUntil(item, "event: bookmark");
       Http.readUntil(all, "event: bookmark");
       awaitParked(5);
-      Http.await("the streams are told", () -> of("x/a").getInt("behind") == 0);
+      Http.await("the streams are up to date", () -> of("x/a").getInt("behind") == 0);
       listeners("/x/a")
           .statusCode(200)
           .body("item", equalTo("x/a"))
@@ -135,11 +135,11 @@ class ListenersResourceTest extends WaitingRequests {
       assertEquals(200, each.get(40, TimeUnit.SECONDS).statusCode());
     }
     JsonPath answered = of("x/a");
-    assertEquals(3, answered.getInt("behind"), "told is not confirmed");
+    assertEquals(3, answered.getInt("behind"), "a sent revision is not yet confirmed");
     assertEquals(written, answered.getLong("subscribers.find { it.client == 'item' }.told"));
     assertEquals(List.of(false), answered.getList("subscribers.connected.unique()"));
     reads("item", "x/a", written);
-    poll(body(known(namespace, "x/a", written))); // somebody else
+    poll(body(known(namespace, "x/a", written))); // An anonymous client counts as another listener.
     assertEquals(2, of("x/a").getInt("behind"));
     assertEquals(4, of("x/a").getInt("total"));
   }

@@ -29,7 +29,7 @@ class ReportsResourceTest extends WaitingRequests {
     Http.put(namespace, ITEM, "max: 1");
   }
 
-  /** The revision that a client is given. */
+  /** Reads the item as a client, and returns the revision that it received. */
   private int read(String client) {
     return Integer.parseInt(
         Http.getLater(Http.item(namespace, ITEM), "Muster-Client", client)
@@ -61,14 +61,14 @@ class ReportsResourceTest extends WaitingRequests {
     given().get(reports).then().body("reports", empty()).body("behind", equalTo(0));
     int first = read("cart");
     poll("web", 0);
-    Http.await("both are known", () -> clients("").equals(List.of("cart", "web")));
+    Http.await("both clients are listed", () -> clients("").equals(List.of("cart", "web")));
     given().header("Muster-Client", "cart").put(reports + "?revision=" + first);
 
     Http.put(namespace, ITEM, "max: 2");
     poll("web", first);
-    Http.await("one is behind", () -> clients("?behind=true").equals(List.of("cart")));
+    Http.await("one client is behind", () -> clients("?behind=true").equals(List.of("cart")));
     int second = read("nobody-else");
-    Http.await("another comes", () -> clients("").size() == 3);
+    Http.await("the third client is listed", () -> clients("").size() == 3);
     given().header("Muster-Client", "web").put(reports + "?failed=overload&revision=" + second);
     given()
         .get(reports)
@@ -91,7 +91,7 @@ class ReportsResourceTest extends WaitingRequests {
     assertEquals(List.of(), clients("?failed=true&revision=" + first));
   }
 
-  /** The number of the release, for example. */
+  /** A client might send the release number instead of the revision, for example. */
   @Test
   void whoReportsOnWhatTheItemNeverWasIsToldWhatItIs() {
     int given = read("cart");

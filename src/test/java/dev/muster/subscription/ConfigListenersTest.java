@@ -40,9 +40,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.pcollections.TreePMap;
 
-/** Two nodes that share a ledger; the first is asked. */
+/** Two nodes that share a store. Queries go to the first. */
 @Timeout(60)
-class ClusterListenersTest {
+class ConfigListenersTest {
   private static final String FOLDER = "/config/shop/";
 
   private final LocalStore store = new LocalStore();
@@ -58,7 +58,7 @@ class ClusterListenersTest {
 
     Member(MemoryPeers nodePeers) {
       registry =
-          new Subscribers(store, nodePeers.self(), ClusterListenersTest::revision, clock::get);
+          new Subscribers(store, nodePeers.self(), ConfigListenersTest::revision, clock::get);
       cluster = new ClusterSubscribers(store, nodePeers, registry, clock::get);
     }
 
@@ -82,7 +82,7 @@ class ClusterListenersTest {
     }
   }
 
-  /** What a poll for many follows. */
+  /** The targets of a batch poll. */
   private static final class Many implements Followed {
     private final String[] paths;
     private final long[] revisions;
@@ -149,7 +149,7 @@ class ClusterListenersTest {
     return new ClientIdentity(client, "10.0.0.1", "test");
   }
 
-  /** An item is what has data; others are folders. */
+  /** Treats nodes with data as items, and the others as folders. */
   private static long revision(State state, Path path) {
     Node node = state.tree().find(path);
     return node == null || node.data().length() == 0 ? 0 : node.stat().modifiedRevision();
@@ -246,9 +246,9 @@ class ClusterListenersTest {
     second.polls("late", item("a", three));
     first.polls("latest", Many.of(Map.of("a", three)));
     assertEquals(0, of("a").behind());
-    assertEquals(4, of("a").total(), "they are the same as before");
+    assertEquals(4, of("a").total(), "a new poll replaces the client's previous one");
     submit(new Change.Delete(Path.of(FOLDER + "a")));
-    assertEquals(2, of("a").behind(), "those who wait for it alone, and have not been told yet");
+    assertEquals(2, of("a").behind(), "single-item polls have not received the deletion yet");
   }
 
   @Test
@@ -262,7 +262,7 @@ class ClusterListenersTest {
     subscription.told(current);
     assertEquals(0, of("a").behind());
     subscription.leave();
-    assertEquals(0, of("a").total(), "it is gone");
+    assertEquals(0, of("a").total(), "a closed stream is removed");
   }
 
   @Test
@@ -294,12 +294,12 @@ class ClusterListenersTest {
   void pollsForManyTakeEachOthersPlace() {
     first.polled("a", Many.of(Map.of("a", 0L, "b", 0L)), 1);
     first.polled("a", Many.of(Map.of("a", 0L, "b", 0L, "c", 0L)), 1);
-    assertEquals(1, first.registry.listeners.size(), "it follows one more now");
+    assertEquals(1, first.registry.listeners.size(), "the larger batch replaces the previous one");
     ClientIdentity nobody = new ClientIdentity(null, "10.0.0.9", "curl");
     for (int i = 0; i < 3; i++) {
       first.registry.watchConfig(nobody, Kind.POLL, "", Many.of(Map.of("a", 0L)));
     }
-    assertEquals(4, first.registry.listeners.size(), "those without a name are counted");
+    assertEquals(4, first.registry.listeners.size(), "each anonymous poll has its own entry");
   }
 
   @Test
@@ -310,7 +310,7 @@ class ClusterListenersTest {
     }
     assertEquals(SubscriberLimits.LISTENERS_MAX, first.registry.listeners.size());
     RevisionView view =
-        new RevisionView(store.local(), ClusterListenersTest::revision, 1_000, "local");
+        new RevisionView(store.local(), ConfigListenersTest::revision, 1_000, "local");
     SubscriptionListing<ListenerStatus> found =
         ListenerScan.listeners(first.registry.listeners, view, FOLDER + "a", 100);
     assertEquals(SubscriberLimits.LISTENERS_MAX, found.total());
@@ -332,13 +332,11 @@ class ClusterListenersTest {
     assertEquals(2, first.registry.listeners.size());
     assertEquals(1, first.registry.listeners.untracked.count());
     first.polled("c0", large, 1);
-    assertEquals(2, first.registry.listeners.size(), "it has given its place back");
+    assertEquals(2, first.registry.listeners.size(), "the replaced poll released its items");
     Many shared = new Many(large.paths, large.revisions, 0);
     first.polled("d", shared, 1);
     assertEquals(3, first.registry.listeners.size());
   }
-
-  // ---- pages
 
   private ListenerCounts page(@Nullable Target after, int limit) throws Exception {
     return page("", after, limit);
@@ -365,7 +363,7 @@ class ClusterListenersTest {
     }
   }
 
-  /** Whoever follows what, in pages of whatever size: as if each were counted by itself. */
+  /** Compares pages of several sizes with counts computed independently from random listeners. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void pagesTellEachListenerOfEachItemOnce(long seed) throws Exception {
@@ -429,8 +427,6 @@ class ClusterListenersTest {
     assertEquals(Set.of(), page.silentNodes());
     assertEquals(1_000, pages("", 1_000).size());
   }
-
-  // ---- clients
 
   @Test
   void aClientIsShownWithAllThatItFollows() throws Exception {

@@ -32,9 +32,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.pcollections.TreePMap;
 
-/** Proofs on three nodes with real logs and sockets, in one process. */
+/** Runs drain checks on three nodes with real logs and sockets, in one process. */
 @Timeout(300)
-class RealClusterTest {
+class DrainCheckClusterTest {
   private static final Path SERVICE = Path.of("/services/shop/cart");
   private static final List<String> NAMES = List.of("n1", "n2", "n3");
 
@@ -94,7 +94,7 @@ class RealClusterTest {
     startThree();
     Member asked = members.get("n1");
     Await.until(
-        "all know where they began",
+        "every node has read its start revision",
         () -> {
           try {
             long since = write(asked);
@@ -126,7 +126,10 @@ class RealClusterTest {
     assertEquals(0, unproven(asked, since, revision, Set.of("n3")).unconfirmedTotal());
   }
 
-  /** What is said once no others are silent: who is held up for a moment is, too. */
+  /**
+   * Repeats an incomplete check until exactly these nodes are silent. A slow node can be silent
+   * briefly.
+   */
   private static Result unproven(Member asked, long since, long revision, Set<String> silent)
       throws Exception {
     AtomicReference<Result> last = new AtomicReference<>();
@@ -143,7 +146,7 @@ class RealClusterTest {
   private void startThree() throws Exception {
     LoopbackMembers.found(LoopbackMembers.three(directory).values(), this::start);
     Await.until(
-        "a leader is known to all, and all to each other",
+        "all nodes are connected and know the leader",
         () ->
             members.values().stream()
                 .allMatch(

@@ -29,9 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.pcollections.TreePMap;
 
-/** Three nodes that share a ledger; the first is asked. */
+/** Two nodes that share a store. Queries go to the first. */
 @Timeout(60)
-class ClusterSubscribersTest {
+class ServiceSubscribersTest {
   private static final Path SERVICE = Path.of("/services/shop/cart");
   private static final long LONG = 50_000;
 
@@ -70,7 +70,7 @@ class ClusterSubscribersTest {
     store.close();
   }
 
-  /** The next revision. */
+  /** Commits a change and returns its revision. */
   private long change() throws Exception {
     Reply reply =
         store
@@ -94,7 +94,7 @@ class ClusterSubscribersTest {
     return node.follow(SERVICE, identity, Kind.POLL, "", known);
   }
 
-  /** A poll from its beginning to its end. */
+  /** Runs a complete poll, including its response. */
   private void poll(Subscribers node, ClientIdentity identity, @Nullable Long known, long told) {
     Subscription subscription = poll(node, identity, known);
     subscription.told(told);
@@ -127,7 +127,7 @@ class ClusterSubscribersTest {
       each.told(drained);
       each.leave();
     }
-    assertEquals(List.of("a", "b"), names(now(drained)), "told is not confirmed");
+    assertEquals(List.of("a", "b"), names(now(drained)), "a sent revision is not yet confirmed");
     poll(first, named("a"), drained);
     assertFalse(proof.isDone());
     poll(second, named("b"), drained);
@@ -143,7 +143,7 @@ class ClusterSubscribersTest {
     Result result;
     do {
       result = prove(drained, 20).get(30, TimeUnit.SECONDS);
-    } while (!result.silentNodes().isEmpty()); // its answer came too late
+    } while (!result.silentNodes().isEmpty()); // Retries if a response missed the short timeout.
     assertFalse(result.isProven());
     assertEquals(List.of("hangs"), names(result));
     SubscriberStatus standing = result.unconfirmed().get(0);
@@ -151,10 +151,10 @@ class ClusterSubscribersTest {
     assertEquals(since, standing.confirmed());
     assertEquals(1, result.unconfirmedTotal());
 
-    hangs.leave(); // its process was killed, and the connection broke
+    hangs.leave(); // The client was killed, and its connection closed.
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS - 1);
     all.forEach(Subscribers::tick);
-    assertEquals(List.of("hangs"), names(now(drained)), "it may come back");
+    assertEquals(List.of("hangs"), names(now(drained)), "the client may reconnect");
     clock.incrementAndGet();
     all.forEach(Subscribers::tick);
     assertTrue(now(drained).isProven());
@@ -170,7 +170,8 @@ class ClusterSubscribersTest {
     assertFalse(proof.isDone());
     poll(second, named("a"), drained);
     assertTrue(proof.get(30, TimeUnit.SECONDS).isProven());
-    assertEquals(1, cluster.subscribers(SERVICE, 10).get().entries().size(), "it is listed once");
+    assertEquals(
+        1, cluster.subscribers(SERVICE, 10).get().entries().size(), "the client is listed once");
     assertEquals(1, cluster.subscribers(SERVICE, 10).get().total());
   }
 
@@ -179,7 +180,7 @@ class ClusterSubscribersTest {
     poll(first, named("a"), null, since);
     long drained = change();
     clock.incrementAndGet();
-    poll(second, named("a"), null, drained); // who knows whether the answer came through
+    poll(second, named("a"), null, drained); // The response may not have arrived.
     assertEquals(List.of("a"), names(now(drained)));
   }
 
@@ -188,7 +189,7 @@ class ClusterSubscribersTest {
     poll(first, named("a"), null, since);
     long drained = change();
     for (int i = 0; i < 3; i++) {
-      poll(first, named("a"), null, drained); // each may be asked as the last answer was lost
+      poll(first, named("a"), null, drained); // Each poll may be a retry after a lost response.
       assertEquals(-1, now(drained).unconfirmed().get(0).confirmed());
     }
     assertEquals(Confirmation.CONFIRMED, cluster.confirm(SERVICE, "a", drained).get());
@@ -201,9 +202,10 @@ class ClusterSubscribersTest {
     poll(first, named("new"), null, drained);
     assertTrue(now(drained).isProven());
     Subscription reading = poll(first, named("reading"), null);
-    assertEquals(List.of("reading"), names(now(drained)), "its answer may be made of an old state");
+    assertEquals(
+        List.of("reading"), names(now(drained)), "the response may come from an old state");
     reading.leave();
-    assertTrue(now(drained).isProven(), "it was told of nothing");
+    assertTrue(now(drained).isProven(), "the client was sent nothing");
   }
 
   @Test
@@ -235,7 +237,7 @@ class ClusterSubscribersTest {
     ClientIdentity one = new ClientIdentity(null, "10.0.0.9", begin + "1");
     ClientIdentity other = new ClientIdentity(null, "10.0.0.9", begin + "2");
     assertEquals(
-        one, new ClientIdentity(null, one.address(), one.agent()), "as another node reads it");
+        one, new ClientIdentity(null, one.address(), one.agent()), "shortening is idempotent");
     poll(first, one, since, since);
     long drained = change();
     poll(first, other, drained, drained);
@@ -257,11 +259,11 @@ class ClusterSubscribersTest {
     }
     assertEquals(3, now(drained).unconfirmedTotal());
     for (int i = 0; i < 5; i++) {
-      poll(first, nobody(), drained, drained); // one of them again and again
+      poll(first, nobody(), drained, drained); // The same client polls repeatedly.
       assertEquals(2, now(drained).unconfirmedTotal());
     }
-    poll(first, nobody(), drained); // it waits, so that the next is another
-    poll(first, nobody(), since); // its answer was lost
+    poll(first, nobody(), drained); // This poll stays open, so the next one is from another client.
+    poll(first, nobody(), since); // A retry after a lost response.
     assertEquals(2, now(drained).unconfirmedTotal());
     poll(first, nobody(), drained);
     assertEquals(1, now(drained).unconfirmedTotal());
@@ -284,7 +286,7 @@ class ClusterSubscribersTest {
     long drained = change();
     all.remove(second);
     second.close();
-    second = node("n2", secondPeers); // again
+    second = node("n2", secondPeers); // Restarts the node.
     Result result = now(drained);
     assertEquals(Set.of("n2"), result.silentNodes());
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
@@ -310,7 +312,7 @@ class ClusterSubscribersTest {
     assertEquals(List.of("null", "s"), names(now(drained)));
     assertEquals(Confirmation.CONFIRMED, cluster.confirm(SERVICE, "s", drained).get());
     assertEquals(Confirmation.UNKNOWN_CLIENT, cluster.confirm(SERVICE, "unknown", drained).get());
-    assertEquals(List.of("null"), names(now(drained)), "nobody can confirm for it");
+    assertEquals(List.of("null"), names(now(drained)), "an anonymous stream cannot confirm");
     anonymous.leave();
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
     all.forEach(Subscribers::tick);
@@ -323,7 +325,7 @@ class ClusterSubscribersTest {
     second.follow(SERVICE, named("there"), Kind.STREAM, "", null).told(since);
     assertEquals(
         Confirmation.FUTURE_REVISION, cluster.confirm(SERVICE, "here", Long.MAX_VALUE).get());
-    // A node that does not look itself passes it on.
+    // The receiving node must also reject the revision, in case the sender did not check it.
     peers
         .ask(
             "n2",
@@ -344,7 +346,7 @@ class ClusterSubscribersTest {
         new Command.Transact(
             List.of(), List.of(new Change.Put(Path.of("/y"), Bytes.EMPTY, TreePMap.empty()))));
     CompletableFuture<Confirmation> confirmed = cluster.confirm(SERVICE, "s", since + 1);
-    assertFalse(confirmed.isDone(), "it looks whether there is such a revision");
+    assertFalse(confirmed.isDone(), "the node waits for a linearizable read");
     store.catchUp();
     assertEquals(Confirmation.CONFIRMED, confirmed.get(30, TimeUnit.SECONDS));
     assertTrue(now(since + 1).isProven());
@@ -390,7 +392,7 @@ class ClusterSubscribersTest {
             .prove(new Claim(Path.of("/services/shop/other"), since, drained), 0, () -> false)
             .get()
             .isProven(),
-        "another path has room");
+        "another service is below its limit");
     subscriptions.get(subscriptions.size() - 1).leave();
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
     assertTrue(now(drained).isProven());
@@ -404,7 +406,7 @@ class ClusterSubscribersTest {
             new Command.Transact(
                 List.of(), List.of(new Change.Put(Path.of("/y"), Bytes.EMPTY, TreePMap.empty()))));
     CompletableFuture<Result> proof = prove(since + 1, LONG);
-    poll(first, named("late"), null, since); // told of what it still has
+    poll(first, named("late"), null, since); // The lagging node sends its old revision.
     store.catchUp();
     assertEquals(since + 1, ((Reply.Done) written.get()).revision());
     assertEquals(List.of("late"), names(now(since + 1)));
