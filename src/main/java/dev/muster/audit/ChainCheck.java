@@ -56,7 +56,7 @@ final class ChainCheck {
       } catch (
           NoSuchFileException
               forgotten) { // Retry with a new listing, which includes the file that records the
-                           // deletion.
+        // deletion.
         if (left == 1) {
           throw forgotten;
         }

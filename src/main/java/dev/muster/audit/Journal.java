@@ -125,7 +125,7 @@ public final class Journal implements AutoCloseable {
   public CompletableFuture<Void> keep(List<Attempt> attempts) {
     return CompletableFuture.completedFuture(
             attempts) // Starting from a completed future turns a rejection by a closed executor
-                      // into a failed future.
+        // into a failed future.
         .thenAcceptAsync(all -> insist(() -> log(writer.write(all))), thread)
         .thenRunAsync(() -> insist(writer::force), disk);
   }
