@@ -53,7 +53,11 @@ public final class HeartbeatRelay implements Heartbeats {
 
   private record Renewal(long session, long deadlineMillis, CompletableFuture<Void> result) {}
 
-  private record Confirmation(LeaderTerm term, long untilMillis) {}
+  private record Confirmation(LeaderTerm term, long untilMillis) {
+    boolean covers(@Nullable LeaderTerm current, long nowMillis) {
+      return term.equals(current) && nowMillis < untilMillis;
+    }
+  }
 
   private final ReplicatedStore store;
   private final Peers peers;
@@ -99,6 +103,9 @@ public final class HeartbeatRelay implements Heartbeats {
 
   @Override
   public CompletableFuture<Void> renew(Session session) {
+    if (renewLocally(session.id())) {
+      return CompletableFuture.completedFuture(null);
+    }
     long patience =
         Math.max(PATIENCE_MILLIS_MIN, Math.min(session.ttlMillis() / 3, PATIENCE_MILLIS_MAX));
     var renewal =
@@ -111,6 +118,15 @@ public final class HeartbeatRelay implements Heartbeats {
   public OptionalLong millisLeft(long session) {
     Session known = store.local().sessions().get(session);
     return known == null ? OptionalLong.empty() : expiry.millisLeft(known);
+  }
+
+  /** Renews without a batch or a thread switch if this node is the recently confirmed leader. */
+  private boolean renewLocally(long session) {
+    Confirmation last = confirmation;
+    return last != null
+        && expiry.heard(session)
+        && last.covers(expiry.leaderTerm(), clockMillis.getAsLong())
+        && last.term.isCurrent(store.local());
   }
 
   private void enqueue(List<Renewal> renewals) {

@@ -1,5 +1,6 @@
 package dev.muster.store.leader;
 
+import dev.muster.store.core.Session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -121,6 +122,28 @@ class HeartbeatRelayTest {
       successor.tick(TTL + 1 + LeaderTasks.TICK_MILLIS);
       assertEquals(1, n3.closes().size());
     }
+  }
+
+  @Test
+  void leaderAcknowledgesAtOnceOnlyWhileItIsConfirmed() {
+    Session session = log.local().sessions().get(1L);
+    renew(1);
+    network.deliver();
+    expiry.tick(TTL - 500);
+    now += HeartbeatRelay.CONFIRMATION_MILLIS - 1;
+    assertAcknowledged(leader.renew(session));
+    assertEquals(OptionalLong.of(TTL), leader.millisLeft(1));
+
+    now++;
+    assertFalse(leader.renew(session).isDone());
+  }
+
+  @Test
+  void deposedLeaderDoesNotUseItsConfirmation() {
+    renew(1);
+    network.deliver();
+    claim("n3");
+    assertFalse(leader.renew(log.local().sessions().get(1L)).isDone());
   }
 
   @Test
