@@ -1,6 +1,5 @@
 package dev.muster.store.leader;
 
-import dev.muster.store.core.Session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.core.Reply;
+import dev.muster.store.core.Session;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.MemoryPeers;
 import dev.muster.store.replicated.Peers;
