@@ -100,7 +100,7 @@ public final class ApolloReader {
         });
   }
 
-  /** Signs a request for {@code .../APP/CLUSTER/NAMESPACE} if the application has a key. */
+  /** Signs a request for {@code .../APP/CLUSTER/NAMESPACE} if the application has an access key. */
   private static Map<String, String> signature(URI url, String accessKeys) {
     String[] path = url.getPath().split("/", -1);
     String prefix = path[path.length - 3] + ":";

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What to read from both servers.
+ * The queries to run on both servers.
  *
  * @param coverage sentences that tell the user what the queries include and leave out
  */

@@ -128,8 +128,8 @@ public final class SpringReader {
   }
 
   /**
-   * Returns whether a value may be secret. A response does not say which strings were decrypted, so
-   * only those that Muster stores in the clear are safe to print.
+   * Returns whether a value may be secret. A response does not mark decrypted strings, so only
+   * strings that Muster stores in plaintext are safe to print.
    */
   private boolean isSecret(String key, Property property) {
     return encryptedKeys.contains(key.substring(key.lastIndexOf('.') + 1))

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 /**
  * A value as a client sees it.
  *
- * @param secret whether its origin requires masking, which is asked only if the value differs
+ * @param secret whether its origin requires masking; evaluated only if the value differs
  */
 record Value(String text, BooleanSupplier secret) {
   static Value of(String text, boolean secret) {

@@ -75,7 +75,10 @@ final class LogFile {
     return ByteBuffer.wrap(Arrays.copyOf(in.readNBytes(length), length));
   }
 
-  /** Detects a damaged length, which would make all later records look like one incomplete one. */
+  /**
+   * Returns whether a complete record ends inside the body. That reveals a corrupt length, which
+   * would make all later records look like one incomplete record.
+   */
   private static boolean endsEarlier(byte[] body, long checksum) {
     var prefix = new Adler32();
     for (byte next : body) {

@@ -68,7 +68,10 @@ final class Recovery {
     return replay;
   }
 
-  /** Returns the last transaction that the snapshots, intact or not, prove to have happened. */
+  /**
+   * Returns the highest zxid that appears in the tree or in the name of any snapshot, even a
+   * damaged one.
+   */
   private static long highestZxid(SourceTree tree, Set<Long> snapshotZxids) {
     return Stream.concat(
             snapshotZxids.stream(), tree.znodes().values().stream().map(SourceTree.Znode::lastZxid))

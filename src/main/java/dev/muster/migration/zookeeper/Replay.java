@@ -65,7 +65,7 @@ final class Replay {
         && digest.getTreeDigest() != tree.digest();
   }
 
-  /** Returns the position within the epoch, where the first transaction has 1. */
+  /** Returns the zxid's counter within its epoch, which starts at 1. */
   static int counter(long zxid) {
     return (int) zxid;
   }
@@ -137,8 +137,8 @@ final class Replay {
   }
 
   /**
-   * The list and the digest are both optional. A list as short as a digest starts with a count of
-   * 1.
+   * Returns whether a closeSession record lists ephemeral paths. The list and the digest are both
+   * optional, and a list with the length of a digest starts with a count of 1.
    */
   private static boolean listsEphemerals(ByteArrayInputStream body) throws IOException {
     if (body.available() != DIGEST_BYTES) {

@@ -68,7 +68,7 @@ public class ConsulAdapter extends HttpAdapter {
       case UNAVAILABLE, REVISION_NOT_REACHED, CONTENTION -> text(500, error.detail());
       // A 404 would be taken for a missing key.
       case UNKNOWN_NAMESPACE -> text(400, error.detail());
-      // OpenTofu and Terraform split a state into chunks only after these words.
+      // OpenTofu and Terraform split a state into chunks only if the error has this prefix.
       default ->
           text(
               error.status(),

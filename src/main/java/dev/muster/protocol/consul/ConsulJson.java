@@ -20,9 +20,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * JSON as Go reads and writes it. The record component {@code lockIndex} is written as {@code
- * LockIndex}, even if it is null. Reading ignores the case of field names and unknown fields, and
- * takes null for absent.
+ * Reads and writes JSON as Go does. The record component {@code lockIndex} is written as {@code
+ * LockIndex}, even if it is null. Reading ignores unknown fields and the case of field names, and
+ * treats null as absent.
  */
 public final class ConsulJson {
   private static final byte[] EMPTY_OBJECT = {'{', '}'};

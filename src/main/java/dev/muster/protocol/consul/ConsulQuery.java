@@ -21,7 +21,9 @@ import java.util.function.Function;
  */
 public record ConsulQuery(
     ReplicaStatus replica, boolean stale, boolean consistent, long index, Duration timeout) {
-  /** Longer waits end early, before the connection's idle timeout. Clients then ask again. */
+  /**
+   * Longer waits end early, before the connection's idle timeout. Clients then repeat the query.
+   */
   private static final Duration WAIT_MAX = Duration.ofSeconds(RequestLimits.WAIT_SECONDS_MAX);
 
   public static ConsulQuery of(Exchange exchange, ReplicaStatus replica) {
@@ -80,7 +82,10 @@ public record ConsulQuery(
                 () -> withIndex(encode.apply(found.get()), found.version(), leaderContact())));
   }
 
-  /** Only a stale query may be answered without a leader, even if it has waited on local data. */
+  /**
+   * Returns the leader contact, and fails a query that is not stale if there is no leader. This
+   * also applies to a query that has only waited on local data.
+   */
   private ReplicaStatus.LeaderContact leaderContact() {
     ReplicaStatus.LeaderContact leader = replica.contact();
     if (!stale && !leader.known()) {
@@ -99,9 +104,10 @@ public record ConsulQuery(
   }
 
   /**
-   * Handles an index above the resource's. Either this node lags, or the index is from another
-   * resource, or it is from another cluster or from before a restore, and the client must learn
-   * that at once.
+   * Handles a client index above the resource's index with a linearizable read. If this node
+   * lagged, or the index belongs to another resource, the query goes on as usual. An index from
+   * another cluster or from before a restore gets an immediate response, so that the client resets
+   * it.
    */
   private <T> Uni<Versioned<T>> catchUp(Function<ReadOptions, Uni<Versioned<T>>> read) {
     return read.apply(immediate(true))

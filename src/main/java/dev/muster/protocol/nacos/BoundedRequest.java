@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Bounds the duration of a unary request, and the memory that all large requests use together. */
 final class BoundedRequest extends HttpServerRequestWrapper {
-  /** Health checks and registrations are smaller, and are never rejected. */
+  /** Requests up to this size, such as health checks and registrations, are never rejected. */
   private static final int EXEMPT_BYTES = 16 << 10;
 
   private final AtomicLong reservedByAll;

@@ -5,7 +5,8 @@ import dev.muster.service.config.ItemKey;
 import java.util.Map;
 
 /**
- * A configuration as the client names it, which notifications must repeat exactly, and its item.
+ * A Nacos configuration's ID and the item that stores it. Notifications must repeat the ID exactly
+ * as the client sent it.
  */
 record ConfigId(String tenant, String group, String dataId, ItemKey key) {
   static ConfigId of(Fields fields) {

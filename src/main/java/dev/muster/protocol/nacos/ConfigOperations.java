@@ -43,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 /** The configuration operations that gRPC and HTTP share. */
 @Singleton
 class ConfigOperations {
-  private static final ReadOptions LINEARIZABLE =
-      new ReadOptions(true, 0, List.of(), Duration.ZERO);
-
   private final ConfigService configs;
   private final PublishService publisher;
   private final ContentHashService hashes;
@@ -168,7 +165,8 @@ class ConfigOperations {
   }
 
   /**
-   * Returns the new revisions as soon as any differs from the known one, or none at the timeout.
+   * Waits until a revision differs from the known one and returns the new revisions. Returns an
+   * empty map on timeout.
    */
   Uni<Map<ConfigId, Long>> awaitChange(Call call, Map<ConfigId, Long> known, Duration timeout) {
     SortedMap<Path, Long> revisions = new TreeMap<>();
@@ -192,7 +190,7 @@ class ConfigOperations {
             });
   }
 
-  /** Rejects a write meant for some clients. Ignoring its targeting would apply it to all. */
+  /** Rejects a gray release. Ignoring its targeting would publish it to all clients. */
   static void requireNoGrayRelease(UnaryOperator<String> parameters) {
     for (String name : List.of("betaIps", "tag", "grayName")) {
       if (!parameters.apply(name).isEmpty()) {
@@ -207,8 +205,8 @@ class ConfigOperations {
   }
 
   /**
-   * Parses content only for a caller with a permission on the item. Any other is about to be
-   * denied.
+   * Infers the content type. Content is parsed only if the caller has a permission on the item,
+   * since any other caller is about to be denied.
    */
   private static String contentType(Call call, ItemKey key, String declared, byte[] content) {
     return call.may(null, key.address())
@@ -216,13 +214,16 @@ class ConfigOperations {
         : Content.TYPE_DEFAULT;
   }
 
-  /** As in Nacos, any hash can create a configuration that does not exist. */
+  /**
+   * Converts {@code casMd5} to a precondition. As in Nacos, any hash can create a configuration
+   * that does not exist.
+   */
   private Uni<Precondition> precondition(Call call, ItemKey key, String md5) {
     if (md5.isEmpty()) {
       return Uni.createFrom().item(new Precondition.None());
     }
     return hashes
-        .hash(call, List.of(key), LINEARIZABLE)
+        .hash(call, List.of(key), ReadOptions.LINEARIZABLE)
         .map(
             current -> {
               ContentHash hash = Objects.requireNonNull(current.get().get(key));

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * A client's HTTP/2 connection: its identity, push stream, watches and lease. All methods run on
  * the connection's event loop.
  *
- * <p>Clients repeat their registrations and subscriptions on every new connection, so closing it is
- * the way to recover from anything that this node cannot fix.
+ * <p>Clients repeat their registrations and subscriptions on every new connection, so closing the
+ * connection recovers from any error that this node cannot handle.
  */
 final class Connection {
   static final long TICK_MILLIS = 2_000;
@@ -43,17 +43,23 @@ final class Connection {
   /** Idle clients send a health check every 5 to 10 seconds. */
   static final long SILENCE_MILLIS_MAX = 20_000;
 
-  /** Longer than an election takes. */
+  /**
+   * How long this node may be unready before it sends clients elsewhere. Longer than an election
+   * takes.
+   */
   static final long UNREADY_MILLIS_MAX = 8_000;
 
   private static final Duration ACK_TIMEOUT = Duration.ofSeconds(10);
   private static final String APP_LABEL_PREFIX = "app_";
   private static final String CLIENT_ID_LABEL = "muster.client";
 
-  /** A label without its characters. */
+  /** The memory overhead of a label, excluding its characters. */
   private static final long LABEL_BYTES = 128;
 
-  /** A unary request, with the part of its message that {@link BoundedRequest} does not count. */
+  /**
+   * The memory of a unary request, including the part of its message that {@link BoundedRequest}
+   * does not count.
+   */
   private static final long REQUEST_BYTES = 24 << 10;
 
   private final Account memory;
@@ -169,7 +175,10 @@ final class Connection {
     }
   }
 
-  /** Accounts for a unary request. One at a time always fits, so health checks keep working. */
+  /**
+   * Reserves memory for a unary request. The first one is always admitted, so health checks keep
+   * working.
+   */
   boolean tryBeginRequest() {
     if (!requestMemory.tryResize(requests * REQUEST_BYTES)) {
       return false;
@@ -183,7 +192,7 @@ final class Connection {
     requestMemory.tryResize(Math.max(0, requests - 1) * REQUEST_BYTES);
   }
 
-  /** Called once the socket has closed. */
+  /** Releases the connection's memory after the socket has closed. */
   void releaseMemory() {
     memory.close();
     requestMemory.close();

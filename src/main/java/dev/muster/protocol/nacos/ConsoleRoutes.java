@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The endpoints of Nacos' console that probes and scripts use: health and namespaces. */
+/** The Nacos console endpoints that probes and scripts use: health and namespaces. */
 @Singleton
 class ConsoleRoutes {
   private static final int DEFAULT_TYPE = 0;

@@ -38,7 +38,7 @@ class GrpcRequests {
   private static final int NOT_IMPLEMENTED = 501;
   private static final int UNAVAILABLE = 503;
 
-  /** Makes the client reconnect. */
+  /** The error code that makes the client reconnect. */
   private static final int UNREGISTERED = 301;
 
   private static final String ERROR = "ErrorResponse";
@@ -141,7 +141,7 @@ class GrpcRequests {
         .recoverWithUni(
             cause -> {
               MusterException error = Errors.of(cause);
-              // Clients repeat a request only after this type. A registration is safe to repeat.
+              // Clients retry only after an ErrorResponse. A registration is safe to retry.
               boolean retry = route.action == Action.INSTANCE_PUT && error.status() == UNAVAILABLE;
               return call.about(Address.of("nacos"))
                   .reject(route.action, error)
@@ -149,7 +149,10 @@ class GrpcRequests {
             });
   }
 
-  /** A listen request has no namespace of its own, and can wait for one to be created. */
+  /**
+   * Creates the default namespace on first use. Listen requests are skipped: they have no namespace
+   * of their own, and can wait for one to be created.
+   */
   private Uni<Void> ensureNamespace(Call call, Fields fields) {
     return fields.namespace().equals(defaultNamespace) && !fields.json().has("configListenContexts")
         ? namespaces.ensure(call, defaultNamespace)

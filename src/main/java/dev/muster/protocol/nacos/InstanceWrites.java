@@ -24,8 +24,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The writes to instances that do not depend on a connection. Nacos identifies such an instance by
- * its address and port, so a heartbeat or a removal finds it even if it names the wrong cluster.
+ * Writes instances that are not bound to a connection. Nacos identifies such an instance by its
+ * address and port, so a heartbeat or deregistration finds it even if the request names the wrong
+ * cluster.
  */
 @Singleton
 class InstanceWrites {
@@ -58,7 +59,7 @@ class InstanceWrites {
         .call(() -> removeFromOtherClusters(call, service, instance));
   }
 
-  /** Renews a lease and returns the instance. This also ends {@code healthy=false}. */
+  /** Renews a lease and returns the instance. A heartbeat also clears {@code healthy=false}. */
   Uni<Instance> renew(Call call, ServiceId service, Fields instance) {
     return updates
         .renew(call, NacosInstances.key(service, instance))

@@ -82,7 +82,7 @@ class NacosAdapter extends HttpAdapter {
 
   @Override
   protected HttpResult encode(RoutingContext context, MusterException error) {
-    // The Node.js client takes a 404 for success.
+    // The Node.js client treats a 404 as success.
     boolean write = !List.of(HttpMethod.GET, HttpMethod.HEAD).contains(context.request().method());
     return HttpApi.error(
         context,

@@ -29,7 +29,10 @@ final class NacosInstances {
   private static final String IP = "nacos.ip";
   private static final String HEALTHY = "nacos.healthy";
 
-  /** Followed by a key, holds the client's own value while an override replaces it. */
+  /**
+   * The key prefix under which the client's registered value is saved while an override replaces
+   * it.
+   */
   private static final String REGISTERED = "nacos.registered.";
 
   private static final Set<String> RESERVED = Set.of(CLUSTER, ID, IP, WEIGHT, ENABLED, HEALTHY);

@@ -42,7 +42,7 @@ import java.util.function.Consumer;
 public class NacosServer {
   private static final int CONNECTIONS_MAX = 20_000;
 
-  /** An idle connection occupies 11 KiB. The rest is for a health check. */
+  /** The memory reserved per connection: 11 KiB when idle, plus a health check. */
   private static final long CONNECTION_BYTES = 14 << 10;
 
   private static final long TLS_BYTES = 8 << 10;
@@ -223,7 +223,10 @@ public class NacosServer {
     }
   }
 
-  /** Browsers send an Origin with every POST, so a web page cannot reach this port. */
+  /**
+   * Returns whether this is a Nacos gRPC call. Requests with an Origin header are rejected, so that
+   * a web page cannot reach this port.
+   */
   private static boolean isNacosCall(HttpServerRequest http) {
     return http.version() == HttpVersion.HTTP_2
         && http.method().equals(HttpMethod.POST)

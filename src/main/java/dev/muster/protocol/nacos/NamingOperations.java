@@ -165,7 +165,10 @@ class NamingOperations {
     return new RawValue(new String(json, UTF_8));
   }
 
-  /** Lists every instance as healthy if the share of healthy ones is at the service's threshold. */
+  /**
+   * Selects the matching instances. If the healthy ratio is at or below the service's protection
+   * threshold, all are reported as healthy.
+   */
   private static List<ObjectNode> select(InstanceQuery query, ServiceView view) {
     List<ObjectNode> hosts =
         view.select(Selection.ALL)

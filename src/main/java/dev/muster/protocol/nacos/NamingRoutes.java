@@ -30,7 +30,7 @@ class NamingRoutes {
   private static final int REMOVED_AFTER_MILLIS = 30_000;
   private static final int BEAT_OK = 10_200;
 
-  /** Makes the client register again. */
+  /** The heartbeat response code that makes the client register again. */
   private static final int BEAT_UNKNOWN = 20_404;
 
   private final NamingOperations naming;

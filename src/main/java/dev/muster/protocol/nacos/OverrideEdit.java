@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An operator's update of an instance. Its weight, {@code enabled} and metadata take precedence
- * over what the client registers.
+ * over the values that the client registers.
  *
- * @param discards selects the keys of the previous override to remove
- * @param sets the values to add, by their metadata keys
- * @param healthy changes the instance itself, until it next registers
+ * @param discards selects the keys to remove from the previous override
+ * @param sets the values to add, by metadata key
+ * @param healthy the health to set on the instance itself, until it next registers
  */
 record OverrideEdit(Predicate<String> discards, Map<String, String> sets, @Nullable Boolean healthy)
     implements InstanceOverrides.Edit {
@@ -70,7 +70,7 @@ record OverrideEdit(Predicate<String> discards, Map<String, String> sets, @Nulla
     return healthy == null ? changed : NacosInstances.withHealthy(changed, healthy);
   }
 
-  /** Returns what the edit sets, without metadata values. */
+  /** Returns the changed fields for the audit log, without metadata values. */
   Map<String, String> auditFacts() {
     Map<String, String> facts = new TreeMap<>();
     sets.forEach(

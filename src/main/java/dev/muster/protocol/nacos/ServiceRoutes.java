@@ -136,7 +136,9 @@ class ServiceRoutes {
             }));
   }
 
-  /** Unlike the list that consumers read, this one includes disabled instances. */
+  /**
+   * Lists a service's instances. Unlike the list that consumers read, it includes disabled ones.
+   */
   private Uni<HttpResult> catalogInstances(Exchange exchange) {
     Fields fields = Fields.of(exchange);
     ServiceId service = ServiceId.of(fields);

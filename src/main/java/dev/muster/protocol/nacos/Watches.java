@@ -39,22 +39,25 @@ final class Watches {
   private static final long PAUSE_MILLIS = 50;
 
   /**
-   * A push that overtook the subscribe response would be overwritten by it in the client's cache.
+   * Delays the first push. If it overtook the subscribe response, the response would overwrite it
+   * in the client's cache.
    */
   private static final long FIRST_PUSH_MILLIS = 500;
 
   private static final long RETRY_MILLIS = 1_000;
 
-  /** A subscription with its poll, or the poll of all configurations. */
+  /** The memory of a subscription and its poll, or of the poll for all configurations. */
   private static final long POLL_BYTES = 4 << 10;
 
-  /** A configuration without the characters of its name, of which there are several copies. */
+  /** The memory overhead of a watched configuration, excluding the copies of its name. */
   private static final long LISTENER_BYTES = 384;
 
-  /** The two watches that a poll sets for each item of a short list. */
+  /** The memory of the two watches that a poll sets for each item of a short list. */
   private static final long ITEM_WATCH_BYTES = 1 << 10;
 
-  /** Pays for the polls in advance. Rejecting one later would go unnoticed by the client. */
+  /**
+   * Reserves the memory of polls in advance, because the client would not notice a later rejection.
+   */
   private final Account memory = Heap.CLIENTS.account(ClientMemory.Use.NACOS_WATCHES);
 
   private final Connection connection;
@@ -220,7 +223,10 @@ final class Watches {
       this.query = query;
     }
 
-    /** Includes the connection, because processes on one host can have the same client id. */
+    /**
+     * Returns the subscription name. It includes the connection ID, because processes on one host
+     * can share a client ID.
+     */
     String name() {
       return "nacos:" + connection.id() + ":" + query.clusters();
     }

@@ -37,7 +37,7 @@ final class AuthRequests {
     this.exchange = sasl == null ? null : sasl.newExchange();
   }
 
-  /** Returns whether the request may run, and rejects it if SASL has to come first. */
+  /** Returns whether the request may run. Rejects it if SASL is required and has not completed. */
   boolean admit(int xid, int type) {
     if (!isSaslRequired()
         || connection.caller().hasSaslId()

@@ -11,7 +11,7 @@ final class BufferMemory implements AutoCloseable {
   /** Covers pings and a few small requests, which therefore never close a connection. */
   private static final long EXEMPT_BYTES = 8 << 10;
 
-  /** An outstanding request without its data. */
+  /** The memory overhead of an outstanding request, excluding its data. */
   private static final long REQUEST_BYTES = 512;
 
   private final Account account = Heap.CLIENTS.account(ClientMemory.Use.ZOOKEEPER_BUFFERS);
@@ -34,7 +34,10 @@ final class BufferMemory implements AutoCloseable {
     return frameBytes + outstanding * REQUEST_BYTES;
   }
 
-  /** Records what the connection holds now, and returns whether the node can afford it. */
+  /**
+   * Updates the connection's memory reservation, and returns false if the node's budget is
+   * exceeded.
+   */
   boolean fits(int outstanding, long bufferBytes) {
     return account.tryResize(Math.max(0, requestBytes(outstanding) + bufferBytes - EXEMPT_BYTES));
   }

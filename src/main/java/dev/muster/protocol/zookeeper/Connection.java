@@ -53,7 +53,7 @@ final class Connection implements ZnodeClient {
   private boolean isPaused;
   private volatile boolean isClosed;
 
-  /** Used only by the sweeper. */
+  /** Whether the previous sweep found the session lost. Used only by the sweeper. */
   private boolean seemedLost;
 
   Connection(ServerContext server, NetSocket socket, Context context, long nowMillis) {
@@ -108,7 +108,6 @@ final class Connection implements ZnodeClient {
     return heardAtMillis;
   }
 
-  // ---- input
 
   void received(Buffer data) {
     if (isClosed) {
@@ -168,12 +167,15 @@ final class Connection implements ZnodeClient {
         || out.size() >= ZooKeeperLimits.bufferedBytesMax();
   }
 
-  /** Returns whether more responses fit. Queued events do not count: they may wait for one. */
+  /**
+   * Returns whether more responses fit in the buffer. Queued events do not count, because they may
+   * be waiting for a response.
+   */
   private boolean hasCapacity() {
     return out.readyBytes() < ZooKeeperLimits.bufferedBytesMax();
   }
 
-  /** Pauses or resumes reading, or disconnects if the node cannot afford the buffers. */
+  /** Pauses or resumes reading, or disconnects if the buffers exceed the node's memory budget. */
   private void throttle() {
     if (isClosed) {
       return;
@@ -185,7 +187,7 @@ final class Connection implements ZnodeClient {
       close();
     } else if (isBusy() != isPaused) {
       isPaused = !isPaused;
-      channel.config().setAutoRead(!isPaused); // A paused socket would buffer another megabyte.
+      channel.config().setAutoRead(!isPaused); // NetSocket.pause() would buffer another megabyte.
     }
   }
 
@@ -271,7 +273,6 @@ final class Connection implements ZnodeClient {
     return now == null ? 0 : now.id();
   }
 
-  // ---- output
 
   @Override
   public void onEvent(long revision, WatchEvent event) {
@@ -319,21 +320,23 @@ final class Connection implements ZnodeClient {
     }
   }
 
-  /** Called when the socket is writable again. */
+  /** Resumes writing and reading when the socket is writable again. */
   void drained() {
     flush();
     readOn();
   }
 
-  // ---- closing
 
   @Override
   public void onEventsLost() {
-    isClosed = true; // Immediately: no response may expose the state after the lost events.
+    isClosed = true; // Set at once: no response may expose the state after the lost events.
     closeSoon();
   }
 
-  /** Disconnects after a bug, which would block this and all later responses. Thread-safe. */
+  /**
+   * Disconnects after an unexpected exception, which would otherwise block this and all later
+   * responses. Thread-safe.
+   */
   private void failed(RuntimeException unexpected) {
     LOG.errorf(unexpected, "Disconnected %s because a request failed unexpectedly", remote());
     closeSoon();
@@ -359,7 +362,7 @@ final class Connection implements ZnodeClient {
     context.runOnContext(now -> close());
   }
 
-  /** Closes once the queued responses and events are written. */
+  /** Closes the connection once the queued responses and events are written. */
   void closeAfterResponses() {
     Buffer last = out.take(true);
     isClosed = true;
@@ -370,7 +373,7 @@ final class Connection implements ZnodeClient {
     }
   }
 
-  /** Called when either side has closed the socket. */
+  /** Releases the connection's resources after either side has closed the socket. */
   void ended() {
     isClosed = true;
     requests.abandon();

@@ -16,9 +16,6 @@ final class FrameReader {
   private int start;
   private int end;
 
-  /**
-   * @param bytesMax the maximum frame length
-   */
   FrameReader(int bytesMax) {
     this.bytesMax = bytesMax;
   }

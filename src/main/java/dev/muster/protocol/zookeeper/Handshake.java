@@ -13,7 +13,7 @@ import org.apache.jute.Record;
 /**
  * A client's first frame, which opens or resumes a session.
  *
- * @param seen the client's last zxid; it is never served an older state
+ * @param seen the client's last zxid; the client is never served an older state
  * @param session 0 for a new session
  * @param knowsReadOnly whether the frame has the read-only flag, which very old clients omit
  * @param canBeReadOnly whether the client accepts a read-only server

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * held back while the client has writes in flight that may precede it. Thread-safe.
  */
 final class Outbox {
-  /** A queued event without its frame. */
+  /** The memory overhead of a queued event, excluding its frame. */
   private static final long EVENT_BYTES = 64;
 
   private final Frames frames = new Frames();

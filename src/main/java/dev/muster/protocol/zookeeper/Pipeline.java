@@ -27,6 +27,8 @@ final class Pipeline {
   private int started;
 
   /**
+   * Creates a pipeline.
+   *
    * @param wake schedules {@link #proceed}; must be thread-safe
    */
   Pipeline(Runnable wake, ServerStats stats) {
@@ -39,7 +41,7 @@ final class Pipeline {
     void begin(Turn turn);
   }
 
-  /** One request's place in the order. */
+  /** A request's position in the response order. */
   final class Turn {
     private final long sinceNanos = System.nanoTime();
     private final @Nullable Start start;
@@ -83,7 +85,7 @@ final class Pipeline {
     }
   }
 
-  /** Returns whether requests after the current one are already in flight. */
+  /** Returns whether writes that follow the current request are already in flight. */
   boolean isOvertaken() {
     return started > 0;
   }

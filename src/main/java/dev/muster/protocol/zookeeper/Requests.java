@@ -158,7 +158,7 @@ final class Requests {
    */
   private void answer(int xid, @Nullable ZnodeSnapshot from, int error, @Nullable Record body) {
     if (from != null) {
-      lastSnapshot = pipeline.isIdle() ? null : newer(from, lastSnapshot); // Frees memory.
+      lastSnapshot = pipeline.isIdle() ? null : newer(from, lastSnapshot); // An idle connection must not retain an old snapshot.
       lastZxid = Math.max(lastZxid, from.revision());
     }
     out.answer(xid, lastZxid, error, body);
@@ -170,7 +170,7 @@ final class Requests {
 
   /** Responds with zxid 0, for requests that do not involve the tree. */
   private void answerAside(int xid, int error, @Nullable Record body) {
-    if (pipeline.isIdle()) { // Otherwise a pending response may have to precede the events.
+    if (pipeline.isIdle()) { // While requests are pending, one of their responses may have to precede the events.
       out.release(server.view().snapshot().revision());
     }
     out.answer(xid, 0, error, body);
@@ -186,9 +186,8 @@ final class Requests {
     }
   }
 
-  // ---- reads
 
-  /** Watches begin at the newest state. */
+  /** Serves a read that sets a watch. It uses the latest state, because watches start there. */
   private void readAndWatch(int xid, ReadRequest query) {
     server.view().withWatches(connection, watches -> read(xid, query, watches.reader()));
   }
@@ -274,12 +273,11 @@ final class Requests {
   }
 
   private void disconnect(Throwable failure) {
-    // The conversion logs unexpected failures as errors.
+    // Errors.of logs unexpected failures as errors.
     LOG.debugf("Disconnecting %s: %s", connection.remote(), Errors.of(failure).detail());
     connection.closeSoon();
   }
 
-  // ---- writes
 
   private void write(int xid, List<Operation> operations, boolean isMulti) {
     Transaction transaction = server.znodes().begin(connection.caller(), session());
@@ -332,7 +330,10 @@ final class Requests {
     return Objects.requireNonNull(connection.session(), "Received a request before the handshake.");
   }
 
-  /** Closes the session after all earlier responses, since losing it disconnects the client. */
+  /**
+   * Closes the session after all earlier responses are sent, because closing it disconnects the
+   * client.
+   */
   private void closeSession(int xid) {
     isLeaving = true;
     pipeline.read(

@@ -21,7 +21,7 @@ final class ServerContext {
 
   private volatile boolean isReadOnly;
 
-  /** The connection that holds each session on this node. */
+  /** The current connection of each session on this node. */
   private final Map<Long, Connection> holders = new ConcurrentHashMap<>();
 
   ServerContext(

@@ -5,9 +5,9 @@ import dev.muster.service.znode.ZnodeSessions;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Renews one connection's session. A client takes any response as proof that its session will last
- * another two thirds of the timeout, so requests are served only for the first third after a
- * renewal that the leader has recorded. Call it from the connection's event loop.
+ * Renews one connection's session. A client treats any response as proof that its session will last
+ * for another two thirds of the timeout. Requests are therefore served only during the first third
+ * after a renewal that the leader has recorded. Use it on the connection's event loop.
  */
 final class SessionRenewals {
   /** Requests within this interval share a renewal. */

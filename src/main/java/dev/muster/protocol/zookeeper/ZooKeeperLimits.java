@@ -20,7 +20,9 @@ public final class ZooKeeperLimits {
   /** See {@link #bufferedBytesMax}. */
   private static final int BUFFERED_BYTES_MAX = 4 << 20;
 
-  /** The size of a multi-read response, in which each read can return a node's full data. */
+  /**
+   * The maximum size of a multi-read response, in which each read can return a node's full data.
+   */
   public static final int SEVERAL_READS_BYTES_MAX = 16 << 20;
 
   /** Buffered output above which a client that is not reading is disconnected. */

@@ -27,13 +27,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Serves ZooKeeper's clients. */
+/** Accepts ZooKeeper client connections and closes stale ones. */
 public final class ZooKeeperServer implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger(ZooKeeperServer.class);
   private static final long SWEEP_MILLIS = 250;
   private static final long CLOSE_SECONDS = 5;
 
-  /** An idle connection occupies 6.5 KiB. The rest is for small requests. */
+  /** The memory reserved per connection: 6.5 KiB when idle, plus small requests. */
   private static final long CONNECTION_BYTES = 10 << 10;
 
   private static final long TLS_BYTES = 8 << 10;
@@ -145,7 +145,7 @@ public final class ZooKeeperServer implements AutoCloseable {
       String address = connection.address();
       int ofAddress = byAddress.merge(address, 1, Integer::sum);
       shared.connections().add(connection);
-      socket.exceptionHandler(broken -> {}); // the close handler follows
+      socket.exceptionHandler(broken -> {}); // The close handler cleans up.
       socket.closeHandler(
           closed -> {
             byAddress.computeIfPresent(address, (same, count) -> count == 1 ? null : count - 1);

@@ -50,7 +50,7 @@ public class EventService {
     this.queries = queries;
   }
 
-  /** What an event says, and the regular expressions that select its recipients. */
+  /** An event's name and payload, and the regular expressions that select its recipients. */
   public record Message(
       String name, Bytes payload, String nodeFilter, String serviceFilter, String tagFilter) {}
 
@@ -119,7 +119,8 @@ public class EventService {
     retained.stream()
         .limit(Math.max(0, retained.size() + 1 - KvLimits.EVENTS_MAX))
         .forEach(name -> changes.add(new Change.Delete(KvNodes.EVENTS.path(namespace, name))));
-    // A node with data would keep its namespace from being deleted.
+    // The payload is an attribute, because a node with data would block the deletion of its
+    // namespace.
     Map<String, String> attributes =
         Map.of(
             NAME, message.name(),

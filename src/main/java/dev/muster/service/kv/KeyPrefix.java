@@ -20,7 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The keys that start with a text, which need not end at a slash. */
+/** The keys that start with a prefix, which need not end at a slash. */
 record KeyPrefix(String namespace, String text) {
   /** Sorts by UTF-8 bytes, as Consul does. */
   static final Comparator<String> ORDER =
@@ -45,8 +45,9 @@ record KeyPrefix(String namespace, String text) {
   }
 
   /**
-   * Returns the latest change to the keys, including deletions. Creating or deleting a sibling of a
-   * partial segment counts too, because the tree keeps no tombstones.
+   * Returns the revision of the latest change to the keys, including deletions. If the prefix ends
+   * within a segment, creating or deleting a sibling counts too, because the tree keeps no
+   * tombstones.
    */
   long index(State state, List<StoredKey> keys) {
     Node folder = state.tree().find(folder());

@@ -5,7 +5,7 @@ import dev.muster.service.Addresses;
 import dev.muster.store.core.Bytes;
 
 /**
- * One operation of a transaction. Each kind ignores the fields that it does not need.
+ * One operation of a transaction. Each verb ignores the fields that it does not need.
  *
  * @param key the prefix, for an operation on a tree
  * @param index the expected modify index

@@ -68,7 +68,7 @@ public class KvService {
     this.publisher = new Publisher(steps.store(), encryption, false);
   }
 
-  /** An operation that rolled its transaction back, by its position. */
+  /** An operation that caused a rollback, identified by its index in the transaction. */
   public record Failure(int operation, String reason, boolean unknownSession) {}
 
   /** Returns the operations that caused an error of {@link #transact}; empty for other errors. */
@@ -134,7 +134,7 @@ public class KvService {
     Limits.atMost("kv.operations", operations.size(), KvLimits.OPERATIONS_MAX, "operations");
     List<KvOperation> writes = operations.stream().filter(each -> each.kind().writes()).toList();
     ServiceOperation operation = call.perform(action(writes));
-    // The first permission names the subject of the audit event.
+    // Writes come first, because the first permission becomes the subject of the audit event.
     for (KvOperation write : writes) {
       operation.requiring(write.kind().isTree() ? null : Verb.PUBLISH, write.address(namespace));
     }
@@ -170,7 +170,7 @@ public class KvService {
         : Action.CONFIG_DELETE;
   }
 
-  /** Lists the keys and prefixes in the audit event, as far as they fit. */
+  /** Lists the keys and prefixes in the audit event, up to a length limit. */
   private static void describe(
       Call call, Action action, String namespace, List<KvOperation> writes) {
     String keys =
@@ -220,7 +220,10 @@ public class KvService {
         .run(() -> queries.poll(call, options, WatchPoint.subtree(prefix.folder()), query));
   }
 
-  /** A query keeps waiting while the index moves only because of other keys. */
+  /**
+   * Creates an observation whose fingerprint keeps a query waiting if only other keys moved the
+   * index.
+   */
   private static <T> Observation<T> observation(
       long index, List<StoredKey> keys, Supplier<T> value) {
     boolean slow =

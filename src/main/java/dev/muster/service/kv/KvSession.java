@@ -81,7 +81,10 @@ public record KvSession(String id, Spec spec, long createIndex) {
     return stored != null && isLive(state, namespace, stored) ? stored : null;
   }
 
-  /** A restore ends all sessions, because their locks may have been granted to others since. */
+  /**
+   * Returns whether the session is still valid. A restore ends all sessions, because their locks
+   * may have been granted to others since the backup.
+   */
   static boolean isLive(State state, String namespace, Node stored) {
     return isLive(state, namespace, stored, 0);
   }

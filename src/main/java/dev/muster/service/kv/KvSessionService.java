@@ -92,7 +92,7 @@ public class KvSessionService {
             });
   }
 
-  /** Yields a state that contains the session only if it is still live. */
+  /** Renews the lease, and returns a state that contains the session only if it is still live. */
   private CompletableFuture<State> renewLease(State state, String namespace, String id) {
     Node stored = KvSession.findLive(state, namespace, id);
     return stored == null || KvSession.lease(stored) == 0
@@ -117,8 +117,8 @@ public class KvSessionService {
   }
 
   /**
-   * Ends the sessions of a node that is being deregistered. That needs permission only if it has
-   * any.
+   * Ends the sessions of a node that is being deregistered. The caller needs the lock permission
+   * only if the node has sessions.
    */
   public Uni<Void> destroyAllOn(Call call, String namespace, String node) {
     return call.perform(Action.SESSION_DELETE)
@@ -266,7 +266,9 @@ public class KvSessionService {
         Reply.Done::revision);
   }
 
-  /** Closes the lease last. Otherwise the leader could record the session as expired. */
+  /**
+   * Ends a session. The lease is closed last, or the leader could record the session as expired.
+   */
   private CompletableFuture<Long> end(
       State state, String namespace, String id, SessionInvalidation.Cause cause) {
     Node stored = KvNodes.SESSIONS.find(state, namespace, id);
@@ -282,7 +284,10 @@ public class KvSessionService {
                     : leases.end(lease).thenApply(closed -> revision));
   }
 
-  /** A local miss is not enough: the session may have just been created on another node. */
+  /**
+   * Returns a state in which to look up the session. A local miss needs a linearizable read,
+   * because the session may have just been created on another node.
+   */
   private CompletableFuture<State> stateWith(String namespace, String id) {
     State local = steps.store().local();
     return KvSession.findLive(local, namespace, id) != null

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * change to each key is written, guarded by everything that was read.
  */
 final class KvTransaction {
-  /** Stands for the transaction's own revision, which is known only after the commit. */
+  /** A placeholder for the transaction's own revision, which is known only after the commit. */
   private static final long PENDING = Long.MIN_VALUE;
 
   private final Call call;
@@ -40,7 +40,7 @@ final class KvTransaction {
   private final NavigableMap<String, Draft> drafts = new TreeMap<>(KeyPrefix.ORDER);
   private final List<KvEntry> results = new ArrayList<>();
 
-  /** A key as the operations so far have left it. */
+  /** A key's state after the operations evaluated so far. */
   private static final class Draft {
     final StoredKey stored;
     @Nullable KvEntry entry;
@@ -87,7 +87,10 @@ final class KvTransaction {
         : null;
   }
 
-  /** Returns why the operation failed, in the words that Consul's clients match, or null. */
+  /**
+   * Applies one operation. Returns null on success, or else the failure message, which Consul's
+   * clients match on.
+   */
   private @Nullable String apply(KvOperation operation) {
     if (operation.kind().isTree()) {
       applyToTree(operation);
@@ -227,7 +230,7 @@ final class KvTransaction {
     draft.written = true;
   }
 
-  /** Adds the net changes, and returns the keys that were set to what they already were. */
+  /** Adds the net changes, and returns the keys whose writes changed nothing. */
   private Set<String> write(Publisher publisher) {
     for (Draft draft : drafts.descendingMap().values()) {
       writes.require(draft.stored.unchanged());
@@ -262,7 +265,10 @@ final class KvTransaction {
     return publishes || locks;
   }
 
-  /** Without the reveal permission a secret always differs, so that it cannot be guessed. */
+  /**
+   * Returns whether the key already has the value. Without the reveal permission a secret always
+   * differs, so that it cannot be guessed.
+   */
   private boolean hasValue(StoredKey stored, Bytes value) {
     Content content = Content.of(Objects.requireNonNull(stored.item()));
     try {

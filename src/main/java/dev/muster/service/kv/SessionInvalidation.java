@@ -32,7 +32,9 @@ final class SessionInvalidation {
 
   private SessionInvalidation() {}
 
-  /** Why a session ends. The author and the address are empty unless a caller ends it. */
+  /**
+   * The reason that a session ends. The author and the address are empty unless a caller ends it.
+   */
   record Cause(String name, String author, String from) {
     static Cause by(Call call, String name) {
       return new Cause(name, call.publication().author(), call.caller().address());

@@ -65,7 +65,10 @@ record StoredKey(State state, String key, ItemKey id, @Nullable Node item) {
         : new Guard.Modified(path, node.stat().modifiedRevision());
   }
 
-  /** Returns the latest change to the key. If it is absent, that may be a change to a sibling. */
+  /**
+   * Returns the revision of the key's latest change. If the key is absent, that may be a change to
+   * a sibling.
+   */
   long index() {
     if (item == null) {
       return Scope.NODE.lastTouched(state, id.path());

@@ -37,7 +37,9 @@ final class CommandBuilder {
   private final List<Guard> guards = new ArrayList<>();
   private final List<Change> changes = new ArrayList<>();
 
-  /** One for each guard, then one for each change, which is how a rejection is indexed. */
+  /**
+   * The origin of each guard and then of each change, in the order that a rejection's index uses.
+   */
   private final List<Origin> origins = new ArrayList<>();
 
   /** The guards added by {@link #requireOnce}, by the node they check. */
@@ -53,7 +55,7 @@ final class CommandBuilder {
     require(session.guard());
   }
 
-  /** Adds an operation. Those after an invalid one are only counted. */
+  /** Adds an operation. Operations after an invalid one are only counted. */
   void addOperation(Runnable build) {
     operations++;
     try {
@@ -73,7 +75,10 @@ final class CommandBuilder {
     return operations - 1;
   }
 
-  /** Adds a guard that never holds, so that the failure of an earlier one takes precedence. */
+  /**
+   * Fails the operation with a guard that never holds, so that the failure of an earlier guard
+   * takes precedence.
+   */
   private void fail(int code, RuntimeException cause) {
     LOG.debugf("session %x: %s", session.id(), cause.getMessage());
     require(new Guard.Absent(Path.ROOT), code);
@@ -95,8 +100,8 @@ final class CommandBuilder {
   }
 
   /**
-   * Adds a guard that keeps holding until this transaction deletes the node. Repeating it for each
-   * operation of a multi would use up the transaction's limits.
+   * Adds a guard once per node, until this transaction deletes the node. Repeating it for each
+   * operation of a multi would exceed the transaction's limits.
    */
   void requireOnce(Path node, Guard guard, int errorCode) {
     if (checked.computeIfAbsent(node, first -> new HashSet<>()).add(guard)) {
@@ -117,7 +122,10 @@ final class CommandBuilder {
     return new Command.Transact(guards, changes);
   }
 
-  /** Returns the results if the first condition after the session's is a denial, otherwise null. */
+  /**
+   * Returns the results if the first condition after the session guard is a permission denial,
+   * otherwise null.
+   */
   @Nullable List<Result> denied() {
     return failed && origins.size() == 2 && origins.get(1).errorCode() == KeeperCode.NO_AUTH
         ? errors(origins.get(1).operation(), KeeperCode.NO_AUTH)
@@ -164,7 +172,10 @@ final class CommandBuilder {
     return results;
   }
 
-  /** Installing a snapshot discards the events, and with them the number of children. */
+  /**
+   * Builds a stat without the number of children, for when a snapshot install has discarded the
+   * events.
+   */
   private static @Nullable ZnodeStat approximateStat(Reply.Outcome outcome, @Nullable Bytes data) {
     return outcome.stat() == null
         ? null

@@ -76,7 +76,7 @@ public final class ConsistentView implements AutoCloseable {
   }
 
   /**
-   * Reads and changes watches atomically. The work must queue its response before it returns, so
+   * Reads and changes watches atomically. The action must queue its response before it returns, so
    * that the response precedes the events of the new watches.
    */
   public void withWatches(ZnodeClient client, Consumer<ClientWatches> work) {

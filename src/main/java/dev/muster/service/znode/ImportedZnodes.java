@@ -11,7 +11,7 @@ import dev.muster.store.core.State;
 import java.util.List;
 import org.pcollections.TreePMap;
 
-/** Applies the rules for a client's znodes to those that are imported into an empty cluster. */
+/** Validates imported znodes by the same rules as znodes that a client creates. */
 public final class ImportedZnodes {
   private ImportedZnodes() {}
 

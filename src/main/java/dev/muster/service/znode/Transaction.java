@@ -41,17 +41,22 @@ public final class Transaction {
   /** The lengths of the data written so far, for quotas. */
   private final Map<Path, Integer> lengths = new HashMap<>();
 
-  /** What the roles have allowed, by the index of the operation. */
+  /** The operations that passed the role check, by index. */
   private final Map<Integer, Target> authorized = new HashMap<>();
 
   private record Target(Action action, Path path) {}
 
-  /** One operation's result. Those before a failed one are not applied, but have the code OK. */
+  /**
+   * One operation's result. Operations before a failed one are not applied, but have the code OK.
+   */
   public record Result(boolean applied, int code, String path, @Nullable ZnodeStat stat) {
     static final Result CHECKED = new Result(true, KeeperCode.OK, "", null);
   }
 
-  /** The results, the revision that decided them, and a snapshot at or after that revision. */
+  /**
+   * The results, the revision at which the command was evaluated, and a snapshot at or after that
+   * revision.
+   */
   public record Commit(List<Result> results, long revision, ZnodeSnapshot snapshot) {}
 
   Transaction(ReplicatedStore store, Quotas quotas, ZnodeCaller caller, ZnodeSession session) {
@@ -86,8 +91,8 @@ public final class Transaction {
   }
 
   /**
-   * Returns the results if the first operation is denied, otherwise null. Such a transaction is not
-   * to be committed, or clients without permissions could fill the log.
+   * Returns the results if the first operation is denied, otherwise null. Do not commit a denied
+   * transaction, or clients without permissions could fill the log.
    */
   public @Nullable List<Result> denied() {
     List<Result> results = command.denied();
@@ -113,13 +118,16 @@ public final class Transaction {
     return new Commit(auditDenial(command.rejected(rejection)), rejection.revision(), snapshot);
   }
 
-  /** Checks the caller's roles, which audits their denial. */
+  /** Checks the caller's roles. A denial is audited. */
   private void authorize(Action action, Path path) {
     caller.require(action, path);
     authorized.put(command.currentOperation(), new Target(action, path));
   }
 
-  /** Audits a denial that came after the roles: by an ACL, or because the path is reserved. */
+  /**
+   * Audits the denials of operations that the roles allowed: by an ACL, or because the path is
+   * reserved.
+   */
   private List<Result> auditDenial(List<Result> results) {
     authorized.forEach(
         (operation, target) -> {

@@ -47,7 +47,7 @@ final class Visibility {
     return nodes;
   }
 
-  /** Returns the names of the children that the client may see, as it knows them. */
+  /** Returns the client-side names of the children that the caller may see. */
   static List<String> children(Path path, Node node, ZnodeCaller caller) {
     List<String> names = new ArrayList<>(node.children().keySet());
     if (!caller.may(Verb.READ, path)) {

@@ -14,7 +14,9 @@ import java.util.Set;
 
 /** Watches of one kind, indexed by path and by watcher. Not thread-safe. */
 final class WatchTable<W> {
-  /** A watch on a path that no other client watches, without the path's characters. */
+  /**
+   * The memory of a watch on a path that no other client watches, excluding the path's characters.
+   */
   private static final long WATCH_BYTES = 256;
 
   private final Map<W, Account> accounts = new HashMap<>();
@@ -47,7 +49,10 @@ final class WatchTable<W> {
             Heap.CLIENTS.account(ClientMemory.Use.ZOOKEEPER_WATCHES, Account.WATCHES_KEPT_BYTES));
   }
 
-  /** Allows two bytes for a character, or two copies: each index can hold its own. */
+  /**
+   * Estimates a watch's memory. Two bytes per character cover either UTF-16 or a copy of the path
+   * in each index.
+   */
   private static long bytes(String path) {
     return WATCH_BYTES + 2L * path.length();
   }

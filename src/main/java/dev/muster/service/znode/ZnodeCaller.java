@@ -97,7 +97,10 @@ public final class ZnodeCaller {
     access.audit(Action.SIGN_IN, Address.of("access", "me"), new MusterException(code, message));
   }
 
-  /** Clients that only support digest authentication send their token as the password. */
+  /**
+   * Extracts an API token, or returns null. Clients that only support digest authentication send
+   * their token as the password.
+   */
   private static @Nullable String tokenIn(@Nullable String scheme, byte @Nullable [] credential) {
     String text = credential == null ? "" : new String(credential, StandardCharsets.UTF_8);
     if (Acls.MUSTER.equals(scheme)) {
@@ -194,7 +197,10 @@ public final class ZnodeCaller {
     return rights == Rights.ALL || rights.leadTo(Verb.READ, address(path)) || isPublic(path);
   }
 
-  /** Fails with {@code NO_AUTH}, and audits that, unless a role allows the action. */
+  /**
+   * Requires a role that allows the action. Otherwise audits the denial and fails with {@code
+   * NO_AUTH}.
+   */
   void require(Action action, Path path) {
     boolean inServices = path.depth() > 1 && path.isAtOrUnder(InstanceKey.SERVICES);
     Verb verb = action == Action.READ ? Verb.READ : inServices ? Verb.REGISTER : Verb.WRITE;
@@ -203,7 +209,7 @@ public final class ZnodeCaller {
     }
   }
 
-  /** Audits a denial, except of an anonymous read, and returns the error for the client. */
+  /** Audits a denial, unless it is of an anonymous read, and returns the error for the client. */
   ZnodeException deny(Action action, Path path, MusterException reason) {
     if (action != Action.READ || !access.identity().name().isEmpty()) {
       access.audit(action, TreeAddresses.plain(path.segments()), reason);
@@ -220,7 +226,10 @@ public final class ZnodeCaller {
             ErrorCode.NOT_ALLOWED, "An ACL denies this, or ZooKeeper clients cannot write here."));
   }
 
-  /** A client's {@code /history} is its own data, not the configuration history. */
+  /**
+   * Returns the address that grants are matched against. A client's {@code /history} is its own
+   * data, not the configuration history.
+   */
   private static Address address(Path path) {
     Path client = ZnodePaths.toClient(path);
     return client.isAtOrUnder(ZnodePaths.HISTORY)
@@ -228,7 +237,10 @@ public final class ZnodeCaller {
         : TreeAddresses.of(client.segments());
   }
 
-  /** Every client reads {@code /zookeeper}, but the quotas in it disclose other paths. */
+  /**
+   * Returns whether every client may read the path. That holds for {@code /zookeeper}, except for
+   * the quotas, which disclose other paths.
+   */
   private static boolean isPublic(Path path) {
     return path.isAtOrUnder(ZnodePaths.SYSTEM)
         && (path.equals(ZnodePaths.QUOTA) || !path.isAtOrUnder(ZnodePaths.QUOTA));

@@ -5,10 +5,10 @@ final class ZnodeLimits {
   /** How long a client that is ahead of this node waits for it to catch up. */
   static final long CATCH_UP_MILLIS_MAX = 2_000;
 
-  /** Per connection, for data watches and for child watches. */
+  /** The limit per connection, applied separately to data watches and child watches. */
   static final int WATCHED_PATHS_MAX = 500_000;
 
-  /** More would not fit in a node's attributes. */
+  /** More rules would not fit in a node's attributes. */
   static final int ACL_RULES_MAX = 512;
 
   /** A client's ACL identities are replicated with each of its writes. */

@@ -88,7 +88,10 @@ final class ZnodePaths {
     return NamespaceNodes.isName(name) && NamespaceNodes.exists(state, name);
   }
 
-  /** Returns whether the path is one of the two that hold both namespaces and clients' nodes. */
+  /**
+   * Returns whether the path is {@code /config} or {@code /services}, which hold both namespaces
+   * and clients' nodes.
+   */
   static boolean isSharedRoot(Path path) {
     return path.equals(NamespaceNodes.CONFIG) || path.equals(InstanceKey.SERVICES);
   }

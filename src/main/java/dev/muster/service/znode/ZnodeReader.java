@@ -39,7 +39,7 @@ public final class ZnodeReader {
     return new ZnodeSnapshot(state);
   }
 
-  /** Sets the watch even if the node does not exist. */
+  /** Returns a node's stat. A requested watch is set even if the node does not exist. */
   public ZnodeStat exists(@Nullable String path, boolean watch) {
     if (path == null || path.indexOf('\0') >= 0) {
       throw new ZnodeException(KeeperCode.BAD_ARGUMENTS);
@@ -57,8 +57,9 @@ public final class ZnodeReader {
   }
 
   /**
-   * Ignores the ACL of a shared root once there are namespaces. Clients check each ancestor before
-   * they register, so that ACL would lock them out of every namespace.
+   * Finds a node for {@code exists}. The ACL of a shared root is ignored once there are namespaces:
+   * clients check each ancestor before they register, so that ACL would lock them out of every
+   * namespace.
    */
   private Node existing(Path path) {
     if (ZnodePaths.isSharedRoot(path) && caller.canSee(path)) {
@@ -71,7 +72,7 @@ public final class ZnodeReader {
     return visible(path);
   }
 
-  /** Returns {@link Bytes#NONE} for null data. */
+  /** Returns a node's data, which is {@link Bytes#NONE} for null data. */
   public WithStat<Bytes> data(String text, boolean watch) {
     Path path = resolve(text);
     Node node = readable(path, Acl.READ);
@@ -91,7 +92,7 @@ public final class ZnodeReader {
     return new WithStat<>(Visibility.children(path, node, caller), ZnodeStat.of(node));
   }
 
-  /** Masks password hashes unless the caller may change the ACL. */
+  /** Returns a node's ACL. Password hashes are masked unless the caller may change the ACL. */
   public WithStat<List<Acl.Rule>> acl(String path) {
     Node node = readable(resolve(path), Acl.READ | Acl.ADMIN);
     Acl acl = Acl.of(node);

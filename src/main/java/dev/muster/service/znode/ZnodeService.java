@@ -46,7 +46,10 @@ public final class ZnodeService {
     return new Transaction(store, quotas, caller, session);
   }
 
-  /** A sync costs a log entry, so it needs permission although it returns no data. */
+  /**
+   * Returns whether the caller may sync. A sync costs a log entry, so it needs permission although
+   * it returns no data.
+   */
   public boolean maySync(ZnodeCaller caller, @Nullable String path) {
     return caller.canSee(
         Objects.requireNonNullElse(ZnodePaths.resolve(store.local(), path), Path.ROOT));

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Opens, resumes and closes sessions. A failed future means: try another node. */
+/** Opens, resumes and closes sessions. If a future fails, the client should try another node. */
 public final class ZnodeSessions {
   /** Stored with each session, and marks it as a ZooKeeper session. */
   private static final String OWNER_PREFIX = "ZooKeeper client at ";
@@ -115,7 +115,10 @@ public final class ZnodeSessions {
     return store.submit(close).thenApply(ZnodeSessions::revision);
   }
 
-  /** Commands apply in order, so a session that is opened next finds these nodes. */
+  /**
+   * Creates {@code /zookeeper} and its children if needed. Commands apply in order, so the next
+   * session finds them.
+   */
   private void createSystemNodes() {
     if (store.local().tree().find(ZnodePaths.CONFIG) == null) {
       var unused =

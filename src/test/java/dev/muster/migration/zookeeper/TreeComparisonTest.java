@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plants differences in the memory of two real servers. */
+/** Compares two real ZooKeeper servers after injecting differences into their in-memory trees. */
 class TreeComparisonTest {
   private EmbeddedZooKeeper source;
   private EmbeddedZooKeeper target;

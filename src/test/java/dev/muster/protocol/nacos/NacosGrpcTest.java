@@ -226,7 +226,7 @@ class NacosGrpcTest {
             .toList());
   }
 
-  /** Runs the timer ticks of slightly more than this time. */
+  /** Runs the connection's timer ticks for slightly longer than the given time. */
   private void elapse(long millis, boolean nodeReady) {
     server.forEachConnection(
         connection -> {

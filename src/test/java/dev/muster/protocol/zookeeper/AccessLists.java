@@ -9,12 +9,12 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.jspecify.annotations.Nullable;
 
-/** Who may do what, and how it reads. */
+/** ACLs and credentials for the differential tests. */
 final class AccessLists {
-  /** Anybody may do anything; it goes without saying. */
+  /** Grants everything to everyone. Request descriptions omit this default. */
   static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
 
-  /** What a client says of itself; the last ones are not believed. */
+  /** Auth requests that a client may send. The last has an unknown scheme and fails. */
   static final List<RawRequest> IDENTITIES =
       List.of(
           RawRequest.auth("digest", "ann:secret"),
@@ -22,7 +22,7 @@ final class AccessLists {
           RawRequest.auth("ip", "127.0.0.1"),
           RawRequest.auth("nonsense", "ann"));
 
-  /** Digests are those of {@code ann:secret} and {@code ben:secret}. */
+  /** The digest ID of {@code ann:secret}. The next one is that of {@code ben:secret}. */
   private static final Id ANN = new Id("digest", "ann:7RJfAeIvrl4zdj6sS2fXrQHDvHM=");
 
   private static final Id BEN = new Id("digest", "ben:PC0ZklqkbevtIFBcBaL/OQ9DLeA=");
@@ -56,7 +56,10 @@ final class AccessLists {
 
   private AccessLists() {}
 
-  /** In no order, since none is promised for the identities that {@code auth} stands for. */
+  /**
+   * Formats an ACL in sorted order, because the order of the IDs that {@code auth} expands to is
+   * unspecified.
+   */
   static String text(@Nullable List<ACL> acl) {
     if (acl == null) return "null";
     return acl.stream()

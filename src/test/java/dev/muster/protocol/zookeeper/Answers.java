@@ -29,13 +29,18 @@ import org.apache.zookeeper.proto.SyncResponse;
 import org.apache.zookeeper.proto.WatcherEvent;
 import org.apache.zookeeper.proto.WhoAmIResponse;
 
-/** One server's answers as text that has to be the same from any other. */
+/**
+ * Formats a server's responses as text that does not depend on its zxids and session IDs, so that
+ * two servers can be compared.
+ */
 final class Answers {
   private final Transactions transactions;
   private final Map<Long, String> sessions;
 
   /**
-   * @param sessions their names by their ids
+   * Creates a formatter.
+   *
+   * @param sessions session names by session ID
    */
   Answers(Transactions transactions, Map<Long, String> sessions) {
     this.transactions = transactions;
@@ -47,7 +52,9 @@ final class Answers {
     return code == null ? "error " + error : code.toString();
   }
 
-  /** Whether something was changed; a multi that failed says so only in its parts. */
+  /**
+   * Returns whether the request changed state. A failed multi reports errors only in its results.
+   */
   static boolean changed(RawRequest request, ClientSession.Frame answer) throws IOException {
     if (answer.header().getErr() != 0) return false;
     return switch (request.opcode()) {
@@ -77,7 +84,7 @@ final class Answers {
             transactions.name(zxid));
   }
 
-  /** What follows the header of a successful answer. */
+  /** Formats the body of a successful response. */
   String body(int opcode, InputArchive archive) throws IOException {
     return switch (opcode) {
       case OpCode.create -> read(archive, new CreateResponse()).getPath();
@@ -157,7 +164,7 @@ final class Answers {
     return record;
   }
 
-  /** ZooKeeper promises no order here. */
+  /** Formats names in sorted order, because ZooKeeper's order is unspecified. */
   private static String sorted(List<String> names) {
     return names.stream().sorted().toList().toString();
   }

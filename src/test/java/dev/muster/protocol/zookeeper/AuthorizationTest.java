@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who may do what, on a node that asks who one is. */
+/** Tests roles, tokens and ACLs on a server that requires authentication. */
 class AuthorizationTest {
   private static final Act ACT = new Act("test", "access", "jane", "", "", Map.of());
   private static final Precondition ANY = new Precondition.None();
@@ -92,7 +92,7 @@ class AuthorizationTest {
     return Grant.of(Arrays.asList(verbs), Address.parse(address));
   }
 
-  /** The text of a token that has the role of its name. */
+  /** Creates a role and a token with the same name, and returns the token's secret. */
   private String token(String name, Grant... grants) throws Exception {
     role(name, List.of(), grants);
     return door.tokens
@@ -129,12 +129,12 @@ class AuthorizationTest {
     assertThrows(KeeperException.NoAuthException.class, () -> client.delete("/zookeeper/x", -1));
     assertThrows(
         KeeperException.NoAuthException.class, () -> client.multi(List.of(Op.check(SHOP, -1))));
-    assertNotNull(client.getConfig(false, null), "what clients look for when they connect");
+    assertNotNull(client.getConfig(false, null), "clients read the ensemble config on connect");
     assertTrue(door.auditedDenial(Map.of("action", "node.put")));
     assertFalse(door.auditedDenial(Map.of("action", "read")));
   }
 
-  /** Else those who may do nothing could fill the log, which is everybody's. */
+  /** Otherwise clients without permissions could fill the Raft log. */
   @Test
   void whatNoRoleGivesTakesNoEntryOfTheLog() throws Exception {
     ZooKeeper client = door.connect();
@@ -171,7 +171,7 @@ class AuthorizationTest {
     assertThrows(KeeperException.NoAuthException.class, () -> writer.delete(instance, -1));
   }
 
-  /** What is asked about is the name that the node gets. */
+  /** Authorization checks the final name, including the sequence number. */
   @Test
   void aNumberedNodeIsNotBesideWhatIsGiven() throws Exception {
     ZooKeeper client = door.connect();
@@ -189,7 +189,7 @@ class AuthorizationTest {
     show(client, token("web", grant("/namespaces/shop", Verb.READ)));
     assertEquals("1", read(client, SHOP));
     assertThrows(KeeperException.NoAuthException.class, () -> read(client, BANK));
-    // It finds its way there, and sees nothing else on it.
+    // The client can list the ancestors of its namespace, but sees no other namespaces.
     assertEquals(List.of("config", "zookeeper"), client.getChildren("/", false));
     assertEquals(List.of("shop"), client.getChildren("/config", false));
     assertThrows(KeeperException.NoAuthException.class, () -> read(client, "/config"));
@@ -250,7 +250,7 @@ class AuthorizationTest {
     assertThrows(KeeperException.NoAuthException.class, () -> client.exists("/kafka", false));
   }
 
-  /** As Dubbo has it, which takes a name and a password. */
+  /** Dubbo can only be configured with a user name and a password. */
   @Test
   void aTokenCanBeAPassword() throws Exception {
     ZooKeeper client = door.connect();
@@ -278,7 +278,7 @@ class AuthorizationTest {
     assertEquals(wanted, state);
   }
 
-  /** The client connects again, and is told that its token is nobody's any more. */
+  /** The client reconnects, and its token is then rejected. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aTokenThatIsOverEndsItsConnections(boolean expires) throws Exception {

@@ -14,7 +14,7 @@ import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.jspecify.annotations.Nullable;
 
-/** A session as its client has it; it may outlive the connection. */
+/** The client side of a session, which can outlive its connection. */
 final class ClientSession implements Closeable {
   private static final int EVENT_XID = -1;
   private static final int TIMEOUT_MILLIS = 30_000;
@@ -27,7 +27,7 @@ final class ClientSession implements Closeable {
   private long lastSeen;
   private int lastXid;
 
-  /** An answer or an event. */
+  /** A response or a watch event. */
   static final class Frame {
     private final ReplyHeader header = new ReplyHeader();
     private final byte[] payload;
@@ -49,7 +49,7 @@ final class ClientSession implements Closeable {
       return header.getXid() == EVENT_XID;
     }
 
-    /** What follows the header. */
+    /** Returns the body that follows the header. */
     InputArchive rest() throws IOException {
       InputArchive archive = WireClient.archive(payload);
       new ReplyHeader().deserialize(archive, "");
@@ -70,7 +70,7 @@ final class ClientSession implements Closeable {
     return connection != null;
   }
 
-  /** Begins the session, or takes it up again. An answer with the id 0 says that it is no more. */
+  /** Opens or resumes the session. A response with session ID 0 means that it has expired. */
   ConnectResponse connect() throws IOException {
     return connect(TIMEOUT_MILLIS);
   }
@@ -81,7 +81,7 @@ final class ClientSession implements Closeable {
     client.send(
         WireClient.frame(new ConnectRequest(0, lastSeen, timeoutMillis, id, password, false)));
     byte[] payload = client.receive();
-    if (payload == null) throw new IOException("The server closed the connection at once");
+    if (payload == null) throw new IOException("The server closed the connection during the handshake");
     ConnectResponse response = new ConnectResponse();
     response.deserialize(WireClient.archive(payload), "");
     id = response.getSessionId();
@@ -90,10 +90,10 @@ final class ClientSession implements Closeable {
   }
 
   /**
-   * Sends all, then reads until all are answered.
+   * Sends all requests, then reads until each has a response.
    *
-   * @return what came, in its order; fewer answers than requests if the server closed the
-   *     connection
+   * @return the received frames in order, with fewer responses than requests if the server closed
+   *     the connection
    */
   List<Frame> exchange(List<RawRequest> requests) throws IOException {
     WireClient client = connection;
@@ -120,9 +120,10 @@ final class ClientSession implements Closeable {
       int expected = xids.get(answers++);
       if (frame.header().getXid() != expected)
         throw new IOException(
-            "The answer to %d came instead of that to %d"
+            "Received the response to xid %d instead of xid %d"
                 .formatted(frame.header().getXid(), expected));
-      // What is refused, and what is said of the connection alone, shows nothing of the nodes.
+      // Errors and responses to ping, auth and setWatches expose no state, so they do not advance
+      // the zxid.
       if (frame.header().getErr() == 0 && expected > 0)
         lastSeen = Math.max(lastSeen, frame.header().getZxid());
     }
@@ -130,9 +131,9 @@ final class ClientSession implements Closeable {
   }
 
   /**
-   * Goes on with a new connection before the server has noticed the end of the old one.
+   * Resumes the session on a new connection while the old one is still open.
    *
-   * @return whether the server closed the old one
+   * @return whether the server closed the old connection
    */
   boolean changeConnection() throws IOException {
     try (WireClient old = connection) {
@@ -141,7 +142,7 @@ final class ClientSession implements Closeable {
     }
   }
 
-  /** The connection breaks; returns when the server has noticed. */
+  /** Drops the connection, and waits until the server has closed its side. */
   void hangUp() throws IOException {
     if (connection != null) connection.hangUp();
     connection = null;

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/** Does the same on two servers and tells where the second one differs. */
+/**
+ * Runs the same steps on a reference server and a server under test, and reports the first
+ * difference.
+ */
 final class Comparison {
   private static final Duration SHRINKING_MAX = Duration.ofSeconds(60);
 
@@ -28,10 +31,10 @@ final class Comparison {
     this.judged = judged;
   }
 
-  /** The first answer that differs, and all that has to be done to see it. */
+  /** The first response that differs, and the steps that reproduce it. */
   record Difference(List<Step> steps, int at, String expected, String actual) {
     Difference seenOnce() {
-      return new Difference(steps, at, expected, actual + "\n(but not when all was repeated)");
+      return new Difference(steps, at, expected, actual + "\n(did not reproduce on a second run)");
     }
 
     @Override
@@ -48,7 +51,7 @@ final class Comparison {
     }
   }
 
-  /** The difference that these steps show, in as few of them as can be found. */
+  /** Returns the first difference that the steps cause, shrunk to as few steps as possible. */
   Optional<Difference> of(List<Step> steps) {
     return difference(steps).map(this::shrunk);
   }
@@ -64,7 +67,9 @@ final class Comparison {
         .findFirst();
   }
 
-  /** Leaves out what can be left out: large parts, then single steps, then single requests. */
+  /**
+   * Shrinks a failing case by removing ranges of steps, then single steps, then single requests.
+   */
   private Difference shrunk(Difference found) {
     shrinkUntilNanos = System.nanoTime() + SHRINKING_MAX.toNanos();
     int end = Math.min(found.at() + 1, found.steps().size());

@@ -2,14 +2,14 @@ package dev.muster.protocol.zookeeper;
 
 import java.net.InetSocketAddress;
 
-/** A server that speaks ZooKeeper's protocol and takes part in a comparison. */
+/** A server that speaks the ZooKeeper protocol: either Muster or ZooKeeper itself. */
 interface Contestant extends AutoCloseable {
   InetSocketAddress address();
 
   @Override
   void close();
 
-  /** One that runs already and is somebody else's to stop. */
+  /** Refers to a server that is already running. Closing the result does not stop it. */
   static Contestant at(String hostAndPort) {
     int colon = hostAndPort.lastIndexOf(':');
     InetSocketAddress address =

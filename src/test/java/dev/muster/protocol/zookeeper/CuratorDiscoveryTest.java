@@ -63,14 +63,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Curator's service discovery and ours have one catalog. */
+/** Tests that Curator's service discovery shares one catalog with Muster's. */
 class CuratorDiscoveryTest {
   private static final InstanceKey KEY = new InstanceKey("shop", "payment", "p1");
 
   private static final byte[] JSON =
       "{\"address\":\"10.0.0.1\",\"port\":8080}".getBytes(StandardCharsets.UTF_8);
 
-  /** What a program tells of its instances beside their addresses. */
+  /** An application's custom instance data. */
   record Payload(String owner, int cores) {}
 
   private LocalServer door;
@@ -95,9 +95,9 @@ class CuratorDiscoveryTest {
   }
 
   /**
-   * A client that is connected, and has told everybody inside it. Curator's discovery registers all
-   * anew when it hears of that, and deletes them first: what was registered before would be gone
-   * for a moment.
+   * Returns a client that has connected and notified all its listeners. On that notification
+   * Curator's discovery deletes and recreates its registrations, so an earlier registration would
+   * briefly disappear.
    */
   private CuratorFramework client() throws InterruptedException {
     CountDownLatch told = new CountDownLatch(1);
@@ -112,7 +112,7 @@ class CuratorDiscoveryTest {
     return started;
   }
 
-  /** Counts down when all listeners were called. */
+  /** Counts down once all listeners have been called. */
   private record CountedListeners(
       StandardListenerManager<ConnectionStateListener> listeners, CountDownLatch called)
       implements UnaryListenerManager<ConnectionStateListener> {
@@ -210,7 +210,7 @@ class CuratorDiscoveryTest {
       other.create().withMode(CreateMode.EPHEMERAL).forPath(KEY.path().toString(), JSON);
       assertNotNull(found());
     }
-    Await.until("it is gone with its session", () -> found() == null);
+    Await.until("the instance is removed with its session", () -> found() == null);
   }
 
   @Test
@@ -230,28 +230,28 @@ class CuratorDiscoveryTest {
       provider.start();
       Registration registration = Registration.of("10.0.0.2", 9090).with(new Presence.Persistent());
       discovery.register(KEY, registration).get(60, TimeUnit.SECONDS);
-      Await.until("it is provided", () -> provider.getInstance() != null);
+      Await.until("the provider returns the instance", () -> provider.getInstance() != null);
       ServiceInstance<Payload> seen = provider.getInstance();
       assertEquals(
           "payment p1 10.0.0.2 9090",
           "%s %s %s %d".formatted(seen.getName(), seen.getId(), seen.getAddress(), seen.getPort()));
       assertEquals(ServiceType.PERMANENT, seen.getServiceType());
 
-      // Once it is to get no new traffic, nobody is sent there.
+      // A draining instance gets no new traffic.
       submit(
           new Change.SetAttributes(
               KEY.path(), InstanceStatus.none().withDraining(1L).in(found().attributes())));
-      Await.until("it is not provided", () -> provider.getInstance() == null);
+      Await.until("the provider omits the instance", () -> provider.getInstance() == null);
       Await.until(
-          "it is disabled",
+          "the instance is disabled",
           () -> cache.getInstances().stream().noneMatch(ServiceInstance::isEnabled));
 
       discovery.deregister(KEY, null).get(60, TimeUnit.SECONDS);
-      Await.until("it is gone", () -> cache.getInstances().isEmpty());
+      Await.until("the instance is removed", () -> cache.getInstances().isEmpty());
     }
   }
 
-  /** A host's maintenance is of those who are there, whoever registered them. */
+  /** Host maintenance applies to the instances on that host, whichever protocol registered them. */
   @Test
   void anInstanceThatMovesLeavesAMaintenanceBehind() throws Exception {
     submit(
@@ -265,7 +265,7 @@ class CuratorDiscoveryTest {
     byte[] elsewhere = new String(JSON, UTF_8).replace("10.0.0.1", "10.0.0.2").getBytes(UTF_8);
     Stat moved = raw.setData(path, elsewhere, 0);
     assertTrue(InstanceStatus.isServed(found(), Health.WARNING));
-    // The version that a client was told is the one that it may demand, and once only.
+    // The version reported to the client is valid for exactly one conditional write.
     assertEquals(moved.getVersion(), raw.exists(path, false).getVersion());
     raw.setData(path, elsewhere, moved.getVersion());
     assertThrows(
@@ -273,15 +273,15 @@ class CuratorDiscoveryTest {
         () -> raw.setData(path, elsewhere, moved.getVersion()));
   }
 
-  /** Dubbo, for one, has its applications there. */
+  /** Dubbo, for example, registers its applications directly under {@code /services}. */
   @Test
   void whatIsNoNamespaceIsFree() throws Exception {
     ServiceInstance<Payload> instance = instance(8080);
     try (ServiceDiscovery<Payload> free = discovery(client, "/services")) {
       free.registerService(instance);
       assertEquals(Set.of("payment", "shop"), Set.copyOf(free.queryForNames()));
-      // Curator registers anew when it hears that it is connected, and deletes before that.
-      Await.until("it is there", () -> instance.equals(free.queryForInstance("payment", "p1")));
+      // Curator deletes and recreates its registrations when it is notified of the connection.
+      Await.until("the instance is registered", () -> instance.equals(free.queryForInstance("payment", "p1")));
       free.unregisterService(instance);
       assertNull(free.queryForInstance("payment", "p1"));
       assertThrows(

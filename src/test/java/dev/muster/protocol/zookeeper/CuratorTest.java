@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What Curator builds on ZooKeeper, between two clients. */
+/** Runs Curator's recipes with two clients. */
 class CuratorTest {
   private LocalServer door;
   private CuratorFramework one;
@@ -99,7 +99,7 @@ class CuratorTest {
     Lease lease = ones.acquire(60, SECONDS);
     CompletableFuture<Lease> next = CompletableFuture.supplyAsync(() -> acquire(others));
     Await.until(
-        "the other waits", () -> one.getChildren().forPath("/semaphore/leases").size() == 2);
+        "the second client waits", () -> one.getChildren().forPath("/semaphore/leases").size() == 2);
     assertFalse(next.isDone());
     ones.returnLease(lease);
     others.returnLease(next.get(60, SECONDS));
@@ -135,7 +135,7 @@ class CuratorTest {
       count.start();
       same.start();
       count.setCount(7);
-      Await.until("the other hears of it", () -> same.getCount() == 7);
+      Await.until("the second client sees the count", () -> same.getCount() == 7);
     }
   }
 
@@ -168,7 +168,7 @@ class CuratorTest {
       member.start();
       another.start();
       Await.until(
-          "both know both",
+          "both members see each other",
           () -> member.getCurrentMembers().size() == 2 && another.getCurrentMembers().size() == 2);
     }
   }

@@ -48,10 +48,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Whatever a client does, it cannot tell the door from ZooKeeper. Some seeds by default; many with
- * {@code ./mvnw test -Dtest=DifferentialTest -Dmuster.differential.seeds=10000}, from another one
- * on with {@code -Dmuster.differential.from=4711}; and {@code
- * -Dmuster.differential.address=host:port} judges a server that runs already.
+ * Checks that Muster responds to random requests exactly as ZooKeeper does.
+ *
+ * <p>A few seeds run by default. {@code ./mvnw test -Dtest=DifferentialTest
+ * -Dmuster.differential.seeds=10000} runs more, {@code -Dmuster.differential.from=4711} sets the
+ * first seed, and {@code -Dmuster.differential.address=host:port} tests a server that is already
+ * running.
  */
 @Tag("extended")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -63,7 +65,7 @@ class DifferentialTest {
   private static Contestant zookeeper;
   private static Contestant judged;
 
-  /** Who is held against ZooKeeper. */
+  /** Starts or locates the server to compare with ZooKeeper. */
   private static Contestant judged() throws Exception {
     String running = System.getProperty("muster.differential.address");
     return running == null ? new LocalServer() : Contestant.at(running);
@@ -300,7 +302,7 @@ class DifferentialTest {
     }
   }
 
-  /** A ZooKeeper that refuses nodes with a time to live is another one. */
+  /** A control for the checker: it must detect a ZooKeeper that rejects TTL nodes. */
   @Test
   void aDifferentServerIsNoticed(@TempDir Path folder) throws IOException {
     try (Contestant other = RealZooKeeper.start(folder, "extendedTypesEnabled=false")) {
@@ -316,7 +318,10 @@ class DifferentialTest {
     }
   }
 
-  /** Seeds that never meet an error would prove nothing about it. */
+  /**
+   * Checks that the generated steps cause every error code and event type. Otherwise those would go
+   * untested.
+   */
   @Test
   void seedsMeetWhatTheyAreFor() {
     Set<String> unmet =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tools look for these lines in the answers to words of four letters. */
+/** Checks the lines that monitoring tools parse in the output of four-letter commands. */
 class FourLetterWordsTest {
   private LocalServer door;
   private ZooKeeper client;

@@ -16,7 +16,7 @@ import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
-/** Random steps over so few nodes that they meet all the time. The same seed, the same steps. */
+/** Generates random steps from a seed. It uses few paths, so that requests often conflict. */
 final class Generator {
   private static final List<String> PATHS =
       List.of(
@@ -32,16 +32,22 @@ final class Generator {
           "/a/n0000000000",
           "/n0000000001");
 
-  /** Where most happens, for what is seen only if something does. */
+  /**
+   * The most frequently changed paths. Watches and ACLs use them, since those only take effect on a
+   * change or access.
+   */
   private static final List<String> BUSY_PATHS = List.of("/", "/a", "/a/a", "/b");
 
   private static final List<String> ODD_PATHS =
       List.of("a", "/a/", "//a", "/a//b", "/a/.", "/a/../b", "/a/\u0001", "/a\u0000", "/é");
 
-  /** Those that are always there are older than all transactions, and have numbers to match. */
+  /**
+   * Paths under {@code /zookeeper}. The built-in nodes are left out, because their stats differ
+   * between servers.
+   */
   private static final List<String> ZOOKEEPERS_OWN = List.of("/zookeeper/none");
 
-  /** Changes of nodes that belong to nobody. */
+  /** Writes to the root and to ZooKeeper's built-in nodes, which must fail. */
   private static final List<RawRequest> FORBIDDEN =
       List.of(
           RawRequest.delete("//", -1),
@@ -54,7 +60,10 @@ final class Generator {
           RawRequest.create("/zookeeper/config", null, AccessLists.OPEN, 0, false),
           RawRequest.setData("/zookeeper/config", null, -1));
 
-  /** The server hangs up on them, so they come alone; a check is only for a multi. */
+  /**
+   * Requests after which the server disconnects, so each is sent alone. A check is valid only in a
+   * multi.
+   */
   private static final List<RawRequest> UNKNOWN =
       List.of(RawRequest.unknown(77), RawRequest.unknown(0), RawRequest.check("/a", -1));
 
@@ -78,11 +87,11 @@ final class Generator {
   private final Set<Integer> disconnected = new HashSet<>();
   private int written;
 
-  /** What can be left out while a server does not have it yet. */
+  /** A group of features that a run can include or leave out. */
   enum Group {
-    /** Several requests on their way at once. */
+    /** Several requests in flight at once. */
     PIPELINES,
-    /** Several clients, whose sessions end and whose connections break. */
+    /** Several clients, which close their sessions and lose their connections. */
     SESSIONS,
     MULTIS,
     WATCHES,
@@ -90,12 +99,15 @@ final class Generator {
     QUOTAS
   }
 
-  /** Of these groups each seed leaves out some, so that the others meet more often. */
+  /**
+   * Creates a generator. Each seed omits some of the allowed groups, so that the others interact
+   * more often.
+   */
   Generator(long seed, Set<Group> allowed) {
     this.random = new Random(seed);
     this.groups = EnumSet.noneOf(Group.class);
     for (Group group : Group.values()) if (!oneIn(4) && allowed.contains(group)) groups.add(group);
-    // ZooKeeper counts only what is done, not what is on its way.
+    // ZooKeeper's quota checks count only committed writes, not those in flight.
     if (groups.contains(Group.QUOTAS)) groups.remove(Group.PIPELINES);
 
     reads.addAll(
@@ -137,7 +149,7 @@ final class Generator {
   }
 
   List<Step> steps(int count) {
-    // Without a tree there is little to see.
+    // Start with a few nodes, or most requests would fail with NONODE.
     int mode = (oneIn(3) ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT).toFlag();
     Step tree =
         new Step.Requests(
@@ -184,7 +196,10 @@ final class Generator {
     return one(random.nextBoolean() ? reads : writes).get();
   }
 
-  /** Alone, since requests that follow at once may still meet the old list in ZooKeeper. */
+  /**
+   * Returns a setACL request, to be sent alone: ZooKeeper may check pipelined requests against the
+   * old ACL.
+   */
   private RawRequest setAcl() {
     return RawRequest.setAcl(one(BUSY_PATHS), acl(), oneIn(4) ? version() : -1);
   }
@@ -206,7 +221,7 @@ final class Generator {
                     : RawRequest.getChildren(path(), false)));
   }
 
-  /** As ZooKeeper's command line does it, but at once. */
+  /** Creates the same nodes as ZooKeeper's {@code setquota} command, in one multi. */
   private RawRequest createQuota() {
     String quota = quota();
     return RawRequest.multi(
@@ -247,12 +262,15 @@ final class Generator {
     return oneIn(30) ? one(ODD_PATHS) : one(PATHS);
   }
 
-  /** That ZooKeeper's own nodes are there matters to clients, but not since when. */
+  /**
+   * Returns a path for requests whose response has no stat, which may therefore be under {@code
+   * /zookeeper}.
+   */
   private String listedPath() {
     return oneIn(30) ? one(ZOOKEEPERS_OWN) : path();
   }
 
-  /** A sequential node goes on with a number. */
+  /** Returns a path to create, which may be the prefix of a sequential node. */
   private String newPath() {
     return oneIn(3) ? one(List.of("/a/n", "/a/", "/n")) : path();
   }

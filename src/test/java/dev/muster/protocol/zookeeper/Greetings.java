@@ -6,32 +6,32 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.zookeeper.proto.ConnectRequest;
 
-/** The first frame of a connection, right and wrong. */
+/** Sends valid and invalid handshakes to a server. */
 final class Greetings {
   private static final int TIMEOUT_MILLIS = 30_000;
 
   private Greetings() {}
 
-  /** What this server says to each of them. */
+  /** Returns a description of the server's response to each handshake. */
   static List<String> heardFrom(Contestant server) throws IOException {
     List<String> heard = new ArrayList<>();
     for (int timeoutMillis : new int[] {Integer.MIN_VALUE, 0, 10_000, Integer.MAX_VALUE})
       heard.add("timeout " + timeoutMillis + ": " + hear(server, greeting(timeoutMillis, 0, 0)));
-    heard.add("from the future: " + hear(server, greeting(TIMEOUT_MILLIS, Long.MAX_VALUE, 0)));
-    heard.add("of no session: " + hear(server, greeting(TIMEOUT_MILLIS, 0, 4711)));
-    heard.add("as before 3.4: " + hear(server, withoutReadOnly(greeting(TIMEOUT_MILLIS, 0, 0))));
+    heard.add("zxid ahead of the server: " + hear(server, greeting(TIMEOUT_MILLIS, Long.MAX_VALUE, 0)));
+    heard.add("unknown session: " + hear(server, greeting(TIMEOUT_MILLIS, 0, 4711)));
+    heard.add("client before 3.4: " + hear(server, withoutReadOnly(greeting(TIMEOUT_MILLIS, 0, 0))));
     for (int length : new int[] {Integer.MIN_VALUE, -1, 0, 1 << 21})
       heard.add("length " + length + ": " + hear(server, length(length)));
     try (ClientSession session = new ClientSession(server.address(), "/")) {
       session.connect();
       heard.add(
           "with a wrong password: " + hear(server, greeting(TIMEOUT_MILLIS, 0, session.id())));
-      heard.add("again: the old connection is closed: " + session.changeConnection());
+      heard.add("resuming closes the old connection: " + session.changeConnection());
       session.hangUp();
-      heard.add("again, for 12 s: " + session.connect(12_000).getTimeOut());
+      heard.add("resumed with a 12 s timeout: " + session.connect(12_000).getTimeOut());
       session.exchange(List.of(RawRequest.closeSession()));
       session.hangUp();
-      heard.add("after its end: timeout " + session.connect().getTimeOut());
+      heard.add("resumed after close: timeout " + session.connect().getTimeOut());
     }
     return heard;
   }
@@ -42,12 +42,15 @@ final class Greetings {
         new ConnectRequest(0, lastSeen, timeoutMillis, session, new byte[16], false));
   }
 
-  /** A frame's length and nothing of the frame. */
+  /** Returns a length prefix without a frame. */
   private static byte[] length(int length) {
     return ByteBuffer.allocate(Integer.BYTES).putInt(length).array();
   }
 
-  /** Old clients do not send the last byte, and do not understand one in the answer. */
+  /**
+   * Removes the read-only flag. Clients before 3.4 do not send it, and do not expect it in the
+   * response.
+   */
   private static byte[] withoutReadOnly(byte[] greeting) {
     byte[] shorter = new byte[greeting.length - 1];
     ByteBuffer.wrap(shorter)

@@ -1,5 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
+import static dev.muster.protocol.zookeeper.WireClient.frame;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,14 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -25,8 +24,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.apache.jute.BinaryOutputArchive;
-import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -45,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever somebody sends, or does not read, another client is answered as before. */
+/** Checks that clients that send malformed frames or stop reading do not affect other clients. */
 @Tag("extended")
 class HostileClientsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -58,7 +55,7 @@ class HostileClientsTest {
 
   @BeforeEach
   void open() throws Exception {
-    // A silent session lives for two seconds.
+    // With this tick, an idle session expires after a few seconds.
     door = new LocalServer(new TestSettings().tickMillis(200).build(), true);
     other = door.connect();
     other.create("/large", LARGE, ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -102,14 +99,14 @@ class HostileClientsTest {
       for (Socket socket : halfOpen) {
         socket.close();
       }
-      awaitFigure("num_alive_connections", 2); // the other client's, and the one that asks
+      awaitFigure("num_alive_connections", 2); // The healthy client and the mntr connection.
       awaitFigure("watch_count", 0);
     } catch (Exception | AssertionError failed) {
       throw new AssertionError("-Dmuster.seed=" + seed, failed);
     }
   }
 
-  /** A greeting has its time as a whole: a byte now and then does not prolong it. */
+  /** The handshake has a single deadline, which sending one byte at a time does not extend. */
   @Test
   void whoTricklesIsDisconnected() throws Exception {
     byte[] greeting = greeting();
@@ -121,16 +118,16 @@ class HostileClientsTest {
           assertEquals(-1, socket.getInputStream().read());
           return;
         } catch (SocketTimeoutException stillOpen) {
-          // and the next byte
+          // The connection is still open, so send the next byte.
         }
       }
     } catch (SocketException reset) {
       return;
     }
-    fail("it was heard for longer than a greeting may take");
+    fail("The connection stayed open past the handshake timeout");
   }
 
-  /** Bytes that make no sense, or sensible ones of which some were changed. */
+  /** Returns random bytes, or a valid request with some integers overwritten. */
   private static byte[] spoilt(Random random) throws IOException {
     if (random.nextInt(4) == 0) {
       byte[] noise = new byte[random.nextInt(200)];
@@ -149,7 +146,7 @@ class HostileClientsTest {
             case 3 -> 1 << 20;
             default -> random.nextInt(120);
           };
-      // The length of the frame is right, mostly: else nothing behind it is looked at.
+      // Usually keep the frame length intact, or the server would not parse the body.
       int from = random.nextInt(10) == 0 ? 0 : Integer.BYTES;
       bytes.putInt(from + random.nextInt(frame.length - Integer.BYTES - from + 1), lie);
     }
@@ -200,7 +197,7 @@ class HostileClientsTest {
   @Test
   void answersThatHaveToWaitForRoomArrive() throws Exception {
     CountDownLatch answered = new CountDownLatch(200);
-    other.delete("/none", -1, (code, path, context) -> {}, null); // the rest waits behind it
+    other.delete("/none", -1, (code, path, context) -> {}, null); // The reads queue up behind this write.
     for (long i = answered.getCount(); i > 0; i--) {
       other.getData(
           "/large",
@@ -232,18 +229,11 @@ class HostileClientsTest {
     assertTimeoutPreemptively(
         PATIENCE,
         () -> {
-          while (!word("mntr").contains(line)) {
+          while (!WireClient.fourLetters(door.address(), "mntr").contains(line)) {
             Thread.sleep(20);
           }
         },
         line);
-  }
-
-  private String word(String word) throws IOException {
-    try (Socket socket = connect()) {
-      socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-    }
   }
 
   private Socket connect() throws IOException {
@@ -252,16 +242,5 @@ class HostileClientsTest {
 
   private static byte[] greeting() throws IOException {
     return frame(new ConnectRequest(0, 0, 0, 0, new byte[16], false));
-  }
-
-  private static byte[] frame(Record... records) throws IOException {
-    ByteArrayOutputStream frame = new ByteArrayOutputStream();
-    for (Record each : records) {
-      each.serialize(BinaryOutputArchive.getArchive(frame), "");
-    }
-    ByteArrayOutputStream whole = new ByteArrayOutputStream();
-    new DataOutputStream(whole).writeInt(frame.size());
-    frame.writeTo(whole);
-    return whole.toByteArray();
   }
 }

@@ -44,7 +44,10 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
-/** This door over a ledger of one process, and ZooKeeper's own clients to it. */
+/**
+ * Muster's ZooKeeper adapter on an in-process store. It also creates and closes official ZooKeeper
+ * clients.
+ */
 final class LocalServer implements Contestant {
   private static final int SESSION_MILLIS = 30_000;
   private static final long PATIENCE_SECONDS = 30;
@@ -73,7 +76,9 @@ final class LocalServer implements Contestant {
   }
 
   /**
-   * @param trusted whether who shows nothing may do everything
+   * Starts a server without SASL.
+   *
+   * @param trusted whether anonymous clients have every permission
    */
   LocalServer(ZooKeeperSettings settings, boolean trusted) throws Exception {
     this(settings, trusted, null);
@@ -111,7 +116,7 @@ final class LocalServer implements Contestant {
 
   /** Returns whether the audit log has a denial with all these fields. */
   boolean auditedDenial(Map<String, String> fields) throws IOException {
-    // The journal writes in order, so this waits for all earlier events.
+    // The audit log writes in order, so this waits for all earlier events.
     journal
         .record(new Attempt("", "", "", "", "flush", "", "", Outcome.DONE, null, 0, Map.of()))
         .join();
@@ -133,7 +138,7 @@ final class LocalServer implements Contestant {
     return port;
   }
 
-  /** A client that is connected. */
+  /** Returns a connected client. */
   ZooKeeper connect() throws Exception {
     return connect(event -> {});
   }
@@ -162,7 +167,7 @@ final class LocalServer implements Contestant {
     return client;
   }
 
-  /** A client that is content with reading; connected soon, to what there is. */
+  /** Returns a client that accepts a read-only server, without waiting for it to connect. */
   ZooKeeper connectReader(Watcher watcher) throws IOException {
     ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, SESSION_MILLIS, watcher, true);
     clients.add(client);

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Writes do not wait for the reads before them, and those see nothing of it. */
+/**
+ * Checks that writes do not wait for earlier reads, and that those reads do not see the later
+ * writes.
+ */
 class OvertakenReadsTest {
   private LocalServer door;
   private ZooKeeper client;
@@ -41,7 +44,7 @@ class OvertakenReadsTest {
     CompletableFuture<Integer> first = read("/a", null);
     write(client, "/a");
     CompletableFuture<Integer> second = read("/a", null);
-    Await.until("both writes are agreed on", () -> door.store.agreed().revision() == revision + 2);
+    Await.until("both writes are committed", () -> door.store.agreed().revision() == revision + 2);
     door.store.catchUp();
     assertEquals(1, first.get(60, TimeUnit.SECONDS));
     assertEquals(2, second.get(60, TimeUnit.SECONDS));
@@ -53,16 +56,16 @@ class OvertakenReadsTest {
     long revision = door.store.agreed().revision();
     door.store.holdBack();
     write(client, "/a");
-    CompletableFuture<Integer> first = read("/b", event -> {}); // from the newest state on
-    client.delete("/", -1, (code, of, context) -> {}, null); // refused without asking anybody
+    CompletableFuture<Integer> first = read("/b", event -> {}); // A read with a watch uses the latest state.
+    client.delete("/", -1, (code, of, context) -> {}, null); // This is rejected as invalid.
     CompletableFuture<Integer> second = read("/b", null);
-    write(client, "/a"); // waits for the first read, not for the second
+    write(client, "/a"); // This waits for the first read, but not for the second.
     Await.until(
-        "the first write is agreed on", () -> door.store.agreed().revision() == revision + 1);
+        "the first write is committed", () -> door.store.agreed().revision() == revision + 1);
     write(other, "/b");
-    Await.until("the other's, too", () -> door.store.agreed().revision() == revision + 2);
+    Await.until("the other client's write is committed", () -> door.store.agreed().revision() == revision + 2);
     Await.until(
-        "all have arrived",
+        "all requests are outstanding",
         () -> WireClient.fourLetters(door.address(), "srvr").contains("Outstanding: 6"));
     door.store.catchUp();
     assertEquals(1, first.get(60, TimeUnit.SECONDS));
@@ -77,7 +80,7 @@ class OvertakenReadsTest {
     CompletableFuture<Integer> read = read("/a", null);
     CompletableFuture<Void> closed = CompletableFuture.runAsync(this::closeClient);
     Await.until(
-        "all have arrived",
+        "all requests are outstanding",
         () -> WireClient.fourLetters(door.address(), "srvr").contains("Outstanding: 3"));
     assertTrue(door.store.agreed().sessions().containsKey(session));
     door.store.catchUp();
@@ -85,7 +88,7 @@ class OvertakenReadsTest {
     closed.get(60, TimeUnit.SECONDS);
   }
 
-  /** Some clients do not wait for any answer then. */
+  /** Some clients disconnect right after sending closeSession. */
   @Test
   @Tag("extended")
   void aSessionEndsAlsoIfItsClientIsGoneBeforeTheAnswers() throws Exception {
@@ -94,12 +97,12 @@ class OvertakenReadsTest {
     write(client, "/a");
     CompletableFuture<Void> closed = CompletableFuture.runAsync(this::closeClient);
     Await.until(
-        "all have arrived",
+        "all requests are outstanding",
         () -> WireClient.fourLetters(door.address(), "srvr").contains("Outstanding: 2"));
     client.getTestable().closeSocket();
-    Await.until("its end is agreed on", () -> !door.store.agreed().sessions().containsKey(session));
+    Await.until("the session close is committed", () -> !door.store.agreed().sessions().containsKey(session));
     door.store.catchUp();
-    Await.until("it is over", () -> !door.store.local().sessions().containsKey(session));
+    Await.until("the session close is applied", () -> !door.store.local().sessions().containsKey(session));
     closed.get(60, TimeUnit.SECONDS);
   }
 
@@ -115,7 +118,7 @@ class OvertakenReadsTest {
     client.setData(path, new byte[1], -1, (code, of, context, stat) -> {}, null);
   }
 
-  /** The version that a read tells of. */
+  /** Reads a node's version asynchronously. */
   private CompletableFuture<Integer> read(String path, Watcher watcher) {
     CompletableFuture<Integer> version = new CompletableFuture<>();
     client.exists(

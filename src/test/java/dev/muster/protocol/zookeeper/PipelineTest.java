@@ -8,7 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PipelineTest {
-  /** Behind one write, a thousand reads can wait that are answered with a mebibyte each. */
+  /**
+   * A thousand reads of 1 MiB each can queue behind one write, so their responses must not all be
+   * built at once.
+   */
   @Test
   void noMoreIsAnsweredThanThereIsRoomFor() {
     List<String> answered = new ArrayList<>();

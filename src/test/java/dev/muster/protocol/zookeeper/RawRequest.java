@@ -37,31 +37,32 @@ import org.apache.zookeeper.proto.SyncRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request, as data. It is sent just as it stands here, also where ZooKeeper's own client would
- * refuse it.
+ * A request that is sent without validation, even if ZooKeeper's client would reject it.
  *
- * @param text what a reader of a failed test needs to do it by hand
+ * @param text a description from which to reproduce the request after a test failure
  */
 record RawRequest(String text, int opcode, Body body) {
 
-  /** Before a path: the node that holds its quota. */
+  /** A path prefix that selects the path's quota node. */
   static final String QUOTA = "quota:";
 
-  /** What is sent depends on the run and on what the session has seen. */
+  /** Builds the request body, which depends on the run's root and the session's last zxid. */
   interface Body {
     @Nullable Record in(Situation situation);
   }
 
   /**
-   * @param root the node that this run has for itself
-   * @param lastSeen the newest transaction that the session has seen
+   * The values that differ between runs and sessions.
+   *
+   * @param root the node under which the run works
+   * @param lastSeen the highest zxid that the session has seen
    */
   record Situation(String root, long lastSeen) {
 
     /**
-     * Paths are beneath this run's own node, with {@code quota:} in front beneath the node that
-     * holds its quotas. Those of ZooKeeper's own nodes and what is no path at all remain as they
-     * are, and {@code //} is the root of everything.
+     * Resolves a path against the run's root, or against its quota node if the path starts with
+     * {@code quota:}. Relative paths and paths under {@code /zookeeper} are unchanged, and {@code
+     * //} stands for the real root.
      */
     @Nullable String place(@Nullable String path) {
       if (path != null && path.startsWith(QUOTA))
@@ -84,10 +85,10 @@ record RawRequest(String text, int opcode, Body body) {
         at -> new CreateRequest(at.place(path), data, acl, flags));
   }
 
-  /** The node above this run's own one, or with {@link #QUOTA} above the one of its quotas. */
+  /** Creates the parent of the run's root, or with {@link #QUOTA} the parent of its quota node. */
   static RawRequest createAbove(String prefix) {
     return new RawRequest(
-        "create the node above " + prefix + "/",
+        "create the parent of " + prefix + "/",
         OpCode.create,
         at -> {
           String own = at.place(prefix + "/");
@@ -197,7 +198,7 @@ record RawRequest(String text, int opcode, Body body) {
         at -> new AuthPacket(0, scheme, identity.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** A request that no server knows. */
+  /** Creates a request with an unknown opcode. */
   static RawRequest unknown(int opcode) {
     return new RawRequest("opcode " + opcode, opcode, at -> null);
   }
@@ -235,7 +236,7 @@ record RawRequest(String text, int opcode, Body body) {
         at -> new CheckWatchesRequest(at.place(path), type.getIntValue()));
   }
 
-  /** What a client sends after it has lost its connection: whatever it missed fires now. */
+  /** Restores watches after a reconnection. Watches that missed a change fire immediately. */
   static RawRequest setWatches(List<String> data, List<String> exist, List<String> child) {
     return new RawRequest(
         "setWatches data %s exist %s child %s".formatted(data, exist, child),
@@ -243,7 +244,7 @@ record RawRequest(String text, int opcode, Body body) {
         at -> new SetWatches(at.lastSeen(), at.places(data), at.places(exist), at.places(child)));
   }
 
-  /** The same from a client that has persistent watches, too. */
+  /** Restores watches after a reconnection, including persistent ones. */
   static RawRequest setWatches(
       List<String> data,
       List<String> exist,
@@ -279,7 +280,7 @@ record RawRequest(String text, int opcode, Body body) {
         at -> new Parts(parts, at));
   }
 
-  /** The official record of a multi takes only what the official client would send. */
+  /** The body of a multi. ZooKeeper's own record would accept only valid operations. */
   private record Parts(List<RawRequest> parts, Situation situation) implements Record {
     @Override
     public void serialize(OutputArchive archive, String tag) throws IOException {
@@ -293,7 +294,7 @@ record RawRequest(String text, int opcode, Body body) {
 
     @Override
     public void deserialize(InputArchive archive, String tag) {
-      throw new UnsupportedOperationException("only sent");
+      throw new UnsupportedOperationException("Requests are only serialized");
     }
   }
 

@@ -22,7 +22,7 @@ import org.apache.zookeeper.proto.ConnectRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A node without a majority, and clients that are content with that or are not. */
+/** Tests a node without a quorum, with clients that do and do not accept read-only mode. */
 @Tag("extended")
 class ReadOnlyTest {
   private static final long PATIENCE_SECONDS = 30;
@@ -43,7 +43,7 @@ class ReadOnlyTest {
     } while (event.getType() != type || event.getState() != state);
   }
 
-  /** Whether a client is given a connection that begins so. */
+  /** Returns whether the server responds to a handshake with these values. */
   private static boolean isServed(LocalServer door, long session, boolean canBeReadOnly)
       throws Exception {
     try (WireClient client = new WireClient(door.address())) {
@@ -82,7 +82,7 @@ class ReadOnlyTest {
       ZooKeeper brief = door.connectReader(event -> {});
       brief.exists("/", false);
       brief.close();
-      assertEquals(0, door.store.hanging(), "nothing is asked of a majority");
+      assertEquals(0, door.store.hanging(), "no request waits for a quorum");
 
       door.store.resume();
       await(heard, EventType.None, KeeperState.SyncConnected);
@@ -107,7 +107,7 @@ class ReadOnlyTest {
     assertThrows(KeeperException.NotReadOnlyException.class, () -> reader.sync("/"));
   }
 
-  /** As long as its operators do not want it to. */
+  /** Read-only mode is off unless an operator enables it. */
   @Test
   void aNodeWithoutAMajorityServesNobody() throws Exception {
     try (LocalServer door = door(false)) {

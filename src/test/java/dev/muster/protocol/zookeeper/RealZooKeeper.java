@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
-/** ZooKeeper itself, a process of its own: what its clients expect of us. */
+/** Apache ZooKeeper in a separate process, as the reference for Muster's behavior. */
 public final class RealZooKeeper implements Contestant {
   private static final Duration START_PATIENCE = Duration.ofSeconds(60);
 
@@ -40,9 +40,11 @@ public final class RealZooKeeper implements Contestant {
   }
 
   /**
-   * Starts one that keeps its data in this folder; after a restart there it knows it still.
+   * Starts a standalone server and waits until it is ready. Its data stays in the folder across
+   * restarts.
    *
-   * @param settings lines of its configuration, such as {@code tickTime=500}; a later one wins
+   * @param settings lines for {@code zoo.cfg}, such as {@code tickTime=500}; later lines take
+   *     precedence
    */
   static RealZooKeeper start(Path folder, String... settings) throws IOException {
     return start(folder, List.of(), settings);
@@ -65,7 +67,7 @@ public final class RealZooKeeper implements Contestant {
                 "extendedTypesEnabled=true",
                 "enforceQuota=true",
                 "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
-                // Nobody pulls its plug, and a test does thousands of writes one by one.
+                // Tests make thousands of sequential writes and need no durability.
                 "forceSync=no"));
     lines.addAll(List.of(settings));
     List<String> options = new ArrayList<>(jvmOptions);
@@ -74,7 +76,7 @@ public final class RealZooKeeper implements Contestant {
         "-Xmx256m",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
-        // Containers that are empty stay, so that no comparison depends on the hour.
+        // Never delete empty containers, so that comparisons do not depend on timing.
         "-Dznode.container.checkIntervalMs=" + Integer.MAX_VALUE);
     Process process = launch(folder, lines, options.toArray(String[]::new));
     RealZooKeeper server = new RealZooKeeper(address, process);
@@ -83,10 +85,10 @@ public final class RealZooKeeper implements Contestant {
   }
 
   /**
-   * Starts a server, of an ensemble or alone, and returns at once. It goes with this JVM.
+   * Starts a standalone or ensemble server without waiting for it. The process ends with this JVM.
    *
-   * @param folder where its configuration and its log are written
-   * @param lines its configuration
+   * @param folder the directory for its configuration and log
+   * @param lines the lines of {@code zoo.cfg}
    */
   public static Process launch(Path folder, List<String> lines, String... jvmOptions)
       throws IOException {
@@ -106,7 +108,7 @@ public final class RealZooKeeper implements Contestant {
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("zookeeper.log").toFile())
             .start();
-    // Tests that are broken off leave nothing behind.
+    // An aborted test run must not leave the process behind.
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     return process;
   }
@@ -153,7 +155,9 @@ public final class RealZooKeeper implements Contestant {
     }
   }
 
-  /** Ours without Quarkus, which would keep the log to itself until it starts. */
+  /**
+   * Returns the test class path without Quarkus, which would buffer the log output until it starts.
+   */
   private static String classPath() {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .filter(entry -> !Path.of(entry).getFileName().toString().startsWith("quarkus"))

@@ -14,11 +14,14 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 
-/** Clients come back to their sessions. */
+/** Tests clients that resume their sessions. */
 class ReconnectionTest {
   private static final int CLIENTS = 1_000;
 
-  /** As after a node's restart: nobody is lost, all hear of what they missed, others are served. */
+  /**
+   * As after a node restart: every session survives, missed watches fire, and other clients are
+   * still served.
+   */
   @Test
   void aThousandComeBackAtOnce() throws Exception {
     ExecutorService together = Executors.newFixedThreadPool(50);
@@ -53,7 +56,9 @@ class ReconnectionTest {
     }
   }
 
-  /** Sets the watches again, as clients do; how many fire at once. */
+  /**
+   * Resumes the session and restores its watch. Returns the number of events that fire immediately.
+   */
   private static int comeBack(ClientSession session) throws IOException {
     long before = session.id();
     session.connect();

@@ -27,7 +27,10 @@ import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.proto.SetSASLResponse;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of requests that are not simply answered. */
+/**
+ * Tests backpressure, abandoned requests, unknown opcodes, sync, and SASL requests while SASL is
+ * off.
+ */
 class RequestsTest {
 
   @Test
@@ -40,12 +43,12 @@ class RequestsTest {
       for (int i = 0; i < sent; i++) {
         client.setData("/a", null, -1, (code, path, context, stat) -> answered.countDown(), null);
       }
-      Await.until("so many wait", () -> outstanding(door) == ZooKeeperLimits.OUTSTANDING_MAX);
+      Await.until("the outstanding limit is reached", () -> outstanding(door) == ZooKeeperLimits.OUTSTANDING_MAX);
       for (int i = 0; i < 50; i++) {
         assertEquals(ZooKeeperLimits.OUTSTANDING_MAX, outstanding(door));
       }
       door.store.catchUp();
-      assertTrue(answered.await(60, TimeUnit.SECONDS), "all are answered");
+      assertTrue(answered.await(60, TimeUnit.SECONDS), "all requests complete");
     }
   }
 
@@ -57,9 +60,9 @@ class RequestsTest {
       for (int i = 0; i < 3; i++) {
         client.setData("/a", null, -1, (code, path, context, stat) -> {}, null);
       }
-      Await.until("they wait", () -> outstanding(door) == 3);
+      Await.until("the requests are outstanding", () -> outstanding(door) == 3);
       client.getTestable().closeSocket();
-      Await.until("none waits", () -> outstanding(door) == 0);
+      Await.until("no request is outstanding", () -> outstanding(door) == 0);
       door.store.catchUp();
     }
   }
@@ -104,13 +107,16 @@ class RequestsTest {
       CompletableFuture<byte[]> read = new CompletableFuture<>();
       client.sync("/", (code, path, context) -> {}, null);
       client.getData("/a", false, (code, path, context, data, stat) -> read.complete(data), null);
-      Await.until("they wait", () -> outstanding(door) == 2);
+      Await.until("the requests are outstanding", () -> outstanding(door) == 2);
       door.store.catchUp();
       assertArrayEquals(new byte[2], read.get(60, TimeUnit.SECONDS));
     }
   }
 
-  /** The official client asks for it as soon as it has a login, and reads the token. */
+  /**
+   * The official client starts SASL whenever it has a JAAS login, and expects a token in the
+   * response.
+   */
   @Test
   void whoWantsSaslGoesOnWithout() throws Exception {
     try (LocalServer door = new LocalServer();

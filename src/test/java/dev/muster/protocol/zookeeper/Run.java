@@ -19,15 +19,17 @@ import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.ConnectResponse;
 
 /**
- * One script on one server, beneath a node of its own. One client acts at a time, so what each of
- * them hears, and in which order, is determined: an event comes before the answer that shows its
- * cause, at the latest.
+ * Runs a list of steps on one server, under a root node of its own. Only one client acts at a time,
+ * so each client's responses and events are deterministic. An event arrives at the latest before
+ * the response that shows its change.
  */
 final class Run implements Closeable {
   private static final Set<String> REFUSED =
       Set.of(Code.UNIMPLEMENTED.toString(), Code.AUTHFAILED.toString());
 
-  /** Two nodes, so that siblings of the root are counted for this run alone as well. */
+  /**
+   * Creates the root and a private parent, so that other runs cannot affect the root's siblings.
+   */
   private static final Step ROOT =
       new Step.Requests(
           0,
@@ -48,14 +50,14 @@ final class Run implements Closeable {
     this.root = root;
   }
 
-  /** What the server said to each step, and in the end to the farewell of each client. */
+  /** Returns the transcript of each step, followed by that of closing each client's session. */
   static List<String> of(List<Step> steps, Contestant server, String root) {
     try (Run run = new Run(server.address(), root)) {
       run.perform(ROOT, "root");
       List<String> heard = new ArrayList<>();
       for (Step step : steps) heard.add(run.perform(step, "#" + heard.size()));
       for (int client : List.copyOf(run.clients.keySet()))
-        heard.add(run.perform(farewell(client), "farewell"));
+        heard.add(run.perform(farewell(client), "close"));
       return heard;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -74,7 +76,7 @@ final class Run implements Closeable {
       if (step instanceof Step.Requests all) {
         connect(client, step.client(), heard);
         exchange(client, all.requests(), name, heard);
-        // After these ZooKeeper hangs up as well, but only soon.
+        // ZooKeeper also disconnects after these errors, but asynchronously.
         if (heard.stream().anyMatch(REFUSED::contains)) client.hangUp();
         if (all.requests().stream().anyMatch(Run::endsSession)) {
           client.hangUp();
@@ -84,8 +86,8 @@ final class Run implements Closeable {
         client.hangUp();
       }
     } catch (IOException | RuntimeException e) {
-      // Any client would be lost here.
-      heard.add("not understood: " + e);
+      // A real client could not continue either.
+      heard.add("protocol error: " + e);
       client.close();
     }
     return String.join("\n", heard).replace(root + "/", "/").replace(root, "/");
@@ -103,7 +105,7 @@ final class Run implements Closeable {
     for (ClientSession.Frame frame : inTime(frames)) {
       long zxid = frame.header().getZxid();
       if (frame.isEvent()) {
-        // The nodes of a session go in no order.
+        // The ephemeral nodes of a closed session are deleted in no particular order.
         (sessionEnds.contains(zxid) ? unordered : heard).add(answers.event(zxid, frame.rest()));
       } else {
         heard.add(answer(asked.next(), frame));
@@ -114,7 +116,8 @@ final class Run implements Closeable {
   }
 
   /**
-   * An event may come early, so it is put where it is due: before the answer that shows its cause.
+   * Moves each event to just before the first response that shows its change, because a server may
+   * send it earlier.
    */
   private static List<ClientSession.Frame> inTime(List<ClientSession.Frame> frames) {
     List<ClientSession.Frame> ordered = new ArrayList<>();
@@ -133,7 +136,7 @@ final class Run implements Closeable {
     return ordered;
   }
 
-  /** Takes the session up again, or begins another one if the server knows it no more. */
+  /** Resumes the client's session, or opens a new one if it has expired. */
   private void connect(ClientSession client, int number, List<String> heard) throws IOException {
     for (int attempt = 0; attempt < 2 && !client.connected(); attempt++) {
       ConnectResponse response = client.connect();
@@ -152,7 +155,10 @@ final class Run implements Closeable {
     }
   }
 
-  /** Before anything is put into words, since an event comes earlier than its cause's answer. */
+  /**
+   * Names the zxids of successful writes. This precedes formatting, because an event arrives before
+   * the response to the write that caused it.
+   */
   private void remember(List<ClientSession.Frame> frames, List<RawRequest> requests, String name)
       throws IOException {
     List<ClientSession.Frame> replies = frames.stream().filter(frame -> !frame.isEvent()).toList();
@@ -170,7 +176,7 @@ final class Run implements Closeable {
         error == 0
             ? ("ok " + answers.body(request.opcode(), frame.rest())).strip()
             : Answers.code(error);
-    // These say nothing of the nodes.
+    // The zxid of these responses is not compared, because they expose no state.
     boolean timeless =
         endsSession(request) || request.opcode() == OpCode.auth || REFUSED.contains(what);
     if (timeless) return what;

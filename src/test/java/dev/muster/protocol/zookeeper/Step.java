@@ -3,11 +3,11 @@ package dev.muster.protocol.zookeeper;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What one client does next. Clients are numbered; one that has no session yet begins one. */
+/** One action of a numbered client. A client without a session opens one first. */
 sealed interface Step {
   int client();
 
-  /** All requests leave before the first answer is read. */
+  /** Sends all requests before reading the first response. */
   record Requests(int client, List<RawRequest> requests) implements Step {
     @Override
     public String toString() {
@@ -17,7 +17,7 @@ sealed interface Step {
     }
   }
 
-  /** The connection breaks, the session lives on. The client's next requests take it up again. */
+  /** Drops the connection but keeps the session. The client's next requests resume it. */
   record HangUp(int client) implements Step {
     @Override
     public String toString() {

@@ -3,7 +3,10 @@ package dev.muster.protocol.zookeeper;
 import java.util.Optional;
 import java.util.Set;
 
-/** Settings of a door for tests: quotas are enforced, all words answered, unless one says more. */
+/**
+ * Builds adapter settings for tests. By default, quotas are enforced and all four-letter commands
+ * are allowed.
+ */
 final class TestSettings {
   private int tickMillis = 2_000;
   private int connectionsPerAddressMax;

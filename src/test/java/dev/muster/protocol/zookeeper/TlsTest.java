@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** ZooKeeper's own client over TLS; what roles make of certificates is tested with REST's. */
+/** Tests ZooKeeper's client over TLS. The REST tests cover how certificates map to roles. */
 @Tag("extended")
 class TlsTest {
   private static final String SERVER = "ip:127.0.0.1";
@@ -69,7 +69,7 @@ class TlsTest {
     config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
     config.setProperty(
         ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, ClientCnxnSocketNetty.class.getName());
-    config.setProperty("zookeeper.ssl.hostnameVerification", "false"); // it looks up the address
+    config.setProperty("zookeeper.ssl.hostnameVerification", "false"); // Verification would do a reverse DNS lookup.
     config.setProperty("zookeeper.ssl.trustStore.location", pem.toString());
     return config;
   }

@@ -6,14 +6,14 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Names for one server's transaction ids. Two servers number differently, so an id is called by the
- * step whose change it was: {@code #7}. Times belong to transactions as well.
+ * Maps one server's zxids to names that are the same on every server. A zxid is named after the
+ * step that caused it, such as {@code #7}. Also checks transaction timestamps.
  */
 final class Transactions {
   private final NavigableMap<Long, String> names = new TreeMap<>();
   private final Map<Long, Long> times = new HashMap<>();
 
-  /** A change that this step made was acknowledged with this id. */
+  /** Records that a step's write was acknowledged with this zxid. */
   void made(long zxid, String step) {
     names.putIfAbsent(zxid, step);
   }
@@ -24,16 +24,19 @@ final class Transactions {
     return exact != null ? exact : "after " + upTo(zxid);
   }
 
-  /** The newest change that a reader of this id has seen. */
+  /** Returns the name of the latest write at or before the zxid. */
   String upTo(long zxid) {
     Map.Entry<Long, String> floor = names.floorEntry(zxid);
     return floor == null ? "nothing" : floor.getValue();
   }
 
-  /** Whatever a transaction wrote has one time: the same in every node and every answer. */
+  /**
+   * Returns an empty string if the timestamp is recent and matches all earlier ones for this zxid,
+   * or else a mismatch marker.
+   */
   String time(long zxid, long millis) {
     Long known = times.putIfAbsent(zxid, millis);
     boolean plausible = Math.abs(System.currentTimeMillis() - millis) < 3_600_000 || zxid == 0;
-    return plausible && (known == null || known == millis) ? "" : " at another time";
+    return plausible && (known == null || known == millis) ? "" : " with a wrong timestamp";
   }
 }

@@ -22,7 +22,7 @@ import org.pcollections.TreePMap;
 class ViewTest {
   private static final Path PATH = Path.of("/a");
 
-  /** Reads as soon as it is told, while others are still to be told. */
+  /** Reads the view as soon as it gets an event, while the dispatch is still in progress. */
   private static final class Hasty implements ZnodeClient {
     private final ZnodeService znodes;
     private final CompletableFuture<Long> read = new CompletableFuture<>();
@@ -52,7 +52,7 @@ class ViewTest {
 
     @Override
     public void onEventsLost() {
-      throw new AssertionError("nothing was missed");
+      throw new AssertionError("No events should be lost");
     }
   }
 

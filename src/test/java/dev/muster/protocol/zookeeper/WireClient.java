@@ -20,8 +20,8 @@ import org.apache.jute.Record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection that sends and receives frames: a length of four bytes, then that many bytes. It
- * knows no rules, so that a test may break them.
+ * A connection that sends and receives length-prefixed frames. It validates nothing, so tests can
+ * violate the protocol.
  */
 final class WireClient implements Closeable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -36,7 +36,7 @@ final class WireClient implements Closeable {
     input = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
   }
 
-  /** What the server says to one of ZooKeeper's four-letter words. */
+  /** Runs a four-letter command and returns its output. */
   static String fourLetters(InetSocketAddress address, String word) throws IOException {
     return fourLetters(address, word, PATIENCE);
   }
@@ -50,7 +50,7 @@ final class WireClient implements Closeable {
     }
   }
 
-  /** The records one after the other, as a frame with its right length. */
+  /** Serializes the records into one length-prefixed frame. */
   static byte[] frame(Record... records) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     bytes.write(new byte[Integer.BYTES], 0, Integer.BYTES);
@@ -61,13 +61,13 @@ final class WireClient implements Closeable {
     return frame;
   }
 
-  /** Reads records from what {@link #receive} returned. */
+  /** Returns an archive that reads a payload from {@link #receive}. */
   static InputArchive archive(byte[] payload) {
     return BinaryInputArchive.getArchive(new ByteArrayInputStream(payload));
   }
 
   /**
-   * Sends these bytes and nothing else.
+   * Sends the bytes without framing them.
    *
    * @return false if the server has closed the connection
    */
@@ -81,9 +81,10 @@ final class WireClient implements Closeable {
   }
 
   /**
-   * The next frame without its length; null if the server has closed the connection.
+   * Returns the next frame without its length prefix, or null if the server has closed the
+   * connection.
    *
-   * @throws java.net.SocketTimeoutException if nothing comes for a long time
+   * @throws java.net.SocketTimeoutException if no frame arrives in time
    */
   byte @Nullable [] receive() throws IOException {
     try {
@@ -95,15 +96,18 @@ final class WireClient implements Closeable {
     }
   }
 
-  /** Says goodbye as a dying client does, and returns when the server has noticed. */
+  /**
+   * Closes the connection without closing the session, and waits until the server has closed its
+   * side.
+   */
   void hangUp() throws IOException {
     try (this) {
       socket.shutdownOutput();
       while (receive() != null) {
-        // What it still had to say is lost.
+        // Discard the remaining frames.
       }
     } catch (SocketException e) {
-      // It was the first to go.
+      // The server closed the connection first.
     }
   }
 

@@ -42,7 +42,10 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/** What is Muster's own of this door; whether it answers as ZooKeeper does, others find out. */
+/**
+ * Tests the adapter's Muster-specific behavior. {@link DifferentialTest} covers compatibility with
+ * ZooKeeper.
+ */
 class ZooKeeperServerTest {
   private static final Path ITEM = Path.of("/config/shop/checkout.yaml");
   private static final Path SECRET = Path.of("/muster/access/tokens/t1");
@@ -82,7 +85,7 @@ class ZooKeeperServerTest {
     }
   }
 
-  /** Kafka, for one, keeps its topics' settings there. */
+  /** Kafka, for example, stores its topic settings under {@code /config}. */
   @Test
   void whatIsNoNamespaceIsFree() throws Exception {
     try (LocalServer door = new LocalServer()) {
@@ -157,7 +160,7 @@ class ZooKeeperServerTest {
       ZooKeeper client = door.connect();
       assertNull(client.exists(SECRET.toString(), false));
       assertEquals(List.of("zookeeper"), client.getChildren("/", false));
-      // Nor can anybody find out by what is refused.
+      // The error codes do not reveal whether a hidden node exists.
       for (String path : List.of(SECRET.toString(), SECRET + "x")) {
         assertThrows(KeeperException.NoNodeException.class, () -> client.setData(path, null, -1));
         assertThrows(KeeperException.NoNodeException.class, () -> client.delete(path, -1));
@@ -181,7 +184,7 @@ class ZooKeeperServerTest {
     }
   }
 
-  /** As there, until somebody wants it. */
+  /** As in ZooKeeper, hard quotas are only logged unless enforcement is enabled. */
   @Test
   void aHardQuotaIsOnlyToldWhereItIsNotEnforced() throws Exception {
     ZooKeeperSettings settings = new TestSettings().enforcesQuotas(false).build();
@@ -238,7 +241,10 @@ class ZooKeeperServerTest {
     }
   }
 
-  /** Whoever leads by an ephemeral node must hear that it is gone, also if it says nothing else. */
+  /**
+   * A leader that holds an ephemeral node must learn that its session has expired, even if it sends
+   * no requests.
+   */
   @Test
   void anIdleClientHearsThatItsSessionHasEnded() throws Exception {
     try (LocalServer door = new LocalServer()) {
@@ -255,7 +261,10 @@ class ZooKeeperServerTest {
     }
   }
 
-  /** A few kilobytes must not become an entry of megabytes, which no log takes. */
+  /**
+   * Each ACL guard repeats the client's identities, so a small request could otherwise become a log
+   * entry of megabytes.
+   */
   @Test
   void whatAClientIsKnownAsCountsAgainstTheSizeOfItsWrites() throws Exception {
     try (LocalServer door = new LocalServer()) {
@@ -277,7 +286,7 @@ class ZooKeeperServerTest {
     }
   }
 
-  /** HBase deletes as much at once as fits into a request. */
+  /** HBase batches as many deletions as fit into one request. */
   @Test
   void aTransactionHasRoomForAllThatARequestHolds() throws Exception {
     try (LocalServer door = new LocalServer()) {
@@ -292,7 +301,7 @@ class ZooKeeperServerTest {
         }
         client.multi(creations);
       }
-      assertEquals(12_000 + 3, client.getAllChildrenNumber("/"), "and ZooKeeper's own");
+      assertEquals(12_000 + 3, client.getAllChildrenNumber("/"), "includes the three /zookeeper nodes");
       client.multi(deletions);
       assertEquals(3, client.getAllChildrenNumber("/"));
     }
@@ -333,7 +342,7 @@ class ZooKeeperServerTest {
     try (LocalServer door = new LocalServer(settings, true)) {
       ZooKeeper first = door.connect();
       try (WireClient second = new WireClient(door.address())) {
-        assertNull(second.receive(), "closed at once");
+        assertNull(second.receive(), "the second connection is closed");
       }
       assertEquals(List.of("zookeeper"), first.getChildren("/", false));
     }

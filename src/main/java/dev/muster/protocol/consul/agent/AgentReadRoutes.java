@@ -32,12 +32,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reading endpoints under {@code /v1/agent}. Each client sees the registrations from its own
+ * The read endpoints under {@code /v1/agent}. Each client sees the registrations from its own
  * address.
  */
 @Singleton
 class AgentReadRoutes implements ConsulRoutes {
-  /** Clients select features by this. It is the oldest release that Nomad accepts. */
+  /**
+   * The reported Consul version, by which clients enable features. It is the oldest that Nomad
+   * accepts.
+   */
   private static final String API_VERSION = "1.8.0";
 
   private static final int MEMBER_ALIVE = 1;
@@ -98,7 +101,7 @@ class AgentReadRoutes implements ConsulRoutes {
             .toList());
   }
 
-  /** There is no gossip, but clients require its protocol versions. */
+  /** Encodes a member. Muster has no gossip, but clients require the gossip protocol versions. */
   private ObjectNode member(String node) {
     ObjectNode json =
         Documents.object()

@@ -85,7 +85,8 @@ class CatalogWriteRoutes implements ConsulRoutes {
           extras.put(Extras.Key.NODE_ID, or(body.id, ""));
           extras.putJson(Extras.Key.NODE_META, Fields.map(body.nodeMeta), Map.of());
         };
-    // A caller that cannot store nodes can still register a service, which then describes its node.
+    // If the node record cannot be stored, the caller can still register a service. The service
+    // then carries the node's fields.
     boolean storesNode = view.extended() && agent.mayRegisterNodes();
     String serviceId = service == null ? "" : service.serviceId();
     Map<String, Map<String, CheckDefinition>> checks = byService(body, storesNode ? "" : serviceId);
@@ -117,14 +118,14 @@ class CatalogWriteRoutes implements ConsulRoutes {
     return done;
   }
 
-  /** Validates the checks and groups them by service ID, which is empty for the node. */
+  /** Validates the checks and groups them by service ID. Node checks have an empty service ID. */
   private static Map<String, Map<String, CheckDefinition>> byService(
       Register body, String otherwise) {
     List<CheckDefinition> all = CheckDefinition.all(body.check, body.checks);
     Limits.atMost("node.checks", all.size(), NodeRecords.PER_NODE_MAX, "checks");
     Map<String, Map<String, CheckDefinition>> checks = new TreeMap<>();
     for (CheckDefinition check : all) {
-      check.initialStatus(); // Fails before anything is written.
+      check.initialStatus(); // Rejects an invalid status before anything is written.
       checks
           .computeIfAbsent(or(check.serviceId(), otherwise), owner -> new LinkedHashMap<>())
           .put(Fields.required("CheckID", check.idOr(or(check.name(), ""))), check);

@@ -3,9 +3,10 @@ package dev.muster.protocol.consul.agent;
 import java.util.Map;
 
 /**
- * The checks that one request gives to a service or a node.
+ * The checks that one request registers for a service or a node.
  *
- * @param catalog whether their status changes only when they are registered again
+ * @param catalog whether these are catalog checks, whose status changes only when they are
+ *     registered again
  * @param replace whether they replace all other checks of the service
  */
 record CheckBatch(Map<String, CheckDefinition> byId, boolean catalog, boolean replace) {

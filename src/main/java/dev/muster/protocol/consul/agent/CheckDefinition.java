@@ -56,7 +56,7 @@ record CheckDefinition(
     @JsonAlias("alias_node") @Nullable String aliasNode) {
   private static final long TIMEOUT_MILLIS_DEFAULT = 10_000;
 
-  /** As in Consul. A shorter delay could remove an instance before its first probe. */
+  /** Consul's minimum. A shorter delay could remove an instance before its first probe. */
   private static final long DEREGISTER_MILLIS_MIN = 60_000;
 
   /** Unlike {@code java.net.URI}, this accepts the underscores in container names. */
@@ -65,7 +65,7 @@ record CheckDefinition(
           "(?:(?<scheme>https?)://)?(?:(?<user>[^/@]*)@)?(?:\\[(?<ipv6>[^]]+)]|(?<host>[^:/?#]*))(?::(?<port>\\d{1,5}))?(?<path>[/?][^#]*)?(?:#.*)?",
           Pattern.CASE_INSENSITIVE);
 
-  /** Hosts by which a check means the machine of its agent, not that of the server. */
+  /** Hosts that refer to the agent's machine in a check, not to the Muster server. */
   private static final Set<String> AGENT_HOSTS =
       Set.of("", "localhost", "127.0.0.1", "::1", "0.0.0.0", "::");
 
@@ -112,7 +112,8 @@ record CheckDefinition(
   /**
    * Converts an HTTP, TCP or gRPC check of the instance at an address.
    *
-   * @param extended whether every member accepts redirects and a timeout above the interval
+   * @param extended whether every cluster member supports redirects and a timeout above the
+   *     interval
    */
   CheckSpec toSpec(String specId, String address, boolean extended) {
     Matcher target = TARGET.matcher(or(http, or(tcp, or(grpc, ""))));

@@ -122,9 +122,9 @@ final class NodeAgent {
   }
 
   /**
-   * Registers a service. It replaces one with the same ID, even under another name.
+   * Registers a service, replacing any with the same ID, even under another name.
    *
-   * @param describeNode stores the node's fields, if it has no agent
+   * @param describeNode stores the node's fields, if the node has no agent
    */
   Uni<Void> register(
       ServiceDefinition service,
@@ -191,8 +191,8 @@ final class NodeAgent {
                       standalone.clear();
                       standalone.putAll(place(checks, editor, before));
                       for (String check : checks.byId().keySet()) {
-                        // Searching the node is slow, and a generated ID belongs to no other
-                        // service.
+                        // Searching the node for duplicates is slow, so it is skipped for generated
+                        // IDs, which no other service can have.
                         if (before.holdersOf(check).allMatch(ServiceEntry::belongsToNode)
                             && !check.startsWith(DEFAULT_CHECK_PREFIX + id)) {
                           added.put(check, standalone.containsKey(check) ? checkKey(check) : key);
@@ -214,14 +214,15 @@ final class NodeAgent {
   }
 
   /**
-   * Stores an instance's standalone checks. A new one must not inherit those of one that expired.
+   * Stores an instance's standalone checks. A new instance must not inherit the checks of an
+   * expired one with the same key.
    */
   private Uni<Void> replaceRecords(
       NodeView view, InstanceKey key, boolean created, CheckBatch checks) {
     ServiceEntry owner =
         view.services().stream().filter(each -> each.key().equals(key)).findFirst().orElse(null);
     if (owner == null) {
-      return Uni.createFrom().voidItem(); // Deregistered concurrently.
+      return Uni.createFrom().voidItem(); // The service was deregistered concurrently.
     }
     List<ServiceEntry> obsolete =
         view.records().stream()
@@ -235,7 +236,10 @@ final class NodeAgent {
     return inSequence(obsolete, this::remove).chain(() -> putRecords(view, owner, checks));
   }
 
-  /** Puts the checks that fit into an instance, and returns the others. */
+  /**
+   * Adds the checks that fit into the instance, and returns the others, which need their own
+   * records.
+   */
   private static Map<String, CheckDefinition> place(
       CheckBatch checks, RegistrationEditor editor, NodeView node) {
     editor.removeChecks(label -> checks.replace());
@@ -244,7 +248,8 @@ final class NodeAgent {
         .byId()
         .forEach(
             (id, check) -> {
-              // A check keeps its status only if it stays where it is.
+              // A check that already has a record stays there, because moving it would lose its
+              // status.
               boolean hasRecord = node.holdersOf(id).anyMatch(ServiceEntry::isRecord);
               if (hasRecord || (node.extended() && !editor.fits(id, check, checks.catalog()))) {
                 editor.expectStandalone(id, check, checks.catalog());
@@ -286,7 +291,9 @@ final class NodeAgent {
                 }));
   }
 
-  /** Stores the record of a node that has no agent, and moves its services to its address. */
+  /**
+   * Stores the record of a node that has no agent, and updates the node address of its services.
+   */
   Uni<Void> putNode(NodeView view, String address, Consumer<Extras> describeNode) {
     Uni<Void> stored =
         putRecord(
@@ -359,7 +366,10 @@ final class NodeAgent {
         .replaceWithVoid();
   }
 
-  /** A check ID is unique on its node, so registering it takes it from its previous owner. */
+  /**
+   * Removes newly registered checks from their previous owners, because a check ID is unique on its
+   * node.
+   */
   private Uni<Void> removeDuplicates(Map<String, InstanceKey> newHolders) {
     return inSequence(
         List.copyOf(newHolders.entrySet()),
@@ -410,8 +420,9 @@ final class NodeAgent {
   }
 
   /**
-   * Applies what follows from a write to the node's instances and sessions, before the client gets
-   * its response. A failure is ignored, because the leader does the same.
+   * Applies the node's check results to its instances and sessions, so that the client sees the
+   * effects of its write immediately. Failures are ignored, because leader tasks do the same work
+   * later.
    */
   Uni<Void> settle() {
     return services

@@ -37,7 +37,7 @@ final class RegistrationEditor {
   private final Set<String> storedTtlChecks;
   private final SortedMap<String, CheckLabel> labels = new TreeMap<>();
 
-  // By status component
+  // Keyed by status component.
   private final SortedMap<String, CheckSpec> specs = new TreeMap<>();
   private final Map<String, Long> removeAfterMillis = new HashMap<>();
 
@@ -48,9 +48,9 @@ final class RegistrationEditor {
   private Health initialTtlStatus = Health.CRITICAL;
 
   /**
-   * Starts from a registration.
+   * Creates an editor for an existing registration.
    *
-   * @param extended whether every member can store records and extended checks
+   * @param extended whether every cluster member supports node records and extended checks
    */
   RegistrationEditor(String service, String serviceId, Registration current, boolean extended) {
     this.extended = extended;
@@ -77,7 +77,7 @@ final class RegistrationEditor {
     return extras;
   }
 
-  /** Replaces the service's definition. Its checks and its maintenance stay. */
+  /** Replaces the service's definition, and keeps its checks and maintenance mode. */
   void define(Instance definition, String nodeAddress) {
     String maintenance = extras.text(Extras.Key.MAINTENANCE, "");
     instance = definition;
@@ -86,15 +86,16 @@ final class RegistrationEditor {
     extras.put(Extras.Key.MAINTENANCE, maintenance);
   }
 
-  /** Moves a service that was registered through the catalog along with its node. */
+  /** Updates the node address of a service that was registered through the catalog. */
   void moveNode(String address) {
     host = address;
     extras.put(Extras.Key.NODE_ADDRESS, address);
   }
 
   /**
-   * Returns whether the instance can store a check. It has one reported status, which belongs
-   * either to one TTL check or to its catalog checks, and must not pass from one check to another.
+   * Returns whether the instance can store a check. An instance has a single reported status, which
+   * belongs either to one TTL check or to its catalog checks. One check must not inherit that
+   * status from another.
    */
   boolean fits(String id, CheckDefinition check, boolean catalog) {
     Stream<CheckLabel> others = labels.values().stream().filter(label -> !label.id().equals(id));
@@ -106,7 +107,9 @@ final class RegistrationEditor {
             && others.noneMatch(label -> label.hasTtl() || label.component().isEmpty()));
   }
 
-  /** Prepares for a check that is stored in a record, but can still remove this instance. */
+  /**
+   * Prepares for a check that is stored in its own record, but can still deregister this instance.
+   */
   void expectStandalone(String id, CheckDefinition check, boolean catalog) {
     removeCheck(id);
     if (!catalog) {

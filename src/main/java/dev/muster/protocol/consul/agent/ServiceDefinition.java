@@ -38,7 +38,7 @@ record ServiceDefinition(
     @Nullable Connect connect,
     @Nullable CheckDefinition check,
     @Nullable List<CheckDefinition> checks) {
-  /** Every release accepts this port. */
+  /** Stands in for a missing port, because older Muster versions reject port 0. */
   static final int PORT_PLACEHOLDER = 1;
 
   record Weights(int passing, int warning) {}

@@ -1,4 +1,4 @@
-/** Stands in for the Consul agent on each client host, and registers services and checks. */
+/** Emulates the Consul agent of each client host, and registers services and checks. */
 @NullMarked
 package dev.muster.protocol.consul.agent;
 

@@ -86,7 +86,10 @@ class CatalogQueries {
                 observe));
   }
 
-  /** Watches the whole namespace for a service that does not exist yet or has several spellings. */
+  /**
+   * Watches the whole namespace for a service that does not exist yet, or whose name exists in
+   * several letter cases.
+   */
   private Uni<HttpResult> anySpelling(
       Exchange exchange,
       String name,

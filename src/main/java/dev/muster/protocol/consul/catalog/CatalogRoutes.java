@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The reading endpoints under {@code /v1/catalog}. */
+/** The read endpoints under {@code /v1/catalog}. */
 @Singleton
 class CatalogRoutes implements ConsulRoutes {
   private static final int TAG_CACHE_BYTES_MAX = 4 << 20;
@@ -36,7 +36,10 @@ class CatalogRoutes implements ConsulRoutes {
   private final CatalogQueries queries;
   private final Documents documents;
 
-  /** Most clients watch the list of services, so a change must not decode the unchanged ones. */
+  /**
+   * Tags by service. Most clients watch the service list, so a change must not decode the unchanged
+   * services again.
+   */
   private final Cache<Object, List<String>> tagCache =
       Caffeine.newBuilder()
           .executor(Runnable::run)

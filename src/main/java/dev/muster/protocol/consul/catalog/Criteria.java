@@ -42,7 +42,7 @@ record Criteria(
         .sorted(Comparator.comparing(entry -> !entry.node().equals(near)));
   }
 
-  /** Like {@link #select(ServiceView)}, for the spellings of one service name. */
+  /** Like {@link #select(ServiceView)}, for services whose names differ only in case. */
   Stream<ServiceEntry> select(Stream<ServiceView> spellings) {
     return spellings
         .flatMap(this::select)

@@ -28,7 +28,7 @@ public class Documents {
     return JsonNodeFactory.instance.objectNode();
   }
 
-  /** Collects objects into one, under the value of a field of each. */
+  /** Combines objects into one JSON object, keyed by the given field of each. */
   public static ObjectNode keyedBy(String field, Stream<ObjectNode> objects) {
     ObjectNode json = object();
     objects.forEach(each -> json.set(each.path(field).asText(), each));

@@ -41,8 +41,8 @@ public final class FilterParser {
   }
 
   /**
-   * Returns a test of response objects. An empty expression accepts all. The test fails with a
-   * {@link MusterException} if a selector does not fit the object.
+   * Returns a predicate on response objects. An empty expression matches all. The predicate throws
+   * {@link MusterException} if a selector does not apply to the object.
    */
   public static Predicate<JsonNode> parse(String expression) {
     if (expression.length() > CHARS_MAX) {
@@ -131,7 +131,7 @@ public final class FilterParser {
     }
   }
 
-  /** An unquoted value has the syntax of a selector. */
+  /** Parses a value. An unquoted value has the syntax of a selector. */
   private String value() {
     return String.join(".", path());
   }

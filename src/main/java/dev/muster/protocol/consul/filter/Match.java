@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  */
 record Match(List<String> selector, boolean negated, Predicate<JsonNode> operator)
     implements Predicate<JsonNode> {
-  /** Strings that Consul omits when they are empty. */
+  /** String fields that Consul omits when they are empty. */
   private static final List<String> OPTIONAL =
       List.of("Kind", "Namespace", "Partition", "PeerName");
 

@@ -45,7 +45,7 @@ class KvRoutes implements ConsulRoutes {
         .delete(KEY, Action.CONFIG_DELETE, this::delete);
   }
 
-  /** Names the client after its host, so that percentage rollouts can include it. */
+  /** Identifies the client by its address, so that percentage rollouts can include it. */
   static void identify(Exchange exchange) {
     exchange.identify("consul", exchange.call().caller().address(), Map.of());
   }

@@ -30,7 +30,7 @@ record SessionRequest(
   static final String SERF_HEALTH = HealthCheck.SERF.id();
   private static final Duration LOCK_DELAY_DEFAULT = Duration.ofSeconds(15);
 
-  /** A smaller numeric lock delay is in seconds, and any other in nanoseconds. */
+  /** A numeric lock delay below this value is in seconds. Larger values are in nanoseconds. */
   private static final long LOCK_DELAY_NANOS_MIN = 1_000;
 
   record ServiceCheck(@Nullable String id) {}

@@ -14,7 +14,7 @@ import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 
 /**
- * GSSAPI with a keytab. Accepting a ticket takes only the service's key, so the server never
+ * GSSAPI with a keytab. Accepting a ticket requires only the service's key, so the server never
  * contacts the KDC and has no ticket to renew. The JDK rereads a changed keytab.
  */
 final class KerberosMechanism implements Mechanism {

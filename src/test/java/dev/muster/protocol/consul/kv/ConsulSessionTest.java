@@ -196,7 +196,7 @@ class ConsulSessionTest {
             .toList());
   }
 
-  /** Returns what the leader would write to its audit log. */
+  /** Returns the events that the leader would write to its audit log. */
   private List<Attempt> auditEvents() {
     List<Attempt> events = new CopyOnWriteArrayList<>();
     Outbox outbox =
