@@ -55,7 +55,7 @@ class HostileClientsTest {
 
   @BeforeEach
   void open() throws Exception {
-    // With this tick, an idle session expires after a few seconds.
+    // With this tick, an idle session expires after two seconds.
     door = new LocalServer(new TestSettings().tickMillis(200).build(), true);
     other = door.connect();
     other.create("/large", LARGE, ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
