@@ -108,7 +108,6 @@ final class Connection implements ZnodeClient {
     return heardAtMillis;
   }
 
-
   void received(Buffer data) {
     if (isClosed) {
       return; // Data can arrive while the socket is closing.
@@ -273,7 +272,6 @@ final class Connection implements ZnodeClient {
     return now == null ? 0 : now.id();
   }
 
-
   @Override
   public void onEvent(long revision, WatchEvent event) {
     out.event(revision, event.encodeOnce(Jute::event));
@@ -325,7 +323,6 @@ final class Connection implements ZnodeClient {
     flush();
     readOn();
   }
-
 
   @Override
   public void onEventsLost() {

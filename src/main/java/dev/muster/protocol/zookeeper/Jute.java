@@ -40,7 +40,8 @@ final class Jute {
         stat.createdMillis(),
         stat.modifiedMillis(),
         stat.version(),
-        2 * stat.childrenCreated() - node.children(), // cversion counts both creations and deletions.
+        2 * stat.childrenCreated()
+            - node.children(), // cversion counts both creations and deletions.
         stat.attributesVersion(),
         stat.life() instanceof Life.Ephemeral ephemeral ? ephemeral.session() : 0,
         node.dataLength(),

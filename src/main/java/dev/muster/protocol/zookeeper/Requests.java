@@ -158,7 +158,10 @@ final class Requests {
    */
   private void answer(int xid, @Nullable ZnodeSnapshot from, int error, @Nullable Record body) {
     if (from != null) {
-      lastSnapshot = pipeline.isIdle() ? null : newer(from, lastSnapshot); // An idle connection must not retain an old snapshot.
+      lastSnapshot =
+          pipeline.isIdle()
+              ? null
+              : newer(from, lastSnapshot); // An idle connection must not retain an old snapshot.
       lastZxid = Math.max(lastZxid, from.revision());
     }
     out.answer(xid, lastZxid, error, body);
@@ -170,7 +173,9 @@ final class Requests {
 
   /** Responds with zxid 0, for requests that do not involve the tree. */
   private void answerAside(int xid, int error, @Nullable Record body) {
-    if (pipeline.isIdle()) { // While requests are pending, one of their responses may have to precede the events.
+    if (pipeline
+        .isIdle()) { // While requests are pending, one of their responses may have to precede the
+                     // events.
       out.release(server.view().snapshot().revision());
     }
     out.answer(xid, 0, error, body);
@@ -185,7 +190,6 @@ final class Requests {
       answer(PING_XID, null, KeeperCode.OK, null);
     }
   }
-
 
   /** Serves a read that sets a watch. It uses the latest state, because watches start there. */
   private void readAndWatch(int xid, ReadRequest query) {
@@ -277,7 +281,6 @@ final class Requests {
     LOG.debugf("Disconnecting %s: %s", connection.remote(), Errors.of(failure).detail());
     connection.closeSoon();
   }
-
 
   private void write(int xid, List<Operation> operations, boolean isMulti) {
     Transaction transaction = server.znodes().begin(connection.caller(), session());

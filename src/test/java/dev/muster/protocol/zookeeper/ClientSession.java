@@ -81,7 +81,8 @@ final class ClientSession implements Closeable {
     client.send(
         WireClient.frame(new ConnectRequest(0, lastSeen, timeoutMillis, id, password, false)));
     byte[] payload = client.receive();
-    if (payload == null) throw new IOException("The server closed the connection during the handshake");
+    if (payload == null)
+      throw new IOException("The server closed the connection during the handshake");
     ConnectResponse response = new ConnectResponse();
     response.deserialize(WireClient.archive(payload), "");
     id = response.getSessionId();

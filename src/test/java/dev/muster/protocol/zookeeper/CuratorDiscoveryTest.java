@@ -281,7 +281,9 @@ class CuratorDiscoveryTest {
       free.registerService(instance);
       assertEquals(Set.of("payment", "shop"), Set.copyOf(free.queryForNames()));
       // Curator deletes and recreates its registrations when it is notified of the connection.
-      Await.until("the instance is registered", () -> instance.equals(free.queryForInstance("payment", "p1")));
+      Await.until(
+          "the instance is registered",
+          () -> instance.equals(free.queryForInstance("payment", "p1")));
       free.unregisterService(instance);
       assertNull(free.queryForInstance("payment", "p1"));
       assertThrows(

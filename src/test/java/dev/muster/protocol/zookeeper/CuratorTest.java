@@ -99,7 +99,8 @@ class CuratorTest {
     Lease lease = ones.acquire(60, SECONDS);
     CompletableFuture<Lease> next = CompletableFuture.supplyAsync(() -> acquire(others));
     Await.until(
-        "the second client waits", () -> one.getChildren().forPath("/semaphore/leases").size() == 2);
+        "the second client waits",
+        () -> one.getChildren().forPath("/semaphore/leases").size() == 2);
     assertFalse(next.isDone());
     ones.returnLease(lease);
     others.returnLease(next.get(60, SECONDS));

@@ -17,9 +17,11 @@ final class Greetings {
     List<String> heard = new ArrayList<>();
     for (int timeoutMillis : new int[] {Integer.MIN_VALUE, 0, 10_000, Integer.MAX_VALUE})
       heard.add("timeout " + timeoutMillis + ": " + hear(server, greeting(timeoutMillis, 0, 0)));
-    heard.add("zxid ahead of the server: " + hear(server, greeting(TIMEOUT_MILLIS, Long.MAX_VALUE, 0)));
+    heard.add(
+        "zxid ahead of the server: " + hear(server, greeting(TIMEOUT_MILLIS, Long.MAX_VALUE, 0)));
     heard.add("unknown session: " + hear(server, greeting(TIMEOUT_MILLIS, 0, 4711)));
-    heard.add("client before 3.4: " + hear(server, withoutReadOnly(greeting(TIMEOUT_MILLIS, 0, 0))));
+    heard.add(
+        "client before 3.4: " + hear(server, withoutReadOnly(greeting(TIMEOUT_MILLIS, 0, 0))));
     for (int length : new int[] {Integer.MIN_VALUE, -1, 0, 1 << 21})
       heard.add("length " + length + ": " + hear(server, length(length)));
     try (ClientSession session = new ClientSession(server.address(), "/")) {

@@ -197,7 +197,8 @@ class HostileClientsTest {
   @Test
   void answersThatHaveToWaitForRoomArrive() throws Exception {
     CountDownLatch answered = new CountDownLatch(200);
-    other.delete("/none", -1, (code, path, context) -> {}, null); // The reads queue up behind this write.
+    other.delete(
+        "/none", -1, (code, path, context) -> {}, null); // The reads queue up behind this write.
     for (long i = answered.getCount(); i > 0; i--) {
       other.getData(
           "/large",

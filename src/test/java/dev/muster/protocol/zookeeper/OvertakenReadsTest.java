@@ -56,14 +56,17 @@ class OvertakenReadsTest {
     long revision = door.store.agreed().revision();
     door.store.holdBack();
     write(client, "/a");
-    CompletableFuture<Integer> first = read("/b", event -> {}); // A read with a watch uses the latest state.
+    CompletableFuture<Integer> first =
+        read("/b", event -> {}); // A read with a watch uses the latest state.
     client.delete("/", -1, (code, of, context) -> {}, null); // This is rejected as invalid.
     CompletableFuture<Integer> second = read("/b", null);
     write(client, "/a"); // This waits for the first read, but not for the second.
     Await.until(
         "the first write is committed", () -> door.store.agreed().revision() == revision + 1);
     write(other, "/b");
-    Await.until("the other client's write is committed", () -> door.store.agreed().revision() == revision + 2);
+    Await.until(
+        "the other client's write is committed",
+        () -> door.store.agreed().revision() == revision + 2);
     Await.until(
         "all requests are outstanding",
         () -> WireClient.fourLetters(door.address(), "srvr").contains("Outstanding: 6"));
@@ -100,9 +103,12 @@ class OvertakenReadsTest {
         "all requests are outstanding",
         () -> WireClient.fourLetters(door.address(), "srvr").contains("Outstanding: 2"));
     client.getTestable().closeSocket();
-    Await.until("the session close is committed", () -> !door.store.agreed().sessions().containsKey(session));
+    Await.until(
+        "the session close is committed",
+        () -> !door.store.agreed().sessions().containsKey(session));
     door.store.catchUp();
-    Await.until("the session close is applied", () -> !door.store.local().sessions().containsKey(session));
+    Await.until(
+        "the session close is applied", () -> !door.store.local().sessions().containsKey(session));
     closed.get(60, TimeUnit.SECONDS);
   }
 

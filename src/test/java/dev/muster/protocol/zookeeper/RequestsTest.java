@@ -43,7 +43,9 @@ class RequestsTest {
       for (int i = 0; i < sent; i++) {
         client.setData("/a", null, -1, (code, path, context, stat) -> answered.countDown(), null);
       }
-      Await.until("the outstanding limit is reached", () -> outstanding(door) == ZooKeeperLimits.OUTSTANDING_MAX);
+      Await.until(
+          "the outstanding limit is reached",
+          () -> outstanding(door) == ZooKeeperLimits.OUTSTANDING_MAX);
       for (int i = 0; i < 50; i++) {
         assertEquals(ZooKeeperLimits.OUTSTANDING_MAX, outstanding(door));
       }

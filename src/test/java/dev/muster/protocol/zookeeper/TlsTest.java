@@ -69,7 +69,9 @@ class TlsTest {
     config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
     config.setProperty(
         ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, ClientCnxnSocketNetty.class.getName());
-    config.setProperty("zookeeper.ssl.hostnameVerification", "false"); // Verification would do a reverse DNS lookup.
+    config.setProperty(
+        "zookeeper.ssl.hostnameVerification",
+        "false"); // Verification would do a reverse DNS lookup.
     config.setProperty("zookeeper.ssl.trustStore.location", pem.toString());
     return config;
   }

@@ -301,7 +301,8 @@ class ZooKeeperServerTest {
         }
         client.multi(creations);
       }
-      assertEquals(12_000 + 3, client.getAllChildrenNumber("/"), "includes the three /zookeeper nodes");
+      assertEquals(
+          12_000 + 3, client.getAllChildrenNumber("/"), "includes the three /zookeeper nodes");
       client.multi(deletions);
       assertEquals(3, client.getAllChildrenNumber("/"));
     }
