@@ -25,32 +25,27 @@ import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The nodes' own messages over the JGroups channel: a byte for the kind, then its content. Raft's
- * messages do not come this way.
- */
+/** Sends non-Raft messages over the JGroups channel: one type byte, then the payload. */
 final class ChannelPeers implements Peers, Receiver {
   private static final Logger LOG = Logger.getLogger(ChannelPeers.class);
 
-  /** An entry for the leader's log. */
+  /** Forwards an entry to the leader. */
   static final int PROPOSE = 1;
 
-  /** The receiver does not lead, or is too busy: hand it over again later. */
+  /** Reports that the sender is not the leader or is overloaded, so the entry must be resent. */
   static final int REJECTED = 2;
 
-  /** A position of the log and the hash there. */
+  /** A log index and the sender's state hash at that index. */
   static final int CHECKPOINT = 3;
 
-  /** Asks for the receiver's hash at a position. */
+  /** Requests the receiver's state hash at a log index. */
   static final int CHECKPOINT_ASKED = 4;
 
-  /** A question to this node; see {@link Questions}. */
   static final int QUESTION = 5;
 
-  /** The answer to a question of this node. */
   static final int ANSWER = 6;
 
-  /** What the sender supports; see {@link MemberCapabilities}. */
+  /** The sender's heap capacity and supported features. */
   static final int CAPABILITIES = 7;
 
   private final Map<Integer, Handler> handlers = new ConcurrentHashMap<>();
@@ -63,16 +58,17 @@ final class ChannelPeers implements Peers, Receiver {
   private volatile @Nullable JChannel channel;
   private volatile RaftListener.@Nullable Leader leader;
 
-  /** Handles a message; runs on one of JGroups' threads and must return soon. */
+  /** Handles a message on a JGroups thread, and must not block. */
   @FunctionalInterface
   interface Handler {
     void handle(Address sender, byte[] content);
   }
 
   /**
-   * @param executor runs handlers of messages that this node sends to itself
-   * @param self this node's name
-   * @param names the member id in an address; null for a stranger
+   * Creates an instance without a channel.
+   *
+   * @param executor handles responses, and messages that this node sends to itself
+   * @param names maps an address to its member name, or to null for a non-member
    */
   ChannelPeers(Executor executor, String self, Function<Address, @Nullable String> names) {
     this.executor = executor;
@@ -112,8 +108,6 @@ final class ChannelPeers implements Peers, Receiver {
     return current != null && send(current.address(), topic.number(), message);
   }
 
-  // ---- questions
-
   @Override
   public String self() {
     return self;
@@ -137,7 +131,6 @@ final class ChannelPeers implements Peers, Receiver {
     questions.on(topic, handler);
   }
 
-  /** Called by JGroups when nodes come and go. */
   @Override
   public void viewAccepted(View view) {
     SortedMap<String, Address> named = new TreeMap<>();
@@ -151,9 +144,7 @@ final class ChannelPeers implements Peers, Receiver {
     questions.present(Set.copyOf(view.getMembers()));
   }
 
-  // ---- sending and receiving
-
-  /** Sends to one node; false if it could not even be tried. */
+  /** Sends a message. Returns false if the channel is closed or the send fails locally. */
   boolean send(Address receiver, int kind, byte[] content) {
     JChannel open = channel;
     if (open == null) {
@@ -166,7 +157,6 @@ final class ChannelPeers implements Peers, Receiver {
     return send(open, receiver, kind, content);
   }
 
-  /** Sends to each of the others. */
   void sendToOthers(Iterable<Address> others, int kind, byte[] content) {
     JChannel open = channel;
     if (open != null) {
@@ -185,10 +175,11 @@ final class ChannelPeers implements Peers, Receiver {
     try {
       Message message = new BytesMessage(receiver, framed);
       if (kind == QUESTION || kind == ANSWER) {
-        // They are few, have their own bounds and no order: neither wait for credits nor in a line.
+        // Requests are few, bounded and unordered, so they skip ordering and flow control.
         message.setFlag(Message.Flag.OOB, Message.Flag.NO_FC);
       } else if (kind != PROPOSE) {
-        // Small, and answers to what came: the thread that takes credits must not wait for them.
+        // These are small and may be sent by the thread that receives credits, which must not
+        // block.
         message.setFlag(Message.Flag.NO_FC);
       }
       channel.send(message);
@@ -213,7 +204,7 @@ final class ChannelPeers implements Peers, Receiver {
   private void handle(Address sender, int kind, byte[] content) {
     Handler handler = handlers.get(kind);
     if (handler == null) {
-      // A newer version may send what this one does not know.
+      // A newer version may send types that this one does not know.
       LOG.debugf("Ignored a message of unknown kind %d from %s", kind, sender);
       return;
     }

@@ -8,20 +8,13 @@ import java.util.function.Supplier;
 import org.jgroups.Address;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Carries what {@link DivergenceGuard} compares between the nodes: every node tells the others what
- * its hash is, and while one is in dispute asks them for theirs at that position.
- */
+/** Broadcasts this node's state hash, and requests the others' hashes during a dispute. */
 final class Checkpoints {
   private final DivergenceGuard guard;
   private final ChannelPeers peers;
   private final Supplier<Collection<Address>> inTouch;
   private final Function<Address, @Nullable String> names;
 
-  /**
-   * @param inTouch where messages for those who are there go
-   * @param names the member id in an address; null for a stranger
-   */
   Checkpoints(
       DivergenceGuard guard,
       ChannelPeers peers,
@@ -38,9 +31,9 @@ final class Checkpoints {
     peers.on(ChannelPeers.CHECKPOINT_ASKED, this::asked);
   }
 
-  /** Called once a second. Sends, and so may block. */
+  /** Sends the hashes. Called once a second, and may block. */
   void exchange() {
-    guard.look();
+    guard.look(System.nanoTime());
     Collection<Address> others = inTouch.get();
     DivergenceGuard.Report newest = guard.newest();
     if (newest != null) {
@@ -56,7 +49,7 @@ final class Checkpoints {
   private void told(Address sender, byte[] content) {
     String member = names.apply(sender);
     if (member != null) {
-      guard.reported(member, decode(content));
+      guard.reported(member, decode(content), System.nanoTime());
     }
   }
 

@@ -4,12 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
-/**
- * Warns if this node's clock is far behind the cluster's time. Ages of nodes with a ttl are told by
- * clocks, and the state's time never goes back.
- */
+/** Warns if this node's clock is far behind the cluster's time, which distorts TTL expiry. */
 final class ClockCheck {
-  /** More than this between the cluster's time and this node's clock is worth a warning. */
   private static final long CLOCKS_APART_MILLIS_MAX = 60_000;
 
   private static final Duration WARN_EVERY = Duration.ofMinutes(10);
@@ -18,7 +14,6 @@ final class ClockCheck {
   private final String self;
   private final LongSupplier clusterMillis;
 
-  /** No warning before this. */
   private long quietUntilNanos = System.nanoTime();
 
   ClockCheck(String self, LongSupplier clusterMillis) {
@@ -26,7 +21,6 @@ final class ClockCheck {
     this.clusterMillis = clusterMillis;
   }
 
-  /** Called now and then, by one thread. */
   void look() {
     long aheadMillis = clusterMillis.getAsLong() - System.currentTimeMillis();
     long now = System.nanoTime();

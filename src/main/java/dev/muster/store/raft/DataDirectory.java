@@ -22,11 +22,7 @@ public final class DataDirectory {
     }
   }
 
-  /**
-   * Returns the attributes for a new file, or none if the file system lacks POSIX permissions.
-   *
-   * @param permissions such as {@code rw-------}
-   */
+  /** Returns attributes for permissions such as {@code rw-------}, or none without POSIX. */
   public static FileAttribute<?>[] ownerOnly(Path place, String permissions) {
     return place.getFileSystem().supportedFileAttributeViews().contains("posix")
         ? new FileAttribute<?>[] {

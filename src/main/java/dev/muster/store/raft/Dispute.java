@@ -8,21 +8,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes differ at a position of the log: who holds which hash there. Only a majority of all members
- * is right beyond doubt, whoever leads; a node must not give up its data for anything less, or
- * three nodes that all differ would all give up theirs. Not for use by several threads.
+ * Collects the members' state hashes at a log index where they differ. Not thread-safe.
+ *
+ * <p>Only a majority of all members proves a node wrong, whoever leads. With a weaker rule, three
+ * nodes that all differ could all discard their data.
  */
 final class Dispute {
 
-  /** What it means for this node. */
   enum Verdict {
-    /** A majority of the members holds what this node holds. */
+    /** A majority has this node's hash. */
     RIGHT,
-    /** A majority of the members agrees on something else. */
+    /** A majority has another hash. */
     WRONG,
-    /** No majority is known, and others are closer to one, or nobody can have one any more. */
+    /** No majority is known, and another group is closer to one or none is possible. */
     LOST,
-    /** No majority is known; this node is as close to one as anybody, or nobody can tell. */
+    /** No majority is known, and this node's group may still reach one. */
     OPEN
   }
 
@@ -48,12 +48,10 @@ final class Dispute {
     return nowNanos - sinceNanos;
   }
 
-  /** What a member holds at the position. */
   void vote(String member, long chain) {
     votes.put(member, chain);
   }
 
-  /** A member holds the same as this node. */
   void agree(String member) {
     votes.put(member, own());
   }
@@ -62,7 +60,7 @@ final class Dispute {
     return votes.keySet().containsAll(all);
   }
 
-  /** What follows from the votes so far, whatever those say who have not been heard. */
+  /** Returns the verdict that holds whatever the missing members report. */
   Verdict verdict() {
     for (Map.Entry<Long, Integer> value : counts().entrySet()) {
       if (isMajority(value.getValue())) {
@@ -73,8 +71,8 @@ final class Dispute {
   }
 
   /**
-   * What follows if nobody else will be heard. Those who are nearest to a majority may go on, in a
-   * draw those who agree with the leader.
+   * Returns the verdict if no more reports arrive. The largest group continues, and the leader's
+   * group wins a tie.
    */
   Verdict lastVerdict(@Nullable String leader) {
     Verdict known = verdict();
@@ -111,7 +109,6 @@ final class Dispute {
     return counts;
   }
 
-  /** Who holds what, for people. */
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();

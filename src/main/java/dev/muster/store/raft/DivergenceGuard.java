@@ -12,27 +12,18 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether this node's state differs from the others'. Every node tells the others now and
- * then what its chained hash was at some position of the log; at the same position it must be the
- * same everywhere. Where it is not, all are asked for that position ({@link Dispute}):
+ * Halts this node if its state differs from the other members'.
  *
- * <ul>
- *   <li>If a majority of all members agrees on another hash, this node is wrong. It halts rather
- *       than serve what the others do not have, keeps what it holds aside as evidence, and starts
- *       again from the leader's snapshot ({@link Halt.Reason#DIVERGED}).
- *   <li>If after a while no majority agrees and this node is not nearest to one, it halts and
- *       touches nothing: nobody can tell whose data are right, so somebody has to look ({@link
- *       Halt.Reason#DISPUTED}).
- * </ul>
+ * <p>Members regularly report their chained state hash at a log index. A mismatch opens a {@link
+ * Dispute}. If a majority has another hash, this node halts with {@link Halt.Reason#DIVERGED} and
+ * restarts empty. If no majority agrees in time and this node is outside the largest group, it
+ * halts with {@link Halt.Reason#DISPUTED} and leaves its data for an operator to inspect.
  */
 final class DivergenceGuard {
-  /**
-   * How many of the newest positions can be compared; the others' reports are a second old at the
-   * most.
-   */
+  /** The number of recent hashes retained. Reports are at most a second old. */
   static final int POSITIONS_KEPT = 1 << 16;
 
-  /** Who has not reported for so long has no say, and need not be waited for. */
+  /** How long a dispute stays open, and how long a silent member is still waited for. */
   static final Duration REPORTS_FOR = Duration.ofSeconds(10);
 
   private static final Logger LOG = Logger.getLogger(DivergenceGuard.class);
@@ -45,20 +36,18 @@ final class DivergenceGuard {
   private final long[] chains = new long[POSITIONS_KEPT];
   private long newest;
 
-  /** The other nodes that were heard of. */
   private final Map<String, Heard> heard = new HashMap<>();
 
   private @Nullable Dispute dispute;
 
   /**
-   * When a node was heard last.
+   * A member's last contact.
    *
-   * @param awaited its report about a position that this node has not come to yet. Later ones do
-   *     not push it out: under load all reports are about such positions
+   * @param awaited its first report of an index that this node has not applied yet. Later reports
+   *     must not replace it, because under load every report is ahead
    */
   private record Heard(@Nullable Report awaited, long atNanos) {}
 
-  /** A node's hash after it applied the entry at a position. */
   record Report(long position, long chain) {}
 
   private record Finding(Halt.Reason reason, String message) {}
@@ -71,7 +60,7 @@ final class DivergenceGuard {
     this.halt = halt;
   }
 
-  /** This node has applied an entry. On Raft's thread. */
+  /** Records the hash after an applied entry. Called on the Raft thread. */
   synchronized void applied(long position, long chain) {
     int slot = slot(position);
     positions[slot] = position;
@@ -79,7 +68,7 @@ final class DivergenceGuard {
     newest = position;
   }
 
-  /** This node's state was replaced: what it had before says nothing any more. */
+  /** Discards all hashes, because a snapshot has replaced the state. */
   synchronized void restored() {
     Arrays.fill(positions, 0);
     newest = 0;
@@ -87,36 +76,27 @@ final class DivergenceGuard {
     dispute = null;
   }
 
-  /** What to tell the others; nothing before the first entry. */
+  /** Returns the latest hash, or null before the first entry. */
   synchronized @Nullable Report newest() {
     return newest == 0 ? null : at(newest);
   }
 
-  /** What to tell who asks for this position; nothing if it is not known here (any more). */
+  /** Returns the hash at the index, or null if it is not retained. */
   synchronized @Nullable Report at(long position) {
     int slot = slot(position);
     return position > 0 && positions[slot] == position ? new Report(position, chains[slot]) : null;
   }
 
-  /** The position that all others are to be asked for. */
   synchronized OptionalLong disputed() {
     return dispute == null ? OptionalLong.empty() : OptionalLong.of(dispute.position());
   }
 
-  /** Another node's report. Halts this node if it turns out to be the one that differs. */
-  void reported(String member, Report theirs) {
-    reported(member, theirs, System.nanoTime());
-  }
-
+  /** Compares another member's hash, and halts this node if it has diverged. */
   void reported(String member, Report theirs, long nowNanos) {
     halt(hear(member, theirs, nowNanos));
   }
 
-  /** Decides what has been in dispute for long enough; called once a second. */
-  void look() {
-    look(System.nanoTime());
-  }
-
+  /** Decides a dispute that has timed out. Called once a second. */
   void look(long nowNanos) {
     halt(judge(nowNanos));
   }
@@ -148,10 +128,7 @@ final class DivergenceGuard {
     return judge(nowNanos);
   }
 
-  /**
-   * Hashes are chained: whoever agrees at one position agrees at all earlier ones, whoever differs
-   * at one differs at all later ones.
-   */
+  /** Hashes are chained: a match covers all earlier entries, and a mismatch all later ones. */
   private void compare(String member, Report theirs, long nowNanos) {
     Report own = at(theirs.position());
     boolean agrees = own != null && own.chain() == theirs.chain();
@@ -180,7 +157,7 @@ final class DivergenceGuard {
     if (verdict == Dispute.Verdict.OPEN && open.ageNanos(nowNanos) < REPORTS_FOR.toNanos()) {
       return null;
     }
-    dispute = null; // if it is not settled by this, the next report opens another one
+    dispute = null; // If it is unresolved, the next report opens another.
     if (verdict == Dispute.Verdict.OPEN && open.hasVoteOf(alive(nowNanos))) {
       verdict = open.lastVerdict(leader.get());
     }
@@ -201,7 +178,6 @@ final class DivergenceGuard {
     };
   }
 
-  /** Those whose vote is worth waiting for. */
   private List<String> alive(long nowNanos) {
     List<String> alive = new ArrayList<>();
     heard.forEach(

@@ -10,14 +10,13 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * A node that found itself different from the others leaves a note in its directory before it
- * halts. The next start moves the whole directory aside, for people to look at, and begins with an
- * empty one that the leader fills.
+ * Preserves the data of a diverged node. The node writes a marker file before it halts. Its next
+ * start moves the directory aside for inspection and begins with an empty one.
  */
 final class Evidence {
   static final String NOTE = "DIVERGED";
 
-  /** Directories that were moved aside, before somebody has to look. */
+  /** With this many preserved copies, a diverged node no longer starts. */
   static final int KEPT_MAX = 5;
 
   private static final Logger LOG = Logger.getLogger(Evidence.class);
@@ -39,7 +38,7 @@ final class Evidence {
     };
   }
 
-  /** So often is not an accident, and each fills the disk. */
+  /** Repeated divergence indicates a bug, and every copy uses disk space. */
   private static void checkNotOften(Path directory) throws IOException {
     String prefix = directory.getFileName() + ".diverged-";
     try (Stream<Path> beside = Files.list(directory.toAbsolutePath().getParent())) {
@@ -55,11 +54,7 @@ final class Evidence {
     }
   }
 
-  /**
-   * Moves a directory with a note in it aside.
-   *
-   * @throws IOException if it cannot be moved, or too many have been
-   */
+  /** Moves a marked directory aside. Fails if too many copies exist. */
   static void moveAside(Path directory) throws IOException {
     if (!Files.exists(directory.resolve(NOTE))) {
       return;

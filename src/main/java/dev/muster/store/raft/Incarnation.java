@@ -5,19 +5,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Numbers the runs of a node, so that the cluster can tell an entry of this run from one of an
- * earlier run.
- */
+/** Numbers a node's starts, so that deduplication can tell entries of different runs apart. */
 final class Incarnation {
   private static final String FILE = "incarnation";
 
   private Incarnation() {}
 
   /**
-   * Starts a new run: a number higher than that of any earlier run in this directory, and in an
-   * emptied directory, thanks to the clock, very likely higher too ({@link Proposals} copes when it
-   * is not).
+   * Stores and returns a number above any earlier one in this directory. For an emptied directory
+   * the clock makes that very likely, and {@link Proposals} recovers if it does not.
    */
   static long next(Path directory, long clockMillis) throws IOException {
     Path file = directory.resolve(FILE);

@@ -17,18 +17,18 @@ import org.jgroups.util.Util;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up anew where the members are, while some are missing. JGroups asks for the addresses of
- * their names once, at the start. Where a member that is replaced gets another address, as in
- * Kubernetes, those that start together may all have been told where the others were before, and
- * would never meet. One thread at a time.
+ * Resolves the members' host names again while some members are missing. Not thread-safe.
+ *
+ * <p>JGroups resolves them only once. In Kubernetes, pods that restart together can all resolve
+ * each other's old addresses and would then never connect.
  */
 final class MemberLookup {
   private final JChannel channel;
 
-  /** Where each was when its name was last known. */
+  /** The last successful resolution of each host. */
   private final Map<String, List<PhysicalAddress>> addresses = new HashMap<>();
 
-  /** What JGroups found at the start. */
+  /** The addresses that JGroups resolved at startup. */
   private @Nullable Collection<PhysicalAddress> first;
 
   MemberLookup(JChannel channel) {
@@ -59,7 +59,7 @@ final class MemberLookup {
     Set<PhysicalAddress> all = new HashSet<>();
     addresses.values().forEach(all::addAll);
     if (addresses.size() < hosts.size()) {
-      all.addAll(first); // a name that is unknown since may have been known then
+      all.addAll(first); // They may include a host that no longer resolves.
     }
     discovery.setInitialHosts2(all);
   }

@@ -20,34 +20,25 @@ import org.jgroups.Address;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Questions to other nodes and their answers, matched by a number. A question is {@code version,
- * number, topic, content} and an answer {@code version, number, status, content}: one byte, eight,
- * one, the rest. The number stands there in every version, so that any node can say that it does
- * not understand.
+ * Sends requests to other nodes and matches their responses by id.
+ *
+ * <p>A request is {@code version(1) id(8) topic(1) payload}, and a response has a status instead of
+ * the topic. The id never moves, so any node can reject a version that it does not support.
  */
 final class Questions {
   static final byte VERSION = 1;
   private static final int HEAD_BYTES = 1 + Long.BYTES + 1;
   private static final Logger LOG = Logger.getLogger(Questions.class);
 
-  /** The numbers are for ever. */
-  private enum Status {
-    ANSWERED(0),
-    NOT_UNDERSTOOD(1),
-    BUSY(2),
-    TOO_LARGE(3),
-    FAILED(4);
-
-    private final int number;
-
-    Status(int number) {
-      this.number = number;
-    }
-  }
+  // The status codes are part of the wire format.
+  private static final int OK = 0;
+  private static final int NOT_UNDERSTOOD = 1;
+  private static final int BUSY = 2;
+  private static final int TOO_LARGE = 3;
+  private static final int FAILED = 4;
 
   private record Asked(Address to, String node, CompletableFuture<byte[]> answer) {}
 
-  /** How a message goes to another node: kind and content. */
   @FunctionalInterface
   interface Outlet {
     boolean send(Address receiver, int kind, byte[] content);
@@ -62,9 +53,6 @@ final class Questions {
   private final Map<Integer, Function<byte[], CompletableFuture<byte[]>>> handlers =
       new ConcurrentHashMap<>();
 
-  /**
-   * @param executor runs what depends on answers
-   */
   Questions(Outlet outlet, Executor executor) {
     this.outlet = outlet;
     this.executor = executor;
@@ -74,13 +62,7 @@ final class Questions {
     handlers.put(topic.number(), handler);
   }
 
-  // ---- asking
-
-  /**
-   * Asks.
-   *
-   * @param to where the node is; null if this one is not in touch with it
-   */
+  /** Sends a request. The address is null if the node is unreachable. */
   CompletableFuture<byte[]> ask(
       String node, @Nullable Address to, Topic topic, byte[] question, Duration timeout) {
     if (question.length > Peers.QUESTION_BYTES_MAX) {
@@ -119,7 +101,7 @@ final class Questions {
     return ended;
   }
 
-  /** Nobody else than these is there now: what others were asked stays without an answer. */
+  /** Fails the pending requests to nodes that have left the view. */
   void present(Set<Address> members) {
     asked
         .values()
@@ -138,9 +120,9 @@ final class Questions {
     Asked question = asked.get(buffer.getLong());
     int status = buffer.get();
     if (question == null || !question.to.equals(sender)) {
-      return; // too late
+      return; // The request has already failed.
     }
-    if (version == VERSION && status == Status.ANSWERED.number) {
+    if (version == VERSION && status == OK) {
       byte[] content = new byte[buffer.remaining()];
       buffer.get(content);
       question.answer.complete(content);
@@ -153,9 +135,9 @@ final class Questions {
 
   private static Reason reason(int status) {
     return switch (status) {
-      case 1 -> Reason.NOT_UNDERSTOOD;
-      case 2 -> Reason.BUSY;
-      case 3 -> Reason.TOO_LARGE;
+      case NOT_UNDERSTOOD -> Reason.NOT_UNDERSTOOD;
+      case BUSY -> Reason.BUSY;
+      case TOO_LARGE -> Reason.TOO_LARGE;
       default -> Reason.FAILED;
     };
   }
@@ -164,8 +146,6 @@ final class Questions {
     return CompletableFuture.failedFuture(new UnansweredException(node, reason));
   }
 
-  // ---- answering
-
   void asked(Address sender, byte[] message) {
     ByteBuffer buffer = ByteBuffer.wrap(message);
     byte version = buffer.get();
@@ -173,12 +153,12 @@ final class Questions {
     Function<byte[], CompletableFuture<byte[]>> handler =
         version == VERSION ? handlers.get((int) buffer.get()) : null;
     if (handler == null) {
-      reply(sender, number, Status.NOT_UNDERSTOOD, new byte[0]);
+      reply(sender, number, NOT_UNDERSTOOD, new byte[0]);
       return;
     }
     if (answering.incrementAndGet() > Peers.QUESTIONS_MAX) {
       answering.decrementAndGet();
-      reply(sender, number, Status.BUSY, new byte[0]);
+      reply(sender, number, BUSY, new byte[0]);
       return;
     }
     byte[] question = new byte[buffer.remaining()];
@@ -189,7 +169,7 @@ final class Questions {
     } catch (RuntimeException failed) {
       answer = CompletableFuture.failedFuture(failed);
     }
-    // A copy, so that one who never answers is counted no longer than its asker waits.
+    // The timeout frees the slot of a handler that never completes, without failing its future.
     var unused =
         answer
             .copy()
@@ -206,17 +186,17 @@ final class Questions {
       Address asker, long number, byte @Nullable [] content, @Nullable Throwable failure) {
     if (content == null) {
       LOG.warnf("Failed to handle a request from %s: %s", asker, failure);
-      reply(asker, number, Status.FAILED, new byte[0]);
+      reply(asker, number, FAILED, new byte[0]);
     } else if (content.length > Peers.ANSWER_BYTES_MAX) {
       LOG.warnf("The response of %d bytes to %s is too large", content.length, asker);
-      reply(asker, number, Status.TOO_LARGE, new byte[0]);
+      reply(asker, number, TOO_LARGE, new byte[0]);
     } else {
-      reply(asker, number, Status.ANSWERED, content);
+      reply(asker, number, OK, content);
     }
   }
 
-  private void reply(Address asker, long number, Status status, byte[] content) {
-    if (!outlet.send(asker, ChannelPeers.ANSWER, frame(number, status.number, content))) {
+  private void reply(Address asker, long number, int status, byte[] content) {
+    if (!outlet.send(asker, ChannelPeers.ANSWER, frame(number, status, content))) {
       LOG.debugf("Failed to send a response to %s", asker);
     }
   }

@@ -7,18 +7,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member's place in the cluster.
+ * A member's cluster settings.
  *
- * @param cluster its name, 1 to 64 characters: nothing is heard from members of others
- * @param raftId this member; one of {@code members}
+ * @param cluster the cluster name; messages from other clusters are ignored
+ * @param raftId this member's name; one of {@code members}
  * @param members the founding members, or with {@code join} the members to contact
- * @param bindAddress the address Raft listens on (unused without a cluster port)
- * @param port the port Raft listens on; 0 for any free one
+ * @param port the cluster port; 0 for any free one
  * @param initialHosts the members' addresses as {@code host:port}, in the same order; empty for a
  *     single node without a cluster port
- * @param directory the log, the vote and the snapshots
- * @param snapshotLogBytes the log size that starts a snapshot
- * @param tls how members know each other; null if whoever reaches the port is one
+ * @param snapshotLogBytes the log growth that triggers a snapshot
+ * @param tls the mutual TLS files; null for unauthenticated plaintext
  * @param join whether a node without data waits to be added instead of founding a cluster
  */
 public record RaftConfig(
@@ -33,7 +31,7 @@ public record RaftConfig(
     @Nullable MemberFiles tls,
     boolean join) {
 
-  /** The name of a cluster that was not given one. */
+  /** The default cluster name. */
   public static final String CLUSTER = "muster";
 
   private static final String NAME = Configuration.NAME_PATTERN;
@@ -107,7 +105,7 @@ public record RaftConfig(
         : "";
   }
 
-  /** One node that is its own cluster: no network. */
+  /** Returns the settings of a single-node cluster without a cluster port. */
   public static RaftConfig single(String raftId, Path directory) {
     return new RaftConfig(
         CLUSTER, raftId, List.of(raftId), "127.0.0.1", 0, List.of(), directory, SNAPSHOT_LOG_BYTES);

@@ -31,16 +31,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jboss.logging.Logger;
 import org.jgroups.Address;
+import org.jgroups.raft.util.Utils;
+import org.jgroups.util.DefaultThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ledger over Raft: one node of the cluster. Commands of this node go through {@link Proposals}
- * to whoever leads, and come back through {@link StateMachine} once a majority has them.
+ * One node of the Raft-replicated store. Commands go through {@link Proposals} to the leader, and
+ * the {@link StateMachine} applies them once they commit.
  */
 public final class RaftStore implements ReplicatedStore, AutoCloseable {
   private static final Logger LOG = Logger.getLogger(RaftStore.class);
@@ -50,10 +50,10 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   /** Shorter than an election, so that a new cluster's first leader knows its members. */
   private static final Duration ANNOUNCE_EVERY = Duration.ofMillis(200);
 
-  /** As long as the process remembers the answers of name servers. */
+  /** Matches the JVM's DNS cache time. */
   private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(5);
 
-  /** A follower that lacks more than this many positions is not caught up. */
+  /** A follower that lags by more entries is not ready. */
   private static final long READY_LAG_MAX = 10_000;
 
   private final RaftConfig config;
@@ -74,20 +74,15 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   private final ClusterMembership membership;
   private final ReadIndex readIndex;
 
-  /** Who leads, and in which term. */
   private record Leadership(RaftListener.@Nullable Leader leader, long term) {}
 
   private volatile Leadership leadership = new Leadership(null, 0);
 
   /**
-   * Starts this node: reads its log, joins the others. Returns once it is in touch with whoever is
-   * there; a leader may come later.
+   * Recovers from the log and joins the cluster. A leader may be elected later.
    *
-   * @param log how the log is kept
-   * @param timeout how long a command may wait for a majority before its caller is told that the
-   *     cluster is unavailable
-   * @throws Exception with a message for the operator if the directory, the log or the network
-   *     cannot be used
+   * @param timeout how long a command waits for a majority before it fails as unavailable
+   * @throws Exception with a message for the operator if the directory, log or port is unusable
    */
   public static RaftStore start(
       RaftConfig config, LogOptions log, Duration timeout, StoreListener listener, Halt halt)
@@ -106,7 +101,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
       throws Exception {
     java.nio.file.Path directory = config.directory().toAbsolutePath();
     Files.createDirectories(directory.getParent());
-    // Before anything in the directory is looked at, or the directory is moved aside.
+    // The lock is outside the directory, because the directory may be moved aside.
     DirectoryLock lock =
         DirectoryLock.acquire(
             directory.resolveSibling(directory.getFileName() + ".lock"), directory);
@@ -141,10 +136,11 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     Files.createDirectories(config.directory());
 
     Halt keepingEvidence = Evidence.keepOnDivergence(config.directory(), halt);
-    this.completions = Executors.newFixedThreadPool(2, threads("muster-completions"));
+    this.completions =
+        Executors.newFixedThreadPool(2, new DefaultThreadFactory("muster-completions", true, true));
     this.events = new EventLog(completions);
     this.live = new LiveState(events, completions);
-    this.peers = new ChannelPeers(completions, config.raftId(), Stack::raftIdOf);
+    this.peers = new ChannelPeers(completions, config.raftId(), Utils::extractRaftId);
     this.proposals =
         new Proposals(
             config.raftId(),
@@ -167,13 +163,13 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
             this::leaderChanged);
     this.checkpoints =
         new Checkpoints(
-            divergence, peers, () -> stack.status().inTouch().values(), Stack::raftIdOf);
+            divergence, peers, () -> stack.status().inTouch().values(), Utils::extractRaftId);
     this.capabilities = new MemberCapabilities(config.raftId(), capacityBytes);
     this.admission = new HeapAdmission(this, this::smallestHeapBytes);
     this.sessionAdmission = new SessionAdmission(this, this::smallestHeapBytes);
     this.membership = new ForwardingMembership(this, peers, stack::change);
-    this.readIndex = new ReadIndex(this, peers, stack::status, stack::standing);
-    this.watchdog = new Watchdog(stack::progress, keepingEvidence);
+    this.readIndex = new ReadIndex(this, peers, stack::status, stack.raft()::standing);
+    this.watchdog = new Watchdog(stack.raft()::progress, keepingEvidence);
     this.clocks = new ClockCheck(config.raftId(), () -> live.local().timeMillis());
   }
 
@@ -193,8 +189,6 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     timers.every(LOOK_EVERY, "muster-clocks", clocks::look);
     timers.every(LOOK_EVERY, "muster-checkpoints", checkpoints::exchange);
   }
-
-  // ---- the ledger
 
   @Override
   public CompletableFuture<Applied> propose(Command command) {
@@ -231,10 +225,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     return live.local();
   }
 
-  /**
-   * A barrier that all reads waiting at this moment share: once this node has applied it, it has
-   * applied all before it.
-   */
+  /** Commits a barrier entry, which concurrent reads share. */
   @Override
   public CompletableFuture<State> linearizable() {
     return proposals.barrier().thenApply(passed -> live.local());
@@ -265,7 +256,6 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     return events.parked();
   }
 
-  /** Messages between the nodes. */
   public Peers peers() {
     return peers;
   }
@@ -283,12 +273,11 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     return stack.status().configuration();
   }
 
-  /** Raft's own view of itself, for meters. */
   public RaftStatus raftStatus() {
     return stack.status();
   }
 
-  /** Takes a snapshot now; completes with the position of its last entry. */
+  /** Takes a snapshot and completes with the index of its last entry. */
   public CompletableFuture<Long> requestSnapshot() {
     return stack.requestSnapshot();
   }
@@ -301,8 +290,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     return new ClusterStatus(
         config.raftId(),
         now.leader() == null ? null : now.leader().raftId(),
-        Math.max(
-            now.term(), raft.term()), // the first one is in the log, before any leader is known
+        Math.max(now.term(), raft.term()), // The stored term is known before any leader is.
         raft.commitIndex(),
         raft.appliedIndex(),
         raft.logBytes(),
@@ -340,15 +328,9 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     if (name.equals(config.raftId())) {
       return Math.max(0, raft.leaderCommitIndex() - raft.appliedIndex());
     }
-    for (RaftStatus.Peer peer : raft.peers()) {
-      if (peer.raftId().equals(name)) {
-        return Math.max(0, raft.appendedIndex() - peer.matchIndex());
-      }
-    }
-    return null;
+    Long match = raft.matchIndexes().get(name);
+    return match == null ? null : Math.max(0, raft.appendedIndex() - match);
   }
-
-  // ---- between the nodes
 
   private void announce() {
     peers.sendToOthers(
@@ -356,7 +338,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   }
 
   private void announced(Address sender, byte[] announcement) {
-    String member = Stack.raftIdOf(sender);
+    String member = Utils.extractRaftId(sender);
     if (member != null) {
       capabilities.received(member, announcement);
     }
@@ -374,13 +356,11 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
       LOG.infof("%s: no leader (term %d)", config.raftId(), term);
     } else {
       LOG.infof("%s: %s is the leader for term %d", config.raftId(), leader.raftId(), term);
-    }
-    if (leader != null) {
       proposals.leaderChanged();
     }
   }
 
-  /** Hands this node's entries to the leader, wherever it is. */
+  /** Sends this node's entries to the local or remote leader. */
   private final class ToLeader implements Proposals.Outlet {
     @Override
     public boolean hasLeader() {
@@ -414,12 +394,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     return stack;
   }
 
-  // ---- the end
-
-  /**
-   * Hands leadership over, leaves the cluster, closes the log. Whoever still waits is told that
-   * this node is unavailable.
-   */
+  /** Hands over leadership, leaves the cluster and fails all pending requests as unavailable. */
   @Override
   public void close() {
     timers.close();
@@ -442,14 +417,5 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
           "Failed to release the data directory lock; it will be released when the process exits",
           unexpected);
     }
-  }
-
-  private static ThreadFactory threads(String name) {
-    AtomicInteger count = new AtomicInteger();
-    return task -> {
-      Thread thread = new Thread(task, name + "-" + count.incrementAndGet());
-      thread.setDaemon(true);
-      return thread;
-    };
   }
 }

@@ -1,40 +1,44 @@
 package dev.muster.store.raft;
 
+import java.io.ByteArrayOutputStream;
+import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
+import org.jgroups.raft.StateMachine;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What the replicated log drives: stands between Raft's bytes and the core. Every method is called
- * by one thread only, Raft's; none may block on the log. An exception from any of them is a bug and
- * halts the process.
+ * Extends jgroups-raft's state machine with log indexes and non-blocking snapshots. Only the Raft
+ * thread calls it, and any exception halts the process.
  */
-public interface ReplicatedMachine {
+public interface ReplicatedMachine extends StateMachine {
 
   /**
-   * Applies a committed entry. Indexes strictly increase and may have gaps (entries of Raft's own
-   * are not passed on). An entry at or below the index of the last {@link #restore} is never
-   * passed.
+   * Sets the log index of the entry or snapshot that is passed next. Indexes increase, with gaps
+   * for Raft's internal entries. The stock protocol never calls this method.
    */
-  void apply(long index, byte[] buffer, int offset, int length);
+  void setIndex(long index);
 
-  /**
-   * A consistent picture of everything applied so far. Must return at once; the picture is written
-   * later, possibly by another thread while {@link #apply} goes on.
-   */
-  Picture snapshot();
+  @Override
+  byte @Nullable [] apply(byte[] data, int offset, int length, boolean serializeResponse);
 
-  /**
-   * Replaces the whole content by a snapshot that includes everything up to {@code index}. Reads
-   * {@code in} to its end.
-   */
-  void restore(long index, InputStream in) throws IOException;
+  /** Replaces the state. The input must also be an {@link java.io.InputStream}. */
+  @Override
+  void readContentFrom(DataInput in) throws IOException;
 
-  /**
-   * An immutable picture that can be written once or more, by any thread. The bytes depend on the
-   * content alone.
-   */
-  interface Picture {
+  /** Captures the current state without blocking. */
+  Snapshot snapshot();
+
+  @Override
+  default void writeContentTo(DataOutput out) throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    snapshot().writeTo(bytes);
+    out.write(bytes.toByteArray());
+  }
+
+  /** An immutable state that any thread can serialize while later entries are applied. */
+  interface Snapshot {
     void writeTo(OutputStream out) throws IOException;
   }
 }

@@ -11,15 +11,11 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.util.Set;
 
-/** Writes a line of text that must survive a power cut: all of it or none of it. */
+/** Writes small files atomically and durably. */
 public final class SmallFile {
   private SmallFile() {}
 
-  /**
-   * Replaces the file, or creates it.
-   *
-   * @param attributes with which it is created
-   */
+  /** Replaces or creates the file with one line of text. */
   public static void write(Path file, String line, FileAttribute<?>... attributes)
       throws IOException {
     Path staged = file.resolveSibling(file.getFileName() + ".new");
@@ -43,9 +39,12 @@ public final class SmallFile {
   /** Renames a file or directory atomically and durably. */
   public static void rename(Path staged, Path file) throws IOException {
     Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    try (FileChannel parent =
-        FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-      parent.force(true);
+    forceDirectory(file.toAbsolutePath().getParent());
+  }
+
+  public static void forceDirectory(Path directory) throws IOException {
+    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      channel.force(true);
     }
   }
 }

@@ -22,29 +22,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
-import org.jgroups.Address;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.raft.Abstention;
 import org.jgroups.protocols.raft.GuardedRaft;
-import org.jgroups.raft.util.Utils;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A member of the cluster: a JGroups channel with guarded Raft at its top. Open it, give {@link
- * #channel()} a receiver, {@link #connect()}, {@link #close()}.
+ * A member's JGroups channel with {@link GuardedRaft} on top. Open it, set a receiver on {@link
+ * #channel()}, then call {@link #connect()}.
  */
 public final class Stack implements AutoCloseable {
   static final String LOG_DIRECTORY = "log";
 
   private static final Logger LOG = Logger.getLogger(Stack.class);
 
-  /** How long a close waits for a follower to have everything. */
+  /** How long closing waits for a follower to catch up. */
   private static final Duration HAND_OVER_MAX = Duration.ofSeconds(2);
 
-  /** How long a restarted member waits for its earlier life to be missed by the others. */
+  /** How long a restarted member waits for its previous process to leave the others' view. */
   private static final long REJOIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
-  /** A renewed certificate is taken at the second look that finds it. */
+  /** A renewed certificate is loaded by the second check that finds it. */
   private static final Duration LOOK_AT_CERTIFICATES_EVERY = Duration.ofSeconds(5);
 
   private static final long REJOIN_PAUSE_MILLIS = 100;
@@ -68,11 +65,11 @@ public final class Stack implements AutoCloseable {
   }
 
   /**
-   * Opens the log and builds the channel. Nothing is sent yet, and no port is open.
+   * Opens the log and builds the channel, without opening the port.
    *
-   * @throws IllegalArgumentException the certificates cannot be used
-   * @throws IllegalStateException another process uses the directory
-   * @throws dev.muster.store.raft.log.DamagedLogException the log cannot be trusted
+   * @throws IllegalArgumentException if the certificates are unusable
+   * @throws IllegalStateException if another process uses the directory
+   * @throws dev.muster.store.raft.log.DamagedLogException if the log is corrupt
    */
   public static Stack open(
       RaftConfig config,
@@ -126,7 +123,6 @@ public final class Stack implements AutoCloseable {
     return removed;
   }
 
-  /** See {@link GuardedRaft#change}. */
   CompletableFuture<Void> change(MembershipChange change) {
     boolean adds =
         change.kind() == MembershipChange.Kind.ADD_LEARNER
@@ -148,7 +144,7 @@ public final class Stack implements AutoCloseable {
     timers.every(LOOK_AT_CERTIFICATES_EVERY, "muster-certificates", credentials::look);
   }
 
-  /** The XML with this member's values. */
+  /** Returns the JGroups XML configuration with this member's settings filled in. */
   private static InputStream stackOf(RaftConfig config, Configuration members) throws IOException {
     String resource = config.hasClusterPort() ? "/raft/tcp.xml" : "/raft/single.xml";
     Map<String, String> values =
@@ -186,11 +182,10 @@ public final class Stack implements AutoCloseable {
   }
 
   /**
-   * Restores the machine from the log and joins the cluster. Returns when this member is in a view,
-   * which may be one of its own; a leader is known later.
+   * Restores the state machine from the log and joins a view, possibly alone.
    *
-   * <p>Fault 10: a member that comes back while the others still have its earlier life in their
-   * view is refused (NO_DUPES): it tries again until they have noticed.
+   * <p>Retries while {@code NO_DUPES} rejects the member because its previous process is still in
+   * the view (fault 10).
    */
   public void connect() throws Exception {
     long until = System.nanoTime() + REJOIN_NANOS_MAX;
@@ -210,54 +205,31 @@ public final class Stack implements AutoCloseable {
     }
   }
 
-  /** See {@link MemberLookup#look}. */
   void lookForMembers() {
     lookup.look(hosts(config, status().configuration()));
   }
 
-  /** For messages of our own between members (forwarding); its receiver is free for the caller. */
   public JChannel channel() {
     return channel;
   }
 
-  /** For the log's meters. */
-  public DurableLog log() {
-    return log;
-  }
-
-  /** See {@link GuardedRaft#propose}. */
   public boolean propose(byte[] entry, long expectedTerm) {
     return raft.propose(entry, expectedTerm);
   }
 
-  /** See {@link GuardedRaft#status}. After {@link #connect}. */
   public RaftStatus status() {
     return raft.status();
   }
 
-  /** See {@link GuardedRaft#progress}. */
-  public long progress() {
-    return raft.progress();
+  GuardedRaft raft() {
+    return raft;
   }
 
-  /** See {@link GuardedRaft#standing}. */
-  CompletableFuture<Standing> standing() {
-    return raft.standing();
-  }
-
-  /** See {@link GuardedRaft#requestSnapshot}. */
   public CompletableFuture<Long> requestSnapshot() {
     return raft.requestSnapshot();
   }
 
-  /** The member id in an address of this cluster; null for a stranger. */
-  public static @Nullable String raftIdOf(Address address) {
-    return Utils.extractRaftId(address);
-  }
-
-  /**
-   * Hands leadership over (see {@link GuardedRaft#handOver}), leaves the cluster, closes the log.
-   */
+  /** Hands over leadership, leaves the cluster and closes the log. */
   @Override
   public void close() {
     if (channel.isConnected()) {

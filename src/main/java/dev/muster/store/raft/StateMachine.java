@@ -8,11 +8,13 @@ import dev.muster.store.core.State;
 import dev.muster.store.core.Step;
 import dev.muster.store.raft.proposals.Proposals;
 import dev.muster.store.replicated.LiveState;
+import java.io.DataInput;
 import java.io.IOException;
 import java.io.InputStream;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
-/** Stands between Raft's bytes and the core. Called by one thread only: Raft's. */
+/** Applies committed entries to the store's state, under GuardedRaft or the stock protocol. */
 final class StateMachine implements ReplicatedMachine {
   private static final Logger LOG = Logger.getLogger(StateMachine.class);
 
@@ -20,6 +22,9 @@ final class StateMachine implements ReplicatedMachine {
   private final Proposals proposals;
   private final DivergenceGuard divergence;
   private final Halt halt;
+
+  /** The index from {@link #setIndex}, or 0 under the stock protocol. */
+  private long logIndex;
 
   StateMachine(LiveState live, Proposals proposals, DivergenceGuard divergence, Halt halt) {
     this.live = live;
@@ -29,10 +34,18 @@ final class StateMachine implements ReplicatedMachine {
   }
 
   @Override
-  public void apply(long index, byte[] buffer, int offset, int length) {
+  public void setIndex(long index) {
+    logIndex = index;
+  }
+
+  /** Applies an entry and returns null: the proposer receives the replies from its own apply. */
+  @Override
+  public byte @Nullable [] apply(byte[] data, int offset, int length, boolean serializeResponse) {
+    // Counting entries is deterministic too, because snapshots include the count.
+    long index = logIndex == 0 ? live.local().applied() + 1 : logIndex;
     Entry entry;
     try {
-      entry = EntryCodec.decode(index, buffer, offset, length);
+      entry = EntryCodec.decode(index, data, offset, length);
     } catch (UnreadableException unreadable) {
       halt.halt(
           Halt.Reason.UNREADABLE, "The log cannot be read: " + unreadable.getMessage(), unreadable);
@@ -42,24 +55,22 @@ final class StateMachine implements ReplicatedMachine {
     live.publish(step);
     divergence.applied(index, step.state().chain());
     proposals.applied(entry, step);
+    return null;
   }
 
   @Override
-  public Picture snapshot() {
+  public Snapshot snapshot() {
     State state = live.local();
     return out -> SnapshotCodec.write(state, out);
   }
 
   @Override
-  public void restore(long index, InputStream in) throws IOException {
-    State state = SnapshotCodec.read(in);
-    if (state.applied() > index) {
+  public void readContentFrom(DataInput in) throws IOException {
+    State state = SnapshotCodec.read((InputStream) in);
+    if (logIndex != 0 && state.applied() > logIndex) {
       throw new IOException(
-          "The snapshot is named for entry "
-              + index
-              + ", but contains entry "
-              + state.applied()
-              + ".");
+          "The snapshot is named for entry %d, but contains entry %d."
+              .formatted(logIndex, state.applied()));
     }
     if (live.local().applied() > 0) {
       LOG.infof("Installed the leader's snapshot at revision %d", state.revision());

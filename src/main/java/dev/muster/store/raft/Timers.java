@@ -7,25 +7,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
+import org.jgroups.util.DefaultThreadFactory;
 
-/**
- * Runs tasks again and again, each on a thread of its own: whoever waits for an answer in time, or
- * for the watchdog, does not wait for a send that blocks.
- */
+/** Runs each periodic task on its own thread, so that a blocked task cannot delay another. */
 final class Timers implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger(Timers.class);
 
   private final List<ScheduledExecutorService> threads = new ArrayList<>();
 
-  /** Runs a task, after a pause and then with that pause in between, on a thread of this name. */
+  /** Runs the task with a fixed delay, which also precedes the first run. */
   synchronized void every(Duration pause, String name, Runnable task) {
     ScheduledExecutorService thread =
-        Executors.newSingleThreadScheduledExecutor(
-            loop -> {
-              Thread created = new Thread(loop, name);
-              created.setDaemon(true);
-              return created;
-            });
+        Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory(name, true));
     threads.add(thread);
     Runnable guarded =
         () -> {
@@ -40,7 +33,6 @@ final class Timers implements AutoCloseable {
             guarded, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Interrupts what runs and runs nothing more. */
   @Override
   public synchronized void close() {
     threads.forEach(ScheduledExecutorService::shutdownNow);

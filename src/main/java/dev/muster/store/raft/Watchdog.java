@@ -3,14 +3,8 @@ package dev.muster.store.raft;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/**
- * Ends a process whose Raft thread hangs (a disk that never answers, a deadlock): it would hold a
- * place in the quorum and do nothing.
- */
+/** Halts the process if the Raft thread hangs, for example on a stalled disk or a deadlock. */
 final class Watchdog {
-  /**
-   * Looked at about once a second; this many looks without a round of Raft's thread are too many.
-   */
   static final Duration STUCK_AFTER = Duration.ofSeconds(30);
 
   private final LongSupplier rounds;
@@ -24,8 +18,8 @@ final class Watchdog {
   }
 
   /**
-   * To be called once a second. Counts its own calls instead of reading a clock, so that a process
-   * that was stopped as a whole and goes on is not taken for stuck.
+   * Checks for progress. Call once a second: it counts calls instead of reading a clock, so that a
+   * suspended and resumed process does not appear stuck.
    */
   void look() {
     long now = rounds.getAsLong();

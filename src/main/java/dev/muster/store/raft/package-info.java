@@ -1,7 +1,6 @@
 /**
- * How nodes agree: the replicated log over jgroups-raft. With {@code org.jgroups.protocols.raft}
- * (our guarded subclasses, which must sit beside what they override) the only code that imports
- * JGroups.
+ * The replicated store on jgroups-raft. Only this package tree and the protocol overrides in {@code
+ * org.jgroups.protocols.raft} import JGroups.
  */
 @NullMarked
 package dev.muster.store.raft;

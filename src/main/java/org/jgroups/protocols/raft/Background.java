@@ -5,15 +5,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jgroups.util.DefaultThreadFactory;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What must not be done on Raft's thread (fault 11), one thread for each so that each is in order:
- * writing our own snapshot, moving chunks of others', and telling the listener.
+ * Runs the work that must not block the Raft thread (fault 11): writing snapshots, transferring
+ * them and notifying the listener. Each kind has one thread, which keeps its tasks in order.
  */
 @NullMarked
 final class Background {
-  /** How long a stop waits for a snapshot that is being written. */
+  /** How long closing waits for a snapshot that is being written. */
   static final long CLOSE_MILLIS_MAX = 5_000;
 
   private final Consumer<Throwable> failed;
@@ -22,10 +23,7 @@ final class Background {
   private final ExecutorService transfers = single("raft-transfer");
   private final ExecutorService events = single("raft-events");
 
-  /**
-   * @param failed told of everything a task throws
-   * @param synchronous does everything at once on the caller's thread, for simulations
-   */
+  /** In synchronous mode, for simulations, tasks run on the caller's thread. */
   Background(Consumer<Throwable> failed, boolean synchronous) {
     this.failed = failed;
     this.synchronous = synchronous;
@@ -51,7 +49,7 @@ final class Background {
     try {
       executor.execute(() -> runNow(task));
     } catch (RejectedExecutionException closed) {
-      // Stopping: nobody waits for it any more.
+      // The protocol is stopping, so the task is no longer needed.
     }
   }
 
@@ -80,11 +78,6 @@ final class Background {
   }
 
   private static ExecutorService single(String name) {
-    return Executors.newSingleThreadExecutor(
-        task -> {
-          Thread thread = new Thread(task, name);
-          thread.setDaemon(true);
-          return thread;
-        });
+    return Executors.newSingleThreadExecutor(new DefaultThreadFactory(name, true));
   }
 }

@@ -108,7 +108,7 @@ final class Configurations {
 
   /** Stores the committed configuration, except for the intermediate ones of a log replay. */
   void persist() {
-    if (raft.recovery().isRecovered() && !committed.equals(stored)) {
+    if (raft.recovery.isRecovered() && !committed.equals(stored)) {
       store.accept(committed);
       stored = committed;
     }

@@ -22,42 +22,38 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which members this one is in touch with: those it has heard within {@link #SILENCE_NANOS}. Raft's
- * thread only.
+ * Tracks the reachable members: those heard from within {@link #SILENCE_NANOS}. Confined to the
+ * Raft thread.
  *
- * <p>JGroups' views are not the answer, only a hint: after a process was frozen, or the network was
- * cut, its members see different views for many seconds, and a leader of one view would not speak
- * to who is in another one. Here a view introduces those whom it adds and takes away those who have
- * left it, which is quicker than to wait for silence; and whoever speaks is there, in the view or
- * not. Members that are not spoken to otherwise are pinged.
+ * <p>JGroups views are only a hint, because members disagree on them for many seconds after a pause
+ * or partition. A view change adds and removes members sooner than a timeout would, but any member
+ * that sends a message is reachable, even outside the view.
  *
- * <p>A member that starts again has a new address, and all that was known of its former life, its
- * late messages included, is void.
+ * <p>A restarted member has a new address. Messages from its previous address are ignored.
  */
 @NullMarked
 final class Contacts {
-  /** Who was not heard for so long is not in touch; several pings may be lost. */
+  /** Long enough for several pings to be lost. */
   static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** How often a member lets the others know that it is there. */
   static final long PING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** Who is silent for longer is pinged rarely: connecting to a dead host holds up the others. */
+  /** A member silent for longer is pinged rarely, because connecting to a dead host is slow. */
   private static final long DEAD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final long PING_DEAD_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** A new address takes its member's place only when the former one has been silent so long. */
+  /** A new address replaces a member's old one only after the old one is silent for this long. */
   private static final long SUCCESSION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final int FORMER_MAX = 64;
 
   private final GuardedRaft raft;
 
-  /** By member, so that all have the same order. */
+  /** Sorted by name, so that all members agree on the order. */
   private final Map<String, Contact> contacts = new TreeMap<>();
 
-  /** Addresses of lives that were followed by another one. */
+  /** The addresses of processes that have been replaced. */
   private final Set<Address> former =
       Collections.newSetFromMap(
           new LinkedHashMap<>() {
@@ -99,7 +95,7 @@ final class Contacts {
     this.raft = raft;
   }
 
-  /** The members in touch, in the order of their names; this one among them once it has joined. */
+  /** Returns the reachable members in name order, including this one once it has joined. */
   List<Address> live() {
     return live;
   }
@@ -113,7 +109,7 @@ final class Contacts {
   }
 
   List<Address> liveVoters() {
-    return live(raft.configurations().latest()::isVoter);
+    return live(raft.configurations.latest()::isVoter);
   }
 
   /** Records what a member's ping says about it. */
@@ -160,17 +156,15 @@ final class Contacts {
     return inTouch;
   }
 
-  /** The member id in an address; null for a stranger. */
+  /** Returns the member name in an address, or null for a non-member. */
   @Nullable String idOf(Address address) {
     String member = Utils.extractRaftId(address);
-    return member != null && raft.configurations().isMember(member) ? member : null;
+    return member != null && raft.configurations.isMember(member) ? member : null;
   }
 
   /**
-   * A message came.
-   *
-   * @return false when it is from a former life of the member, or from a second process that goes
-   *     by its name: nothing that it says counts
+   * Records a message. Returns false if it must be ignored, because it is from a replaced process
+   * or from a second process with the member's name.
    */
   boolean heard(Address from, String member) {
     long now = raft.nanoTime();
@@ -214,7 +208,7 @@ final class Contacts {
     return true;
   }
 
-  /** Says goodbye: it does not come back in this life. */
+  /** Records that a process has announced its shutdown. */
   void left(Address from) {
     depart(from);
     refresh(raft.nanoTime());
@@ -241,7 +235,7 @@ final class Contacts {
     refresh(now);
   }
 
-  /** This member is about to leave: it neither stands for election nor pings any more. */
+  /** Announces this member's shutdown. It then stops sending pings and running for election. */
   void leave() {
     for (Address member : live) {
       if (!member.equals(raft.getAddress())) {
@@ -252,7 +246,7 @@ final class Contacts {
     leaving = true;
   }
 
-  /** The channel is closed; another connect would be another life. */
+  /** Resets the state after the channel closes. A reconnect gets a new address. */
   void disconnected() {
     forget();
     leaving = false;
@@ -282,14 +276,14 @@ final class Contacts {
         raft.ping(contact.address);
       }
     }
-    if (!inTouch.keySet().containsAll(raft.configurations().latest().members().keySet())) {
+    if (!inTouch.keySet().containsAll(raft.configurations.latest().members().keySet())) {
       for (Address address : discovered()) {
         raft.ping(address);
       }
     }
   }
 
-  /** Addresses of members that are not known otherwise, or have started again. */
+  /** Returns the addresses that JGroups discovery has found for unknown or restarted members. */
   private List<Address> discovered() {
     Object known = raft.getDownProtocol().down(new Event(Event.GET_LOGICAL_PHYSICAL_MAPPINGS));
     List<Address> found = new ArrayList<>();
@@ -311,7 +305,7 @@ final class Contacts {
   }
 
   private void refresh(long now) {
-    contacts.keySet().removeIf(member -> !raft.configurations().isMember(member));
+    contacts.keySet().removeIf(member -> !raft.configurations.isMember(member));
     Map<String, Address> next = new TreeMap<>();
     if (joined) {
       next.put(raft.raftId(), raft.getAddress());
@@ -325,17 +319,17 @@ final class Contacts {
     if (next.equals(inTouch)) {
       return;
     }
-    Configuration configuration = raft.configurations().latest();
+    Configuration configuration = raft.configurations.latest();
     boolean gathered =
         !configuration.isQuorum(inTouch.keySet()) && configuration.isQuorum(next.keySet());
     inTouch = Collections.unmodifiableMap(next);
     live = List.copyOf(next.values());
     if (gathered) {
-      raft.election().bePatient(now);
+      raft.election.bePatient(now);
     }
     if (raft.impl() instanceof GuardedLeader leader) {
       leader.membersChanged();
     }
-    raft.election().consider(now);
+    raft.election.consider(now);
   }
 }

@@ -9,23 +9,22 @@ import org.jgroups.raft.util.Utils;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Hands each message of another member to the part that answers it. Raft's thread only. */
+/** Routes each message from another member to its handler. Confined to the Raft thread. */
 @NullMarked
 final class Dispatcher {
   private final GuardedRaft raft;
-  private final SnapshotReceiver receiver;
   private final Lineage lineage;
   private @Nullable Address reportedOutdated;
 
-  Dispatcher(GuardedRaft raft, SnapshotReceiver receiver) {
+  Dispatcher(GuardedRaft raft) {
     this.raft = raft;
-    this.receiver = receiver;
+
     this.lineage = new Lineage(raft);
   }
 
   /**
-   * Messages of older terms are answered with ours, so that a leader that was replaced learns it;
-   * those of strangers are ignored. What says nothing of terms is of any term, and changes none.
+   * Handles a message, unless it is from a non-member. An AppendEntries request from an older term
+   * gets a response with the current term, so that a deposed leader steps down.
    */
   void receive(Message message, RaftHeader header) {
     Address from = message.src();
@@ -35,19 +34,19 @@ final class Dispatcher {
       return;
     }
     if (announcement != null) {
-      raft.generations().merge(member, header.currTerm(), announcement);
+      raft.generations.merge(member, header.currTerm(), announcement);
     }
     if (header instanceof RaftSignal signal && signal.kind == RaftSignal.Kind.PING) {
-      raft.contacts().pinged(member, signal.flag, announcement);
-      raft.recovery()
-          .heardTerm(member, signal, Objects.requireNonNullElse(announcement, Announcement.NONE));
+      raft.contacts.pinged(member, signal.flag, announcement);
+      raft.recovery.heardTerm(
+          member, signal, Objects.requireNonNullElse(announcement, Announcement.NONE));
       return;
     }
     long generation =
         announcement == null
-            ? raft.contacts().generationOf(member)
+            ? raft.contacts.generationOf(member)
             : announcement.generationOf(member);
-    if (generation < raft.generations().of(member)
+    if (generation < raft.generations.of(member)
         || (header instanceof RaftSignal signal && handleOfAnyTerm(from, signal))) {
       return;
     }
@@ -64,7 +63,7 @@ final class Dispatcher {
     try {
       handle(from, message, header);
     } catch (NoSpaceException full) {
-      raft.outOfSpace(full); // without an answer: the leader asks again
+      raft.outOfSpace(full); // The leader retries when it gets no response.
     }
   }
 
@@ -73,11 +72,11 @@ final class Dispatcher {
    */
   private boolean admits(
       Address from, String member, RaftHeader header, @Nullable Announcement announcement) {
-    Configurations configurations = raft.configurations();
+    Configurations configurations = raft.configurations;
     Configuration theirs = announcement == null ? Configuration.NONE : announcement.committed();
     if (theirs.contains(raft.raftId())
         && theirs.members().size() > 1
-        && raft.configurations().isSoleFounder()
+        && raft.configurations.isSoleFounder()
         && !lineage.isOlder(header)) {
       yieldTo(member, theirs);
     }
@@ -96,7 +95,7 @@ final class Dispatcher {
     }
     return configurations.isMember(member)
         && (announcement != null || isCompatible(from, member, header))
-        && raft.contacts().heard(from, member);
+        && raft.contacts.heard(from, member);
   }
 
   /** Gives up a cluster of this node alone, because its name belongs to a larger one. */
@@ -106,13 +105,13 @@ final class Dispatcher {
           "This node leads a cluster of its own, but %s reports that it belongs to the cluster of %s"
               .formatted(member, String.join(", ", theirs.members().keySet())));
     }
-    raft.configurations().reset();
+    raft.configurations.reset();
   }
 
   /** Version 0.1.0 would count its quorum among the founders, and bring old data to a restore. */
   private boolean isCompatible(Address from, String member, RaftHeader header) {
-    if ((raft.configurations().latest().version() == 0 && !lineage.isRestored())
-        || raft.contacts().hasAnnounced(from, member)) {
+    if ((raft.configurations.latest().version() == 0 && !lineage.isRestored())
+        || raft.contacts.hasAnnounced(from, member)) {
       return true;
     }
     if (header instanceof RaftSignal signal
@@ -129,9 +128,9 @@ final class Dispatcher {
 
   private boolean handleOfAnyTerm(Address from, RaftSignal signal) {
     switch (signal.kind) {
-      case LEAVING -> raft.contacts().left(from);
-      case PRE_VOTE_REQUEST -> raft.election().soundedOut(from);
-      case PRE_VOTE -> raft.election().supported(from, signal);
+      case LEAVING -> raft.contacts.left(from);
+      case PRE_VOTE_REQUEST -> raft.election.soundedOut(from);
+      case PRE_VOTE -> raft.election.supported(from, signal);
       default -> {
         return false;
       }
@@ -146,19 +145,19 @@ final class Dispatcher {
       }
       raft.handleUpRequest(message, header);
       if (raft.impl() instanceof GuardedFollower follower) {
-        follower.applyCommitted(); // others wait for the answer, not for this
+        follower.applyCommitted(); // Apply after responding, so that the leader does not wait.
       }
-      raft.recovery().heardLeaderCommit(request.leader_commit);
+      raft.recovery.heardLeaderCommit(request.leader_commit);
     } else if (header instanceof AppendEntriesResponse) {
       raft.handleUpRequest(message, header);
     } else if (header instanceof RaftSignal signal) {
       switch (signal.kind) {
-        case VOTE_REQUEST -> raft.election().requested(from, signal);
-        case VOTE -> raft.election().voted(from, signal);
-        case LEADER_ELECTED -> raft.election().elected(from, signal);
+        case VOTE_REQUEST -> raft.election.requested(from, signal);
+        case VOTE -> raft.election.voted(from, signal);
+        case LEADER_ELECTED -> raft.election.elected(from, signal);
         case SNAPSHOT_CHUNK -> {
           if (follow(from)) {
-            receiver.chunk(message, signal);
+            raft.receiver.chunk(message, signal);
           }
         }
         case SNAPSHOT_ACK -> {
@@ -166,18 +165,18 @@ final class Dispatcher {
             leader.snapshotAcknowledged(from, signal.index, signal.offset);
           }
         }
-        case PING, LEAVING, PRE_VOTE_REQUEST, PRE_VOTE -> {} // of any term
+        case PING, LEAVING, PRE_VOTE_REQUEST, PRE_VOTE -> {} // Already handled, regardless of term.
       }
     }
   }
 
   /**
-   * Only the leader of a term sends entries in it. A second one can be no honest member: it is not
-   * followed, and does not stop us either.
+   * Accepts the sender as the term's leader, if possible. A second leader in one term is faulty,
+   * and is ignored without halting this member.
    */
   private boolean follow(Address from) {
-    if (raft.recovery().isDisoriented()) {
-      return false; // the leader asks again
+    if (raft.recovery.isDisoriented()) {
+      return false; // The leader will retry.
     }
     Address known = raft.leader();
     if (known != null && !known.equals(from)) {

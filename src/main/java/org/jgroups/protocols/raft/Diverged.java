@@ -3,7 +3,7 @@ package org.jgroups.protocols.raft;
 import java.io.Serial;
 import org.jspecify.annotations.NullMarked;
 
-/** Two members disagree about something that Raft guarantees: this one must not go on. */
+/** Reports a violation of a Raft safety guarantee, after which this member must halt. */
 @NullMarked
 final class Diverged extends IllegalStateException {
   @Serial private static final long serialVersionUID = 1L;

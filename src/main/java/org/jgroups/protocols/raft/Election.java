@@ -14,66 +14,53 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * jgroups-raft's election, by one member that asks all for their vote in a new term, waits until
- * all have answered or a majority has and time is up, and names the voter with the most up-to-date
- * log as leader. One vote a term makes one such coordinator, and so one leader, a term; the best
- * log of a majority has all that is committed.
+ * Elects a leader in the style of jgroups-raft: a coordinator collects votes in a new term and
+ * names the voter with the most up-to-date log. One vote per term allows one coordinator, and so
+ * one leader, per term. Terms and votes are fsynced before they are sent.
  *
- * <p>Who coordinates: the first of the members in touch ({@link Contacts}), in the order of their
- * names; when nothing comes of it, the second one a second later, and so on: the first may be in
- * touch with fewer members, or have no space. Before it takes a new term, a coordinator sounds the
- * others out (Raft's PreVote, section 9.6 of Ongaro's dissertation): who hears a leader does not
- * answer, so a member that was frozen or cut off comes back without deposing anybody.
+ * <p>The first reachable voter by name coordinates, and each further one tries a second later. It
+ * starts with a pre-vote (Raft dissertation, section 9.6), which members with a live leader ignore,
+ * so that a returning member cannot depose that leader.
  *
- * <p>What {@code ELECTION} does on transport, view and voting threads of their own, and what is
- * thereby prevented here:
+ * <p>This replaces the library's {@code ELECTION}, which runs on several threads and:
  *
  * <ul>
- *   <li>It reports a log's end while Raft's thread still appends for the old leader, so an entry
- *       can be acknowledged after the vote that did not count it. Here both are one thread's.
- *   <li>It counts votes of any term: a late vote of a failed round makes a majority in the next
- *       one, without binding the voter. Here a vote counts in its own round only.
- *   <li>It checks, advances and votes in three steps, so two concurrent requests can cast a vote in
- *       a term that was not asked for.
- *   <li>It accepts a leader after having stepped down for lack of a majority, and starts a round
- *       only on certain edges of views: a leader that steps down by a higher term is never
- *       replaced. Here every tick looks at the level: a majority without a leader elects one.
- *   <li>It goes by views: two members with different ones, each the first of its own, depose each
- *       other's leader for as long as the views differ, which is many seconds after a freeze.
+ *   <li>reports the end of the log while entries are still being appended and acknowledged;
+ *   <li>counts late votes from earlier terms;
+ *   <li>checks the term, advances it and votes in separate steps, so it can vote in the wrong term;
+ *   <li>accepts a leader after losing the majority, and starts a round only on certain view
+ *       changes, so a leader that steps down for a higher term is never replaced;
+ *   <li>relies on views, so members with different views keep deposing each other's leader.
  * </ul>
- *
- * <p>Terms and votes are forced to disk (by the log) before a message tells of them.
  */
 @NullMarked
 final class Election {
-  /** How long a round waits for the rest when a majority has answered, and for a majority. */
+  /** How long a pre-vote or vote round waits for responses. */
   static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
   /**
-   * A coordinator that knows no leader gives one that others know this long to show up (after a
-   * merge, or at its own start), before it would depose it. A leader greets whoever comes at once,
-   * and says that it is there every 250 ms.
+   * How long a member without a leader waits for an existing one, after it starts or regains a
+   * quorum. A leader sends a heartbeat to a new follower immediately, and then every 250 ms.
    */
   static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   /** Two rounds of discovery (MERGE3 in tcp.xml), in which running members find a new process. */
   private static final long DISCOVERY_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-  /** A leader that is silent for so long is replaced. */
+  /** The election timeout. */
   static final long SILENCE_NANOS = Contacts.SILENCE_NANOS;
 
-  /** Who has heard a leader within this time does not support another election. */
+  /** A member that has heard from a leader within this time ignores pre-vote requests. */
   static final long LOYALTY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** How much later each next member tries, when those before it bring no leader about. */
+  /** The delay between the attempts of successive coordinators. */
   private static final long RANK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Who does not answer a sounding may have noticed a leader's end a little later: ask again. */
+  /** Pre-vote requests are repeated, because a voter may notice the leader's failure later. */
   private static final long ASK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final int BACKOFF_MILLIS_MAX = 200;
 
-  /** How often a member without a leader says what it waits for. */
   private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final GuardedRaft raft;
@@ -91,10 +78,9 @@ final class Election {
   /** The target of a leadership transfer, who wins a tie in this round. */
   private @Nullable Address preferred;
 
-  /** The pre-votes received. */
   private final Map<Address, RaftSignal> supporters = new LinkedHashMap<>();
 
-  /** Who was willing to vote when the round began: it is over when all of these have. */
+  /** The voters that granted a pre-vote. The round ends early once all of them have voted. */
   private Set<Address> awaited = Set.of();
 
   private final Map<Address, RaftSignal> votes = new LinkedHashMap<>();
@@ -112,10 +98,10 @@ final class Election {
    * may have a removed voter's name, and must not elect a member that missed the removal.
    */
   private boolean staysOut() {
-    return joining && raft.last_appended == 0 && raft.configurations().latest().version() > 0;
+    return joining && raft.last_appended == 0 && raft.configurations.latest().version() > 0;
   }
 
-  /** Every few seconds, as long as there is no leader: the operator can see why, and end it. */
+  /** Logs every few seconds why there is no leader. */
   void tick(long now) {
     if (raft.leader() != null) {
       saidNanos = now;
@@ -129,7 +115,7 @@ final class Election {
     }
   }
 
-  /** What an election lacks; null when it lacks nothing that this member knows of. */
+  /** Describes what prevents an election, or returns null if this member knows of nothing. */
   @Nullable String waitsFor() {
     if (raft.members().isEmpty()) {
       return "waiting to be added to a cluster with 'muster cluster add'. A restored cluster has"
@@ -143,13 +129,13 @@ final class Election {
           + " muster.cluster.join=false and all voters in muster.cluster.members";
     }
     Set<String> missing = new TreeSet<>(raft.members());
-    missing.removeAll(raft.contacts().inTouch().keySet());
+    missing.removeAll(raft.contacts.inTouch().keySet());
     String names = String.join(", ", missing);
     if (missing.isEmpty()) {
       return null;
     }
-    if (raft.recovery().isAbstaining()) {
-      return raft.last_appended == 0 && raft.configurations().latest().version() == 0
+    if (raft.recovery.isAbstaining()) {
+      return raft.last_appended == 0 && raft.configurations.latest().version() == 0
           ? "first start: waiting for all members, missing " + names
           : "this member's data was lost or is incomplete: waiting for a leader or all"
               + " members, missing "
@@ -165,7 +151,7 @@ final class Election {
         : null;
   }
 
-  /** Something changed, or time went by. */
+  /** Drops a lost leader, and starts or advances an election. Called on every tick and change. */
   void consider(long now) {
     List<Address> live = liveVoters();
     Address leader = raft.leader();
@@ -209,10 +195,10 @@ final class Election {
     if (silent) {
       raft.getLog().warn("%s: leader %s is not responding", raft.raftId(), leader);
     }
-    return silent || !raft.liveMembers().contains(leader);
+    return silent || !raft.contacts.live().contains(leader);
   }
 
-  /** Somebody may lead whom we do not know yet. */
+  /** Delays the next election, because a leader may exist that this member does not know yet. */
   void bePatient(long now) {
     long alone = mayBelongToACluster() ? DISCOVERY_NANOS : 0;
     notBeforeNanos = now + (raft.members().size() > 1 ? PATIENCE_NANOS : alone);
@@ -222,8 +208,8 @@ final class Election {
   /** An empty single node with a cluster port may be the first node of a cluster that has grown. */
   private boolean mayBelongToACluster() {
     return raft.last_appended == 0
-        && raft.configurations().isSoleFounder()
-        && raft.configurations().latest().members().values().stream()
+        && raft.configurations.isSoleFounder()
+        && raft.configurations.latest().members().values().stream()
             .noneMatch(member -> member.address().isEmpty());
   }
 
@@ -231,7 +217,7 @@ final class Election {
     notBeforeNanos = now + TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
-  /** Asks who would vote. Changes nothing, here or there. */
+  /** Sends and counts pre-votes, which change no member's term or vote. */
   private void sound(List<Address> live, long now) {
     if (now - soundingUntilNanos >= 0) {
       end();
@@ -255,18 +241,18 @@ final class Election {
   }
 
   private List<Address> liveVoters() {
-    return raft.contacts().liveVoters();
+    return raft.contacts.liveVoters();
   }
 
   /**
    * Steps down and holds an election without a pre-vote, in favor of a voter with the whole log.
    */
   void transferTo(String successor, long now) {
-    Address address = Objects.requireNonNull(raft.contacts().inTouch().get(successor));
+    Address address = Objects.requireNonNull(raft.contacts.inTouch().get(successor));
     startRound(Set.of(address), address, now);
   }
 
-  /** Somebody would like to hold an election. Who hears a leader lets it go unanswered. */
+  /** Grants a pre-vote, unless this member has recently heard from a leader. */
   void soundedOut(Address from) {
     boolean loyal =
         raft.isLeader()
@@ -277,7 +263,7 @@ final class Election {
   }
 
   void supported(Address from, RaftSignal answer) {
-    if (sounding && raft.liveMembers().contains(from)) {
+    if (sounding && raft.contacts.live().contains(from)) {
       supporters.put(from, answer);
       sound(liveVoters(), raft.nanoTime());
     }
@@ -304,28 +290,28 @@ final class Election {
   private RaftSignal ownVote(RaftSignal.Kind kind) {
     return new RaftSignal(kind, raft.currentTerm())
         .entry(raft.last_appended, raft.durableLog().termAt(raft.last_appended))
-        .part(raft.configurations().votersHash(), raft.durableLog().isWritable() ? 1 : 0)
-        .flag(raft.recovery().isAbstaining());
+        .part(raft.configurations.votersHash(), raft.durableLog().isWritable() ? 1 : 0)
+        .flag(raft.recovery.isAbstaining());
   }
 
-  /** The request's term has been adopted if it was newer; older ones do not come here. */
+  /** Handles a vote request of the current term, which the caller has adopted if it was newer. */
   void requested(Address from, RaftSignal request) {
     if (staysOut()) {
       return;
     }
     Address voted = raft.votedFor();
     if (raft.leader() != null || (voted != null && !voted.equals(from))) {
-      return; // this term has its coordinator already
+      return; // This term already has a leader or another coordinator.
     }
     if (voted == null) {
       raft.votedFor(from);
     }
     raft.announce(from, ownVote(RaftSignal.Kind.VOTE));
-    backOff(raft.nanoTime(), TimeUnit.NANOSECONDS.toMillis(ROUND_NANOS)); // let it come to an end
+    backOff(raft.nanoTime(), TimeUnit.NANOSECONDS.toMillis(ROUND_NANOS)); // Let this round finish.
   }
 
   void voted(Address from, RaftSignal vote) {
-    if (roundTerm != 0 && vote.currTerm() == roundTerm && raft.liveMembers().contains(from)) {
+    if (roundTerm != 0 && vote.currTerm() == roundTerm && raft.contacts.live().contains(from)) {
       votes.put(from, vote);
       decide(liveVoters(), raft.nanoTime());
     }
@@ -362,7 +348,7 @@ final class Election {
     raft.setLeader(elected);
   }
 
-  /** The best log among the votes that count; null when they are too few. */
+  /** Returns the elected member, or null if there are too few valid votes. */
   private @Nullable Address winner(Map<Address, RaftSignal> received, List<Address> live) {
     Map<Address, RaftSignal> ordered = new LinkedHashMap<>();
     Stream.concat(Stream.ofNullable(preferred), live.stream())
@@ -371,20 +357,20 @@ final class Election {
     abstainers =
         ordered.entrySet().stream()
             .filter(vote -> vote.getValue().flag)
-            .map(vote -> String.valueOf(raft.memberId(vote.getKey())))
+            .map(vote -> String.valueOf(raft.contacts.idOf(vote.getKey())))
             .toList();
     return Tally.winner(ordered, raft);
   }
 
-  /** The outcome, in a term that has been adopted if it was newer. */
+  /** Handles an election result of the current term. */
   void elected(Address from, RaftSignal outcome) {
     Address leader = outcome.leader;
-    if (leader == null || !raft.liveMembers().contains(leader)) {
+    if (leader == null || !raft.contacts.live().contains(leader)) {
       return;
     }
     if (leader.equals(raft.getAddress())
         && (!from.equals(raft.votedFor()) || raft.hasLed() || !liveVoters().contains(leader))) {
-      return; // elected by our vote in this term, or not at all; and once
+      return; // Lead only if named by the coordinator that has our vote, and only once per term.
     }
     Address known = raft.leader();
     if (known == null) {
@@ -397,9 +383,7 @@ final class Election {
     }
   }
 
-  /**
-   * Different for every member, so that two coordinators of crossing views do not meet for ever.
-   */
+  /** Returns a backoff that differs between members, so that coordinators do not keep colliding. */
   private long pauseMillis() {
     return new Random(Objects.hash(raft.raftId(), raft.currentTerm())).nextInt(BACKOFF_MILLIS_MAX);
   }

@@ -68,7 +68,7 @@ final class Generations {
     }
     // A node in an older term may have another cluster's disk, and must not disturb a leader.
     boolean trusted =
-        term >= raft.currentTerm() || raft.leader() == null || raft.recovery().isAbstaining();
+        term >= raft.currentTerm() || raft.leader() == null || raft.recovery.isAbstaining();
     String self = raft.raftId();
     Map<String, Long> next = new TreeMap<>(newest);
     reported.forEach(
@@ -77,19 +77,19 @@ final class Generations {
             next.merge(member, generation, Math::max);
           }
         });
-    next.keySet().removeIf(name -> !name.equals(self) && !raft.configurations().isMember(name));
+    next.keySet().removeIf(name -> !name.equals(self) && !raft.configurations.isMember(name));
     long own = next.getOrDefault(self, 0L);
     boolean clusterExists = !theirs.committed().equals(Configuration.NONE);
-    if (own > of(self) || (!claimed && clusterExists && raft.recovery().isDisoriented())) {
-      raft.recovery().startOver();
+    if (own > of(self) || (!claimed && clusterExists && raft.recovery.isDisoriented())) {
+      raft.recovery.startOver();
       claimed = true;
       // The lower half separates two processes that claim the same successor.
       next.put(self, (((own >>> 32) + 1) << 32) | (raft.getAddress().hashCode() & 0xFFFF_FFFFL));
     }
     if (!next.equals(newest)) {
       store(next);
-      raft.election().end(); // Its votes may include one that is now fenced.
-      raft.contacts().live(name -> !name.equals(self)).forEach(raft::ping);
+      raft.election.end(); // Its votes may include one that is now fenced.
+      raft.contacts.live(name -> !name.equals(self)).forEach(raft::ping);
     }
   }
 

@@ -10,17 +10,17 @@ import org.jgroups.protocols.raft.AppendResult.Result;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A member that takes entries: the Raft paper's AppendEntries receiver, figure 2. */
+/** The AppendEntries receiver from figure 2 of the Raft paper. */
 @NullMarked
 final class GuardedFollower extends RaftImpl {
   private final GuardedRaft guarded;
 
-  /** Up to here the log is known to be that of the leader of {@link #matchedTerm}. */
+  /** The last index known to match the log of the leader of {@link #matchedTerm}. */
   private long matched;
 
   private long matchedTerm;
 
-  /** What the leader said to be committed, as far as it is here. */
+  /** The leader's commit index, capped at the match index. */
   private long committed;
 
   GuardedFollower(GuardedRaft raft) {
@@ -29,9 +29,8 @@ final class GuardedFollower extends RaftImpl {
   }
 
   /**
-   * Fault 2: commits only up to what was matched with this term's leader, also when there are no
-   * entries. Compares the term of every entry, not of the first alone; deletes only where entries
-   * really conflict, and never what is committed.
+   * Commits only entries that matched this term's leader, even on a heartbeat (fault 2). Compares
+   * the term of every entry, deletes only conflicting ones and never deletes a committed one.
    */
   @Override
   public AppendResult handleAppendEntriesRequest(
@@ -74,23 +73,22 @@ final class GuardedFollower extends RaftImpl {
       throw diverged(prevIndex, log.termAt(prevIndex), prevTerm, leader);
     }
     append(prevIndex, received, leader);
-    // Every leader's log begins with all that is committed (Leader Completeness), so this matches.
+    // Committed entries match, because every leader has them (Leader Completeness).
     matched = Math.max(matched, Math.max(last, commit));
     guarded.leaderCommitHeard(leaderCommit);
     committed = Math.min(leaderCommit, matched);
     return new AppendResult(Result.OK, matched);
   }
 
-  /** Applies what the last request said to be committed. */
   void applyCommitted() {
-    guarded.entries().commitTo(committed);
+    guarded.entries.commitTo(committed);
   }
 
   private static boolean contradicts(long mine, long theirs) {
     return mine != UNKNOWN_TERM && theirs != UNKNOWN_TERM && mine != theirs;
   }
 
-  /** Appends what is not there yet; a tail that contradicts it goes first. */
+  /** Appends the missing entries, after deleting a conflicting tail. */
   private void append(long prevIndex, List<LogEntry> received, Address leader) {
     DurableLog log = guarded.durableLog();
     long commit = guarded.commitIndex();
@@ -99,16 +97,16 @@ final class GuardedFollower extends RaftImpl {
       long mine = index <= guarded.last_appended ? log.termAt(index) : UNKNOWN_TERM;
       long theirs = received.get(i).term();
       if (mine == theirs || (index <= commit && mine == UNKNOWN_TERM)) {
-        continue; // there already, perhaps only in a snapshot
+        continue; // The entry is already in the log or in a snapshot.
       }
       if (index <= Math.max(commit, matched)) {
         throw diverged(index, mine, theirs, leader);
       }
       if (index <= guarded.last_appended) {
         guarded.deleteAllLogEntriesStartingFrom(index);
-        guarded.configurations().logReplaced();
+        guarded.configurations.logReplaced();
       }
-      guarded.entries().append(received.subList(i, received.size()));
+      guarded.entries.append(received.subList(i, received.size()));
       guarded.num_successful_append_requests++;
       return;
     }

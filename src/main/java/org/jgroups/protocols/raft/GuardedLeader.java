@@ -1,11 +1,9 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.store.raft.RaftStatus;
-import dev.muster.store.raft.RaftStatus.Progress;
 import dev.muster.store.raft.log.DurableLog;
 import dev.muster.store.raft.log.SnapshotFile;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,29 +12,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
+import org.jgroups.protocols.raft.Peer.Progress;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that leads: feeds every follower at its own pace, each through a bounded window of its
- * own ({@link Peer}), and commits what a majority holds durably. Raft's thread only.
+ * Replicates the log to each follower through its own window ({@link Peer}), and commits the
+ * entries that a majority has stored. Confined to the Raft thread.
  */
 @NullMarked
 final class GuardedLeader extends RaftImpl {
-  /** Entries in one message; a larger one goes alone. */
+  /** The payload limit of an AppendEntries request. A larger entry is sent alone. */
   static final int CHUNK_BYTES = 2 << 20;
 
   static final int CHUNK_ENTRIES = 16 << 10;
   private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** Without any acknowledgement for so long, ask where the follower is instead of sending more. */
+  /** A follower that acknowledges nothing for this long is probed again. */
   private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final GuardedRaft guarded;
   private final long term;
   private final Map<Address, Peer> peers = new LinkedHashMap<>();
 
-  /** What followers are told to be committed; this member may apply it a little later. */
+  /** The commit index sent to followers. This member may apply it slightly later. */
   private long committed;
 
   GuardedLeader(GuardedRaft raft) {
@@ -46,7 +45,7 @@ final class GuardedLeader extends RaftImpl {
     this.committed = raft.commitIndex();
   }
 
-  /** Fault 6: an entry of its own term first, since only such an entry commits those before it. */
+  /** Appends a no-op, because only an entry of this term can commit earlier ones (fault 6). */
   @Override
   public void init() {
     membersChanged();
@@ -58,15 +57,15 @@ final class GuardedLeader extends RaftImpl {
     peers.values().forEach(Peer::endSnapshot);
   }
 
-  /** Members come and go as new addresses: a returning one starts with nothing known. */
+  /** Updates the followers. A restarted member has a new address and starts without progress. */
   void membersChanged() {
-    List<Address> live = guarded.contacts().live(guarded.configurations().latest()::contains);
+    List<Address> live = guarded.contacts.live(guarded.configurations.latest()::contains);
     peers.values().stream().filter(p -> !live.contains(p.address)).forEach(Peer::endSnapshot);
     peers.keySet().retainAll(live);
     long now = guarded.nanoTime();
     for (Address address : live) {
       if (!address.equals(guarded.getAddress()) && !peers.containsKey(address)) {
-        String id = guarded.memberId(address);
+        String id = guarded.contacts.idOf(address);
         if (id != null) {
           Peer peer = new Peer(address, id, guarded.last_appended + 1, now);
           peers.put(address, peer);
@@ -76,7 +75,7 @@ final class GuardedLeader extends RaftImpl {
     }
   }
 
-  /** Sends first, so that the followers' disks and this one's work at the same time. */
+  /** Sends before appending locally, so that all disks write in parallel. */
   void append(List<LogEntry> entries) {
     for (int from = 0; from < entries.size(); ) {
       LogEntries chunk = new LogEntries();
@@ -94,8 +93,8 @@ final class GuardedLeader extends RaftImpl {
           send(peer, prev, chunk, bytes);
         }
       }
-      apply(); // whoever waits for earlier entries does not wait for the disk with these
-      guarded.entries().append(entries.subList(from, to));
+      apply(); // Apply earlier commits first, so that they do not wait for this fsync.
+      guarded.entries.append(entries.subList(from, to));
       from = to;
     }
   }
@@ -105,7 +104,7 @@ final class GuardedLeader extends RaftImpl {
    * hold the best log while being unable to stand for election.
    */
   void appendConfiguration(LogEntry entry) {
-    guarded.entries().append(List.of(entry));
+    guarded.entries.append(List.of(entry));
     membersChanged();
     peers.values().forEach(peer -> feed(peer, guarded.nanoTime()));
   }
@@ -120,13 +119,12 @@ final class GuardedLeader extends RaftImpl {
   }
 
   private boolean isVoter(Peer peer) {
-    return guarded.configurations().latest().isVoter(peer.raftId);
+    return guarded.configurations.latest().isVoter(peer.raftId);
   }
 
   /**
-   * Fault 6 (section 5.4.2): an entry is committed when a majority holds it <em>and</em> it is of
-   * this term; those before it are then committed too. This member's own log counts like any other:
-   * what is in it has been forced.
+   * Commits the highest index that a majority has stored, if its entry is from this term (Raft
+   * paper, section 5.4.2; fault 6). The leader's own log counts, because it is fsynced.
    */
   private void advanceCommit() {
     long[] match = new long[guarded.members().size()];
@@ -145,8 +143,8 @@ final class GuardedLeader extends RaftImpl {
   }
 
   /**
-   * Answers of another term, from strangers and from a member's earlier life have been or are
-   * dropped here; late and repeated ones change nothing, since a match index only grows (fault 6).
+   * Ignores responses from other terms, non-members and replaced processes. Late or duplicate
+   * responses are harmless, because a match index never decreases (fault 6).
    */
   @Override
   public void handleAppendEntriesResponse(Address sender, long answerTerm, AppendResult result) {
@@ -155,7 +153,7 @@ final class GuardedLeader extends RaftImpl {
       return;
     }
     long now = guarded.nanoTime();
-    peer.heardNanos = now;
+
     long index = result.index();
     if (result.success()) {
       if (index > guarded.last_appended) {
@@ -172,7 +170,7 @@ final class GuardedLeader extends RaftImpl {
       feed(peer, now);
     } else if (peer.progress != Progress.SNAPSHOT) {
       long next = result.result == AppendResult.Result.FAIL_ENTRY_NOT_FOUND ? index + 1 : index;
-      if (next > peer.match && next < peer.next) { // else it answers something older
+      if (next > peer.match && next < peer.next) { // Otherwise the response is stale.
         peer.probe(next);
         heartbeat(peer, now);
       }
@@ -180,9 +178,9 @@ final class GuardedLeader extends RaftImpl {
   }
 
   /**
-   * A leader's log has all that is committed, so this member is stale or faulty: of another
-   * cluster, or from a copy of a disk. It must not stop its leader; it is ignored for this life of
-   * it, and shown the entry by which it finds out itself, and halts.
+   * Handles a follower whose commit index is beyond the leader's log, which means that its disk is
+   * from another cluster or a copy. The leader ignores it until it restarts, and sends it the last
+   * entry so that it detects the divergence and halts.
    */
   private void contradicted(Peer peer, long index, long now) {
     peer.contradicts = true;
@@ -197,7 +195,7 @@ final class GuardedLeader extends RaftImpl {
     heartbeat(peer, now);
   }
 
-  /** Fault 7: as fast as it acknowledges, in chunks, whether or not there are new entries. */
+  /** Sends chunks of missing entries until the follower's window is full (fault 7). */
   private void feed(Peer peer, long now) {
     while (peer.hasRoom() && peer.next <= guarded.last_appended) {
       if (!canFeed(peer.next)) {
@@ -208,7 +206,7 @@ final class GuardedLeader extends RaftImpl {
       long bytes = 0;
       int count = 0;
       for (long i = peer.next; i <= guarded.last_appended && count < CHUNK_ENTRIES; i++) {
-        LogEntry entry = guarded.entries().get(i);
+        LogEntry entry = guarded.entries.get(i);
         if (count > 0 && bytes + entry.length() > CHUNK_BYTES) {
           break;
         }
@@ -221,7 +219,7 @@ final class GuardedLeader extends RaftImpl {
     }
   }
 
-  /** Whether the log still has the entry, and the term of the one before it. */
+  /** Returns whether the log still has the entry and the term of the previous one. */
   private boolean canFeed(long next) {
     DurableLog log = guarded.durableLog();
     return log.termAt(next - 1) != DurableLog.UNKNOWN_TERM
@@ -244,10 +242,10 @@ final class GuardedLeader extends RaftImpl {
     peer.toldCommit = committed;
   }
 
-  /** No entries, but the leader, the term, the commit index, and a question whether logs match. */
+  /** Sends the term and commit index, and checks whether the logs match. */
   private void heartbeat(Peer peer, long now) {
     if (peer.contradicts && canFeed(guarded.last_appended)) {
-      LogEntries last = LogEntries.create(guarded.entries().get(guarded.last_appended));
+      LogEntries last = LogEntries.create(guarded.entries.get(guarded.last_appended));
       sendAppend(peer, guarded.last_appended - 1, last, now);
     } else if (peer.progress == Progress.SNAPSHOT) {
       sendAppend(peer, 0, null, now);
@@ -258,7 +256,7 @@ final class GuardedLeader extends RaftImpl {
     }
   }
 
-  /** At the end of a round: tells who has everything of a commit at once, not at the next entry. */
+  /** Announces and applies new commits without waiting for the next entry. */
   void flush() {
     advanceCommit();
     for (Peer peer : peers.values()) {
@@ -270,10 +268,10 @@ final class GuardedLeader extends RaftImpl {
   }
 
   private void apply() {
-    guarded.entries().commitTo(committed);
+    guarded.entries.commitTo(committed);
   }
 
-  /** Fault 7: by time too, so that nothing waits for an idle moment or a lost answer. */
+  /** Retries and sends heartbeats on a timer, so that a lost response stalls nothing (fault 7). */
   void tick(long now) {
     for (Peer peer : peers.values()) {
       SnapshotSender sender = peer.snapshot;
@@ -305,21 +303,18 @@ final class GuardedLeader extends RaftImpl {
       peer.snapshot = new SnapshotSender(guarded, peer, newest.get(), term);
       peer.snapshot.tick(now);
     } else {
-      var unused = guarded.snapshots().start(); // the next tick finds it
+      var unused = guarded.snapshots().start(); // A later tick sends it.
     }
   }
 
   void snapshotAcknowledged(Address sender, long index, long offset) {
     Peer peer = peers.get(sender);
-    if (peer != null) {
-      peer.heardNanos = guarded.nanoTime();
-      if (peer.snapshot != null) {
-        peer.snapshot.acknowledged(index, offset);
-      }
+    if (peer != null && peer.snapshot != null) {
+      peer.snapshot.acknowledged(index, offset);
     }
   }
 
-  /** Entries after this one are still needed for a follower that gets a snapshot. */
+  /** Returns the highest index that may be compacted while snapshots are being sent. */
   long neededAfter() {
     return peers.values().stream()
         .filter(peer -> peer.snapshot != null)
@@ -328,7 +323,7 @@ final class GuardedLeader extends RaftImpl {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Whether leaving now costs nothing: all is committed, and someone who stays has it all. */
+  /** Returns whether all entries are committed and another voter, if any, has the whole log. */
   boolean canLeave() {
     return guarded.commitIndex() == guarded.last_appended
         && (guarded.members().size() == 1
@@ -336,16 +331,9 @@ final class GuardedLeader extends RaftImpl {
                 .anyMatch(peer -> isVoter(peer) && peer.match == guarded.last_appended));
   }
 
-  List<RaftStatus.Peer> status(long now) {
-    List<RaftStatus.Peer> list = new ArrayList<>(peers.size());
-    for (Peer peer : peers.values()) {
-      list.add(
-          new RaftStatus.Peer(
-              peer.raftId,
-              peer.match,
-              peer.progress,
-              TimeUnit.NANOSECONDS.toMillis(now - peer.heardNanos)));
-    }
-    return List.copyOf(list);
+  Map<String, Long> matchIndexes() {
+    Map<String, Long> indexes = new HashMap<>();
+    peers.values().forEach(peer -> indexes.put(peer.raftId, peer.match));
+    return indexes;
   }
 }

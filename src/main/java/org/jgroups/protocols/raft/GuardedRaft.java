@@ -29,30 +29,16 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * jgroups-raft's RAFT with its data path and its election replaced by guarded ones: everything that
- * touches the log, the term, the vote or a role happens on one thread (Raft's), in rounds: see
- * {@link RaftLoop}. {@code docs/raft.md} lists what the superclass still does. This class joins the
- * parts:
+ * Extends jgroups-raft's RAFT with safer replication, elections and snapshots. The log, term, vote
+ * and role change only on the Raft thread ({@link RaftLoop}). Call the setters before starting.
  *
- * <ul>
- *   <li>{@link SingleThreadedRaft}, {@link Inbox}, {@link RaftLoop}, {@link Dispatcher}: what comes
- *       in, in which order it is done, and by whom;
- *   <li>{@link LogAndMachine}: entries are written, then applied;
- *   <li>{@link GuardedLeader} with a {@link Peer} for each follower, and {@link GuardedFollower};
- *   <li>{@link Contacts}, {@link Election}, {@link Abstention}, {@link Generations}: who is there,
- *       leads and votes;
- *   <li>{@link Configurations}, {@link Reconfiguration}: the member list and its changes;
- *   <li>{@link Recovery}, {@link Snapshots}, {@link SnapshotSender}, {@link SnapshotReceiver};
- *   <li>{@link Reporter}: status and listener; {@link Background}: the threads beside Raft's.
- * </ul>
- *
- * <p>The numbers of faults beside the overrides are those of the list in {@code docs/raft.md}.
+ * <p>This class connects the components. {@code docs/raft.md} lists what the superclass still does,
+ * and the numbered faults that comments in this package refer to.
  */
 @NullMarked
 @MBean(description = "Raft with additional safety checks")
 public class GuardedRaft extends SingleThreadedRaft {
 
-  /** The longest entry that may be proposed. */
   public static final int ENTRY_BYTES_MAX = 4 << 20;
 
   private static final long NO_SPACE_MILLIS = 1_000;
@@ -61,18 +47,17 @@ public class GuardedRaft extends SingleThreadedRaft {
     ClassConfigurator.addIfAbsent(RaftSignal.MAGIC_ID, RaftSignal.class);
   }
 
-  private final Contacts contacts = new Contacts(this);
-  private final Configurations configurations = new Configurations(this);
-  private final Generations generations = new Generations(this);
-  private final Reconfiguration reconfiguration = new Reconfiguration(this);
-  private final Election election = new Election(this);
-  private final LogAndMachine entries = new LogAndMachine(this, progress);
-  private final Recovery recovery = new Recovery(this, progress);
-  private final SnapshotReceiver receiver = new SnapshotReceiver(this);
+  final Contacts contacts = new Contacts(this);
+  final Configurations configurations = new Configurations(this);
+  final Generations generations = new Generations(this);
+  final Reconfiguration reconfiguration = new Reconfiguration(this);
+  final Election election = new Election(this);
+  final LogAndMachine entries = new LogAndMachine(this);
+  final Recovery recovery = new Recovery(this);
+  final SnapshotReceiver receiver = new SnapshotReceiver(this);
   private final Reporter reporter = new Reporter(this);
-  private final RaftLoop loop = new RaftLoop(this, inbox, new Dispatcher(this, receiver), reporter);
+  private final RaftLoop loop = new RaftLoop(this, inbox, new Dispatcher(this), reporter);
 
-  private @Nullable ReplicatedMachine machine;
   private @Nullable Background background;
   private @Nullable Snapshots snapshots;
   private LongSupplier clock = System::nanoTime;
@@ -85,30 +70,26 @@ public class GuardedRaft extends SingleThreadedRaft {
   private long leaderCommit;
 
   public GuardedRaft() {
-    setId(RAFT_ID); // ids go by exact class, and this one's messages are RAFT's
+    setId(RAFT_ID); // JGroups assigns ids by exact class, and this class must use RAFT's.
     impl = new GuardedFollower(this);
-    maxLogCacheSize(0); // the log has its own, and is more than a Log
+    maxLogCacheSize(0); // DurableLog has its own cache, and a wrapper would hide its type.
   }
 
-  /** What committed entries are applied to. Before the start. */
   public GuardedRaft machine(ReplicatedMachine machine) {
-    this.machine = machine;
+    state_machine = machine;
     return this;
   }
 
-  /** Who ends the process. Before the start. */
   public GuardedRaft halt(Halt halt) {
     haltBy(halt);
     return this;
   }
 
-  /** Who is told of leaders. Before the start. */
   public GuardedRaft listener(RaftListener listener) {
     reporter.listener(listener);
     return this;
   }
 
-  /** Whether this member votes. Before the start. */
   public GuardedRaft abstention(Abstention abstention) throws IOException {
     recovery.abstention(abstention);
     Path directory = abstention.directory();
@@ -118,42 +99,35 @@ public class GuardedRaft extends SingleThreadedRaft {
     return this;
   }
 
-  /**
-   * Sets the members. Call before the start.
-   *
-   * @param store durably stores each newly committed configuration, on the Raft thread
-   */
+  /** Sets the members, and a callback that durably stores each committed configuration. */
   public GuardedRaft configuration(Configuration initial, Consumer<Configuration> store) {
     configurations.init(initial, store);
     return this;
   }
 
-  /** Sets whether this node was started to join an existing cluster. Call before the start. */
+  /** Sets whether this node was started to join an existing cluster. */
   public GuardedRaft joining(boolean joining) {
     election.joining(joining);
     return this;
   }
 
-  /** How much of the log a snapshot leaves for slow followers. Before the start. */
+  /** Sets how much of the log is retained after a snapshot, for lagging followers. */
   GuardedRaft tailBytes(long bytes) {
     this.tailBytes = bytes;
     return this;
   }
 
-  /** Another clock than {@link System#nanoTime}, for simulations. Before the start. */
   GuardedRaft clock(LongSupplier nanoTime) {
     this.clock = nanoTime;
     return this;
   }
 
   /**
-   * Offers an entry to the log. Never blocks; any thread. The machine sees the entry when it is
-   * committed; when the leader or the term changes first, its outcome is unknown until then.
+   * Queues an entry without blocking. Thread-safe. If the leader changes before the entry is
+   * applied, it may or may not commit.
    *
-   * @param entry not changed afterwards by anybody
-   * @param expectedTerm the term in which the caller believes this member to lead
-   * @return false when nothing was done: this member does not lead that term, is handing over, or
-   *     has too much queued
+   * @param entry must not be modified afterwards
+   * @return false if this member does not lead the expected term, is handing over or is overloaded
    */
   public boolean propose(byte[] entry, long expectedTerm) {
     if (entry.length > ENTRY_BYTES_MAX) {
@@ -179,12 +153,12 @@ public class GuardedRaft extends SingleThreadedRaft {
     return result;
   }
 
-  /** What Raft's thread knew after its last round. Any thread, never blocks. */
+  /** Returns the status after the last loop iteration. Thread-safe and non-blocking. */
   public RaftStatus status() {
     return reporter.status();
   }
 
-  /** Returns this member's current standing. The future completes on the Raft thread. */
+  /** Returns this member's current state. The future completes on the Raft thread. */
   public CompletableFuture<Standing> standing() {
     CompletableFuture<Standing> result = new CompletableFuture<>();
     post(
@@ -201,20 +175,12 @@ public class GuardedRaft extends SingleThreadedRaft {
     return result;
   }
 
-  /**
-   * Grows whenever Raft's thread gets on, several times a second even when idle: a watchdog that
-   * sees it stand still for seconds knows that the thread hangs. Any thread.
-   */
+  /** Returns a counter that grows several times a second unless the Raft thread hangs. */
   public long progress() {
     return progress.get();
   }
 
-  /**
-   * Takes a snapshot and compacts the log. One at a time: a request while one is written gets that
-   * one's result. Any thread.
-   *
-   * @return the index of the last entry that it includes
-   */
+  /** Takes a snapshot, or joins the one in progress, and completes with its last index. */
   public CompletableFuture<Long> requestSnapshot() {
     CompletableFuture<Long> future = new CompletableFuture<>();
     post(() -> snapshots().request(future));
@@ -222,27 +188,23 @@ public class GuardedRaft extends SingleThreadedRaft {
   }
 
   /**
-   * Prepares to leave: takes no more proposals, and waits until all of them are committed and one
-   * live follower has the whole log; then says goodbye, so that one is elected at once. A member
-   * that does not lead is ready at once. There is no way back. Any thread.
-   *
-   * @return whether everything was handed over; false when the time was up first
+   * Stops accepting proposals for good, and waits until all are committed and a follower has the
+   * whole log. Then announces the shutdown, which triggers an election. Completes with false on a
+   * timeout, and immediately on a follower. Thread-safe.
    */
   public CompletableFuture<Boolean> handOver(Duration timeout) {
     accepting = false;
     return loop.handOver(timeout);
   }
 
-  // ---- Raft's thread -------------------------------------------------------------------------
-
   void setLeader(@Nullable Address leader) {
     raft_state.setLeader(leader);
     leaderHeardNanos = nanoTime();
   }
 
-  /** Entries or a snapshot came from the leader of this term. */
+  /** Records that this term's leader has sent entries or a snapshot. */
   void leaderHeard(Address from) {
-    if (leader() == null && liveMembers().contains(from)) {
+    if (leader() == null && contacts.live().contains(from)) {
       setLeader(from);
     }
     leaderHeardNanos = nanoTime();
@@ -253,7 +215,9 @@ public class GuardedRaft extends SingleThreadedRaft {
     leaderCommit = commit_index;
   }
 
-  /** Nothing was written; what was sent may be on others. So this term must not go on here. */
+  /**
+   * Steps down, because followers may have entries of this term that the leader failed to store.
+   */
   void outOfSpace(NoSpaceException full) {
     getLog().error("%s: %s", raft_id, full.getMessage());
     last_appended = log_impl.lastAppended();
@@ -263,11 +227,11 @@ public class GuardedRaft extends SingleThreadedRaft {
     election.backOff(nanoTime(), NO_SPACE_MILLIS);
   }
 
-  // ---- what the superclass does otherwise ------------------------------------------------------
-
   @Override
   public void start() throws Exception {
-    if (!(log_impl instanceof DurableLog) || machine == null || !recovery.hasAbstention()) {
+    if (!(log_impl instanceof DurableLog)
+        || !(state_machine instanceof ReplicatedMachine)
+        || !recovery.hasAbstention()) {
       throw new IllegalStateException(
           "The log, state machine and abstention must be set before starting.");
     }
@@ -286,32 +250,32 @@ public class GuardedRaft extends SingleThreadedRaft {
     loop.start();
     election.bePatient(nanoTime());
     beforeRunning();
-    logUseFsync(log_impl.useFsync()); // as it was opened
+    logUseFsync(log_impl.useFsync());
     super.start();
     reporter.tick();
-    reporter.publish(nanoTime());
+    reporter.publish();
   }
 
-  /** Fault 3: nothing at or below the snapshot's index is applied again. */
+  /** Applies only the entries after the snapshot (fault 3). */
   @Override
   public void initStateMachineFromLog() {
     if (recovery.isRecovered()) {
-      commit_index = status().appliedIndex(); // connecting again: the machine has it all
+      commit_index = status().appliedIndex(); // On a reconnect, the state is already loaded.
     } else {
       recovery.fromLog();
     }
   }
 
   /**
-   * Ends Raft's thread between two rounds: an interrupt while it writes would close its files. The
-   * log stays open for another connect; {@link #destroy} closes it.
+   * Stops the Raft thread between iterations, so that no write is interrupted. The log stays open
+   * for a reconnect until {@link #destroy}.
    */
   @Override
   public void stop() {
     endThread(() -> setLeader(null));
     background().close();
     Log open = log_impl;
-    log_impl = null; // the superclass would close it
+    log_impl = null; // Prevents the superclass from closing it.
     try {
       super.stop();
     } finally {
@@ -333,14 +297,14 @@ public class GuardedRaft extends SingleThreadedRaft {
     }
   }
 
-  /** Fault 14: the superclass changes replication state on the thread that delivers the view. */
+  /** Handles the view on the Raft thread, unlike the superclass (fault 14). */
   @Override
   public void handleView(View newView) {
     view = newView;
     post(() -> contacts.viewChanged(newView));
   }
 
-  /** Roles are changed by Raft's thread only, through {@link #setLeader} and new terms. */
+  /** Runs only on the Raft thread, when the leader or the term changes. */
   @Override
   protected RAFT changeRole(Role role) {
     boolean leads = impl instanceof GuardedLeader;
@@ -356,7 +320,7 @@ public class GuardedRaft extends SingleThreadedRaft {
     return this;
   }
 
-  /** Fault 13: {@link #addServer} and {@link #removeServer} go through the safety checks. */
+  /** Routes {@link #addServer} and {@link #removeServer} through the safety checks (fault 13). */
   @Override
   protected CompletableFuture<byte[]> changeMembers(String name, InternalCommand.Type type) {
     var kind =
@@ -366,20 +330,19 @@ public class GuardedRaft extends SingleThreadedRaft {
     return change(new MembershipChange(kind, name)).thenApply(done -> new byte[0]);
   }
 
-  /** Fault 5: a failure propagates instead of skipping the entry. */
+  /** Propagates a failure instead of skipping the entry (fault 5). */
   @Override
   protected long applyCommits(long toInclusive, boolean serializeResponse) {
     entries.applyTo(toInclusive);
     return commit_index;
   }
 
-  /** Fault 11: only counts the bytes. The snapshot is written later, in the background. */
+  /** Only counts the bytes. The snapshot is written later, in the background (fault 11). */
   @Override
   protected void snapshotIfNeeded(int bytesAdded) {
     snapshots().appended(last_appended, bytesAdded);
   }
 
-  /** Fault 11: writes the snapshot in the background. */
   @Override
   public CompletableFuture<Void> snapshotAsync() {
     return requestSnapshot().thenAccept(index -> {});
@@ -390,14 +353,12 @@ public class GuardedRaft extends SingleThreadedRaft {
     return loop;
   }
 
-  // ---- for the parts ------------------------------------------------------------------------
-
   DurableLog durableLog() {
     return (DurableLog) log_impl;
   }
 
   ReplicatedMachine machine() {
-    return Objects.requireNonNull(machine);
+    return (ReplicatedMachine) state_machine;
   }
 
   Snapshots snapshots() {
@@ -408,39 +369,6 @@ public class GuardedRaft extends SingleThreadedRaft {
     return Objects.requireNonNull(background);
   }
 
-  LogAndMachine entries() {
-    return entries;
-  }
-
-  Recovery recovery() {
-    return recovery;
-  }
-
-  Election election() {
-    return election;
-  }
-
-  Contacts contacts() {
-    return contacts;
-  }
-
-  /** See {@link Contacts#live}. */
-  List<Address> liveMembers() {
-    return contacts.live();
-  }
-
-  Configurations configurations() {
-    return configurations;
-  }
-
-  Generations generations() {
-    return generations;
-  }
-
-  Reconfiguration reconfiguration() {
-    return reconfiguration;
-  }
-
   long leaderHeardNanos() {
     return leaderHeardNanos;
   }
@@ -449,26 +377,21 @@ public class GuardedRaft extends SingleThreadedRaft {
     leaderCommit = Math.max(leaderCommit, index);
   }
 
-  /** What the leader of this term said to be committed, at least what is committed here. */
+  /** Returns the highest commit index received from this term's leader. */
   long leaderCommit() {
     return leaderCommit;
   }
 
-  /** Whether this member has led the current term before and stepped down: it may not again. */
+  /** Returns whether this member has led the current term, which it may do only once. */
   boolean hasLed() {
     return ledTerm == currentTerm();
-  }
-
-  /** The member id in an address; null for a stranger. */
-  @Nullable String memberId(Address address) {
-    return contacts.idOf(address);
   }
 
   void send(Address to, @Nullable LogEntries entries, Header header) {
     down_prot.down(new ObjectMessage(to, entries).putHeader(id, header));
   }
 
-  /** Not repeated when it is lost, and not held back by what is. */
+  /** Sends a ping, without ordering, retransmission or flow control. */
   void ping(Address to) {
     RaftSignal ping =
         new RaftSignal(RaftSignal.Kind.PING, currentTerm()).flag(recovery.isAbstaining());
@@ -496,10 +419,6 @@ public class GuardedRaft extends SingleThreadedRaft {
   void answer(Address to, AppendResult result) {
     result.commitIndex(commit_index);
     send(to, null, new AppendEntriesResponse(currentTerm(), result));
-  }
-
-  boolean isReceivingSnapshot() {
-    return receiver.isReceiving();
   }
 
   long nanoTime() {

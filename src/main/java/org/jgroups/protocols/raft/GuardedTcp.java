@@ -14,19 +14,18 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JGroups' TCP, which connects on a thread of its own (fault 12). JGroups does it on the one that
- * sends for everybody: while a member's machine does not answer, each message to it holds up those
- * to all others until the attempt times out, and a majority that is whole finds no leader.
+ * A TCP transport that connects on a separate thread (fault 12). JGroups connects on the sending
+ * thread, where one unreachable host delays all messages and can prevent an election.
  */
 @NullMarked
 @MBean(description = "TCP transport for Raft members")
 public class GuardedTcp extends TCP {
 
-  /** What is to be sent first once there is a connection. Guarded by itself. */
+  /** The messages queued for each connection in progress. Guarded by itself. */
   private final Map<Address, Queue<byte[]>> waiting = new HashMap<>();
 
   public GuardedTcp() {
-    setId(ClassConfigurator.getProtocolId(TCP.class)); // ids go by exact class
+    setId(ClassConfigurator.getProtocolId(TCP.class)); // JGroups assigns ids by exact class.
   }
 
   @Override
@@ -45,9 +44,9 @@ public class GuardedTcp extends TCP {
         }
         queue = new ArrayDeque<>();
         connectLater(dest, queue);
-        waiting.put(dest, queue); // only if there is somebody to empty it
+        waiting.put(dest, queue); // Only after the thread that drains it has started.
       }
-      // What finds no room is lost, as it may be on the way: the protocols above send it again.
+      // A full queue drops the message, and the protocols above retransmit it.
       if (queue.size() < max_send_queue) {
         queue.add(Arrays.copyOfRange(data, offset, offset + length));
       }
@@ -60,7 +59,7 @@ public class GuardedTcp extends TCP {
       getThreadFactory().newThread(() -> connect(dest, queue), "connect").start();
     } catch (OutOfMemoryError noThread) {
       throw new IOException(
-          "Cannot start a thread for the connection.", noThread); // the next message tries again
+          "Cannot start a thread for the connection.", noThread); // The next message retries.
     }
   }
 

@@ -11,32 +11,26 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for Raft's thread, in the order in which it came. Any thread adds and never blocks;
- * only Raft's takes. Bounded by kind: proposals by number and bytes, messages by number, and what
- * the parts ask of each other by their doing one thing at a time.
+ * The Raft thread's FIFO queue. Any thread can add without blocking. Proposals are bounded by count
+ * and size, and messages by count. Tasks are limited by the components that post them.
  */
 @NullMarked
 final class Inbox {
-  /** Proposals that wait; more are refused. */
   static final int PROPOSALS_MAX = 1024;
 
   static final long PROPOSAL_BYTES_MAX = 64L << 20;
 
-  /** Messages that wait; more are dropped, as a network may do. */
+  /** Further messages are dropped, which Raft treats like network loss. */
   static final int MESSAGES_MAX = 10_000;
 
   private static final int TAKEN_MAX = 1024;
 
-  /** Something to do. */
   sealed interface Request {}
 
-  /** An entry that was offered, with the term in which it was. */
   record Proposal(LogEntry entry) implements Request {}
 
-  /** A message with a header of ours. */
   record Received(Message message, RaftHeader header) implements Request {}
 
-  /** An action of one of the parts. */
   record Task(Runnable action) implements Request {}
 
   private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
@@ -44,7 +38,7 @@ final class Inbox {
   private final AtomicLong proposalBytes = new AtomicLong();
   private final AtomicInteger messages = new AtomicInteger();
 
-  /** False when too many wait. */
+  /** Returns false if too many proposals are queued. */
   boolean propose(LogEntry entry) {
     int count = proposals.incrementAndGet();
     long bytes = proposalBytes.addAndGet(entry.length());
@@ -67,7 +61,7 @@ final class Inbox {
     requests.add(new Task(action));
   }
 
-  /** Waits for the first one, then takes what else is there. */
+  /** Waits for one request, then also takes those queued behind it. */
   void take(List<Request> into, long waitNanos) throws InterruptedException {
     Request first = requests.poll(waitNanos, TimeUnit.NANOSECONDS);
     if (first != null) {
@@ -91,7 +85,7 @@ final class Inbox {
 
   void clear() {
     while (poll() != null) {
-      // counts down what it held
+      // Polling releases each request's share of the limits.
     }
   }
 

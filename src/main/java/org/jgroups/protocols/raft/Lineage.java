@@ -43,10 +43,10 @@ public final class Lineage {
     }
     if (ahead > 0 && hasNoEntries()) {
       raft.adoptTerm(header.currTerm());
-      raft.recovery().startOver();
-      raft.generations().reset();
-      if (raft.configurations().latest().version() > 0) {
-        raft.configurations().reset();
+      raft.recovery.startOver();
+      raft.generations.reset();
+      if (raft.configurations.latest().version() > 0) {
+        raft.configurations.reset();
       }
       return true;
     }
@@ -77,6 +77,6 @@ public final class Lineage {
 
   private boolean hasNoEntries() {
     return raft.durableLog().termAt(raft.last_appended) == firstTerm(raft.last_appended)
-        && raft.recovery().isAbstaining();
+        && raft.recovery.isAbstaining();
   }
 }

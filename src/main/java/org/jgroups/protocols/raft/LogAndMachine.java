@@ -1,21 +1,18 @@
 package org.jgroups.protocols.raft;
 
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 
-/** Where entries go: into the log, and once they are committed into the machine. Raft's thread. */
+/** Appends entries to the log and applies the committed ones. Confined to the Raft thread. */
 @NullMarked
 final class LogAndMachine {
   private final GuardedRaft raft;
-  private final AtomicLong progress;
 
-  LogAndMachine(GuardedRaft raft, AtomicLong progress) {
+  LogAndMachine(GuardedRaft raft) {
     this.raft = raft;
-    this.progress = progress;
   }
 
-  /** Writes and forces. */
+  /** Appends and fsyncs the entries. */
   void append(List<LogEntry> entries) {
     LogEntries list = new LogEntries();
     entries.forEach(list::add);
@@ -27,11 +24,11 @@ final class LogAndMachine {
           "The log ends at %d after an append up to %d".formatted(raft.last_appended, expected));
     }
     for (LogEntry entry : entries) {
-      raft.configurations().appended(index++, entry);
+      raft.configurations.appended(index++, entry);
     }
   }
 
-  /** Applies what has become committed, in order, once. */
+  /** Applies the entries up to this index that have not been applied yet. */
   void commitTo(long index) {
     if (index > raft.commit_index) {
       raft.commitLogTo(index, false);
@@ -43,13 +40,13 @@ final class LogAndMachine {
     while (raft.commit_index < to) {
       LogEntry entry = get(raft.commit_index + 1);
       if (!entry.internal()) {
-        raft.machine()
-            .apply(raft.commit_index + 1, entry.command(), entry.offset(), entry.length());
+        raft.machine().setIndex(raft.commit_index + 1);
+        raft.machine().apply(entry.command(), entry.offset(), entry.length(), false);
       }
       raft.commit_index++;
-      progress.incrementAndGet();
+      raft.progressed();
     }
-    raft.configurations().committedTo(raft.commit_index);
+    raft.configurations.committedTo(raft.commit_index);
   }
 
   LogEntry get(long index) {

@@ -1,19 +1,18 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.store.raft.RaftStatus.Progress;
 import java.util.ArrayDeque;
 import org.jgroups.Address;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower, as its leader sees it: etcd's "progress" (raft/tracker). Its window bounds what a
- * follower that hangs can hold in the leader's memory and in the stack's credits, so that it cannot
- * hold up the others (fault 8). Raft's thread only.
+ * The leader's view of a follower, like etcd's {@code tracker.Progress}. The window bounds the
+ * memory and flow control credits that a hung follower can hold, so that it cannot stall the others
+ * (fault 8). Confined to the Raft thread.
  */
 @NullMarked
 final class Peer {
-  /** Entries sent ahead of the acknowledgements: several chunks, and well below UFC's credits. */
+  /** The limit on unacknowledged entries: several chunks, and well below UFC's credits. */
   static final long WINDOW_BYTES = 8L << 20;
 
   static final int WINDOW_MESSAGES = 256;
@@ -21,28 +20,35 @@ final class Peer {
   final Address address;
   final String raftId;
 
-  /** Up to here its log is known to be the leader's, durably. */
+  /** The last index that the follower is known to have stored. */
   long match;
 
-  /** What it gets next. */
   long next;
 
-  /** The commit index that it was told last. */
+  /** The commit index last sent. */
   long toldCommit;
 
-  /** It claims to have committed what its leader does not have: nothing that it says counts. */
+  /** Whether it claims a commit beyond the leader's log. Its responses are then ignored. */
   boolean contradicts;
 
   Progress progress = Progress.REPLICATE;
   long sentNanos;
-  long heardNanos;
 
-  /** When its match index moved last, or the window was empty. */
+  /** When the match index last advanced, or the window was last empty. */
   long progressNanos;
 
   @Nullable SnapshotSender snapshot;
   private final ArrayDeque<Sent> window = new ArrayDeque<>();
   private long windowBytes;
+
+  enum Progress {
+    /** The leader is searching for the last entry on which both logs agree. */
+    PROBE,
+    /** The leader sends entries without waiting for each acknowledgment. */
+    REPLICATE,
+    /** The leader sends a snapshot, because it has compacted entries that the follower needs. */
+    SNAPSHOT
+  }
 
   private record Sent(long lastIndex, long bytes) {}
 
@@ -50,7 +56,7 @@ final class Peer {
     this.address = address;
     this.raftId = raftId;
     this.next = next;
-    this.heardNanos = nowNanos;
+
     this.progressNanos = nowNanos;
     this.sentNanos = nowNanos;
   }
@@ -74,7 +80,7 @@ final class Peer {
     next = lastIndex + 1;
   }
 
-  /** It has everything up to {@code index}. */
+  /** Records that the follower has stored the log up to the index. */
   void matched(long index, long nowNanos) {
     if (index > match) {
       match = index;
@@ -88,7 +94,7 @@ final class Peer {
     }
   }
 
-  /** Goes back to where the logs may agree, and asks before it sends again. */
+  /** Lowers the next index, and pauses replication until the follower confirms a match. */
   void probe(long next) {
     progress = Progress.PROBE;
     this.next = Math.max(match + 1, next);

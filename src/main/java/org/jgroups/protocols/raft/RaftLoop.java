@@ -10,9 +10,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One round of Raft's thread: takes what waits, appends all its proposals at once, so that they
- * share one force, lets time go by for the parts, and tells what is new. Raft's thread only, except
- * where a method says otherwise.
+ * The Raft thread's loop. Each iteration drains the inbox, appends all proposals with one fsync,
+ * runs the timers and publishes the status.
  */
 @NullMarked
 final class RaftLoop {
@@ -35,7 +34,7 @@ final class RaftLoop {
     this.reporter = reporter;
   }
 
-  /** Before the thread runs. */
+  /** Resets the loop before the thread starts. */
   void start() {
     inbox.clear();
     nextTickNanos = raft.nanoTime();
@@ -50,7 +49,7 @@ final class RaftLoop {
     finish();
   }
 
-  /** For simulations, which have no thread: does what waits, and what comes of it, at once. */
+  /** Drains the inbox on the caller's thread, for simulations. */
   void runNow() {
     if (performing) {
       return;
@@ -82,8 +81,8 @@ final class RaftLoop {
   private void finish() {
     long now = raft.nanoTime();
     try {
-      raft.reconfiguration().advance(now);
-      proposed.removeIf(entry -> entry.term() != raft.currentTerm()); // a new one may have begun
+      raft.reconfiguration.advance(now);
+      proposed.removeIf(entry -> entry.term() != raft.currentTerm()); // The term may have changed.
       if (raft.impl() instanceof GuardedLeader leader && !proposed.isEmpty()) {
         leader.append(List.copyOf(proposed));
       }
@@ -97,26 +96,26 @@ final class RaftLoop {
     }
     if (raft.impl() instanceof GuardedLeader leader) {
       leader.flush();
-      raft.recovery().committedAsLeader();
+      raft.recovery.committedAsLeader();
     }
     if (handOver != null && handOver.isOver(raft.impl(), now)) {
       HandOver over = handOver;
       handOver = null;
       boolean done = over.isDone(raft.impl());
-      raft.contacts().leave();
+      raft.contacts.leave();
       raft.setLeader(null);
       over.future().complete(done);
     }
     raft.progressed();
-    reporter.report(now);
+    reporter.report();
   }
 
   private void tick(long now) {
     reporter.tick();
     try {
-      raft.contacts().tick(now);
-      raft.election().consider(now);
-      raft.election().tick(now);
+      raft.contacts.tick(now);
+      raft.election.consider(now);
+      raft.election.tick(now);
       if (raft.impl() instanceof GuardedLeader leader) {
         leader.tick(now);
       }
@@ -126,7 +125,7 @@ final class RaftLoop {
     raft.snapshots().tick(now);
   }
 
-  /** Any thread. See {@link GuardedRaft#handOver}. */
+  /** Implements {@link GuardedRaft#handOver}. Thread-safe. */
   CompletableFuture<Boolean> handOver(Duration timeout) {
     CompletableFuture<Boolean> future = new CompletableFuture<>();
     HandOver request = new HandOver(future, raft.nanoTime() + timeout.toNanos());

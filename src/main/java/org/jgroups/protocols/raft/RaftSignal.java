@@ -13,10 +13,7 @@ import org.jgroups.util.Util;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The messages that guarded Raft adds to AppendEntries: who is there, votes, and snapshots in
- * chunks. Handled on Raft's thread like every other message, in the sender's term.
- */
+/** The header of the messages that Muster adds: pings, votes and snapshot chunks. */
 @NullMarked
 public final class RaftSignal extends RaftHeader {
   static final short MAGIC_ID = 2010;
@@ -25,37 +22,32 @@ public final class RaftSignal extends RaftHeader {
     ClassConfigurator.addIfAbsent(MAGIC_ID, RaftSignal.class);
   }
 
-  /** What is said. */
   enum Kind {
-    /** The coordinator of an election asks for a vote. */
+    /** The election coordinator requests a vote. */
     VOTE_REQUEST(1),
     /**
-     * A vote for the asker. {@code index}, {@code logTerm}: the voter's last entry. {@code flag}:
-     * abstains unless all voted. {@code size}: 0 if its disk is too full to lead, else 1. {@code
-     * offset}: a hash of its voter list, or 0 from a version without membership changes. The
-     * payload is an {@link Announcement}.
+     * A vote for the coordinator. {@code index} and {@code logTerm} identify the voter's last
+     * entry. {@code flag} is set if it abstains. {@code size} is 0 if its disk is too full to lead,
+     * else 1. {@code offset} is a hash of its voter list, or 0 from a version without membership
+     * changes. The payload is an {@link Announcement}.
      */
     VOTE(2),
-    /** The election's outcome: {@code leader}. The payload is an {@link Announcement}. */
+    /** Names the elected {@code leader}. The payload is an {@link Announcement}. */
     LEADER_ELECTED(3),
-    /**
-     * A part of a snapshot at {@code offset} of {@code size} bytes; {@code index}, {@code logTerm}:
-     * its last entry.
-     */
+    /** The chunk at {@code offset} of a snapshot of {@code size} bytes up to {@code index}. */
     SNAPSHOT_CHUNK(4),
-    /** The follower holds the first {@code offset} bytes of the snapshot at {@code index}. */
+    /** The follower has stored the first {@code offset} bytes of the snapshot at {@code index}. */
     SNAPSHOT_ACK(5),
     /**
-     * The sender is there. Its term is news only to who knows none; neither this signal nor the
-     * three below bring others to the sender's term. {@code flag}: it abstains. The payload is an
-     * {@link Announcement}.
+     * A liveness ping with an {@link Announcement}. {@code flag} is set if the sender abstains.
+     * Only an abstaining receiver adopts its term. The types below never change the term.
      */
     PING(6),
-    /** The sender is about to leave. */
+    /** The sender is shutting down. */
     LEAVING(7),
-    /** Would you vote, if I asked? */
+    /** The coordinator asks whether the receiver would vote. */
     PRE_VOTE_REQUEST(8),
-    /** I would, knowing of no leader. Has the fields of a vote. */
+    /** The sender knows no live leader and would vote. Has the fields of a vote. */
     PRE_VOTE(9);
 
     private final byte code;
@@ -83,7 +75,7 @@ public final class RaftSignal extends RaftHeader {
   boolean flag;
   @Nullable Address leader;
 
-  /** For JGroups. */
+  /** For deserialization by JGroups. */
   public RaftSignal() {}
 
   RaftSignal(Kind kind, long term) {

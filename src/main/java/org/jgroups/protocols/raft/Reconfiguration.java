@@ -73,7 +73,7 @@ final class Reconfiguration {
     } else if (target == null && raft.commitIndex() >= probeIndex) {
       decide(current, leader, now);
     } else if (target != null && leader.holders(raft.lastAppended()).contains(target)) {
-      raft.election().transferTo(target, now);
+      raft.election.transferTo(target, now);
       finish(
           current,
           current.change.kind() == MembershipChange.Kind.TRANSFER
@@ -86,8 +86,8 @@ final class Reconfiguration {
 
   private void decide(Request current, GuardedLeader leader, long now) {
     MembershipChange change = current.change;
-    Configuration before = raft.configurations().latest();
-    MemberHealth health = raft.contacts().health(leader.holders(probeIndex));
+    Configuration before = raft.configurations.latest();
+    MemberHealth health = raft.contacts.health(leader.holders(probeIndex));
     Configuration after;
     try {
       after = change.applyTo(before);

@@ -5,7 +5,10 @@ import dev.muster.store.raft.log.SnapshotFile;
 import dev.muster.store.raft.log.SnapshotSink;
 import dev.muster.store.raft.membership.Configuration;
 import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,22 +16,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a member comes to have what the others have: its own log at the start, the leader's snapshot
- * later, and when it may vote again after it had nothing. Raft's thread only, once that runs.
+ * Restores a member's state from its own log or the leader's snapshot, and decides when an
+ * abstaining member may vote again. Confined to the Raft thread.
  */
 @NullMarked
 final class Recovery {
   private final GuardedRaft raft;
-  private final AtomicLong progress;
   private @Nullable Abstention abstention;
   private boolean recovered;
 
-  /** What the leader of this term had committed when it first spoke to this life of the member. */
+  /** The first commit index that this process received from the leader of the term. */
   private long caughtUpAt;
 
   private long caughtUpTerm;
@@ -39,9 +40,8 @@ final class Recovery {
   private final Set<String> toldAbstaining = new HashSet<>();
   private boolean oriented;
 
-  Recovery(GuardedRaft raft, AtomicLong progress) {
+  Recovery(GuardedRaft raft) {
     this.raft = raft;
-    this.progress = progress;
   }
 
   void abstention(Abstention abstention) {
@@ -56,7 +56,7 @@ final class Recovery {
     return recovered;
   }
 
-  /** Fault 3: nothing at or below the snapshot's index is applied again. */
+  /** Restores the snapshot, and applies only the committed entries after it (fault 3). */
   void fromLog() {
     DurableLog log = raft.durableLog();
     long stored = raft.commit_index;
@@ -65,38 +65,50 @@ final class Recovery {
       restore();
     }
     for (long i = raft.commit_index + 1; i <= raft.last_appended; i++) {
-      LogEntry entry = raft.entries().get(i);
+      LogEntry entry = raft.entries.get(i);
       raft.snapshots().appended(i, entry.length());
-      raft.configurations().appended(i, entry);
+      raft.configurations.appended(i, entry);
     }
-    raft.entries().commitTo(stored);
+    raft.entries.commitTo(stored);
     recovered = true;
-    raft.configurations().persist();
+    raft.configurations.persist();
   }
 
-  /** A complete snapshot of the leader's takes the place of log and machine. */
+  /** Replaces the log and the state with a snapshot received from the leader. */
   void install(SnapshotSink received) {
     long index = received.index();
     raft.durableLog().installSnapshot(received);
     raft.last_appended = raft.durableLog().lastAppended();
     restore();
-    raft.configurations().logReplaced();
+    raft.configurations.logReplaced();
     raft.durableLog().commitIndex(raft.commit_index);
     raft.num_snapshot_received++;
     raft.snapshots().installed();
     raft.getLog().info("%s: installed the leader's snapshot of entry %d", raft.raftId(), index);
   }
 
-  /** The machine gets the newest snapshot, and the commit index is the snapshot's. */
+  /** Loads the newest snapshot into the state machine and resets the commit index to it. */
   private void restore() {
     SnapshotFile snapshot = raft.durableLog().snapshot().orElseThrow();
-    try (var in = new BufferedInputStream(new ProgressStream(snapshot.open(), progress))) {
-      raft.configurations().adopt(SnapshotPrefix.read(in));
-      raft.machine().restore(snapshot.index(), in);
+    try (var in = new BufferedInputStream(reportingProgress(snapshot.open()))) {
+      raft.configurations.adopt(SnapshotPrefix.read(in));
+      raft.machine().setIndex(snapshot.index());
+      raft.machine().readContentFrom(new DataInputStream(in));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     raft.commit_index = snapshot.index();
+  }
+
+  /** Counts each read as progress, so that the watchdog tolerates a long restore. */
+  private InputStream reportingProgress(InputStream source) {
+    return new FilterInputStream(source) {
+      @Override
+      public int read(byte[] bytes, int offset, int length) throws IOException {
+        raft.progressed();
+        return super.read(bytes, offset, length);
+      }
+    };
   }
 
   boolean isAbstaining() {
@@ -125,9 +137,9 @@ final class Recovery {
     oriented = false;
   }
 
-  /** A member says in which term it is. What it says is younger than this member's former lives. */
+  /** Records a member's term. The ping is newer than anything this member's lost disk held. */
   void heardTerm(String member, RaftSignal ping, Announcement theirs) {
-    if (oriented || !isAbstaining() || !raft.generations().isConfirmedBy(member, theirs)) {
+    if (oriented || !isAbstaining() || !raft.generations.isConfirmedBy(member, theirs)) {
       return;
     }
     told.put(member, theirs.latest());
@@ -139,7 +151,7 @@ final class Recovery {
     if (ping.currTerm() > raft.currentTerm()) {
       raft.adoptTerm(ping.currTerm());
     }
-    Configuration committed = raft.configurations().committed();
+    Configuration committed = raft.configurations.committed();
     oriented =
         hasHeardEnough(committed)
             && told.values().stream()
@@ -156,14 +168,14 @@ final class Recovery {
   }
 
   /**
-   * Whether this member may be in an older term than its former life was: it must neither take nor
-   * acknowledge entries, since their leader may have been replaced with its help.
+   * Returns whether this member may be in an older term than its lost disk was. It must not accept
+   * entries then, because it may have voted to depose their leader.
    */
   boolean isDisoriented() {
     return isAbstaining() && !oriented && !raft.members().equals(List.of(raft.raftId()));
   }
 
-  /** Follower: see {@link Abstention} for when it knows all that it may have forgotten. */
+  /** Ends a follower's abstention once it has caught up, as defined in {@link Abstention}. */
   void heardLeaderCommit(long leaderCommit) {
     if (isAbstaining()) {
       if (caughtUpTerm != raft.currentTerm()) {
@@ -176,7 +188,7 @@ final class Recovery {
     }
   }
 
-  /** Leader: it was elected by all members, or it does not abstain. */
+  /** Ends a leader's abstention. An abstaining member can only have been elected unanimously. */
   void committedAsLeader() {
     if (isAbstaining() && raft.impl() instanceof GuardedLeader) {
       endAbstentionInOwnTerm();
@@ -186,7 +198,7 @@ final class Recovery {
   private void endAbstentionInOwnTerm() {
     if (!isDisoriented() && raft.durableLog().termAt(raft.commitIndex()) == raft.currentTerm()) {
       if (raft.votedFor() == null) {
-        raft.votedFor(raft.leader()); // a former life may have: see Abstention
+        raft.votedFor(raft.leader()); // The lost disk may have voted in this term.
       }
       try {
         Objects.requireNonNull(abstention).end();

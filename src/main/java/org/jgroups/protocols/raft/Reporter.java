@@ -2,17 +2,13 @@ package org.jgroups.protocols.raft;
 
 import dev.muster.store.raft.RaftListener;
 import dev.muster.store.raft.RaftStatus;
-import dev.muster.store.raft.log.SnapshotFile;
-import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jgroups.Address;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What others learn of this member: its status, and who leads. Written by Raft's thread at the end
- * of each round.
- */
+/** Publishes the status and notifies the listener after each iteration of the Raft loop. */
 @NullMarked
 final class Reporter {
   private final GuardedRaft raft;
@@ -30,19 +26,19 @@ final class Reporter {
     this.listener = listener;
   }
 
-  /** Any thread. */
+  /** Thread-safe. */
   RaftStatus status() {
     return Objects.requireNonNull(status, "Raft has not started.");
   }
 
-  /** Asks the log for its size, which is too dear for every round. */
+  /** Refreshes the log size, which is too expensive to compute on every iteration. */
   void tick() {
     logBytes = raft.durableLog().sizeInBytes();
   }
 
-  void report(long now) {
+  void report() {
     tellLeader();
-    publish(now);
+    publish();
   }
 
   private void tellLeader() {
@@ -53,15 +49,15 @@ final class Reporter {
     }
     toldLeader = leader;
     toldTerm = term;
-    String leaderId = leader == null ? null : raft.memberId(leader);
+    String leaderId = leader == null ? null : raft.contacts.idOf(leader);
     RaftListener.Leader told =
         leader == null || leaderId == null ? null : new RaftListener.Leader(leaderId, leader);
     raft.background().event(() -> listener.leaderChanged(told, term));
   }
 
-  void publish(long now) {
+  void publish() {
     Address leader = raft.leader();
-    var snapshot = raft.durableLog().snapshot();
+
     long commit = raft.commitIndex();
     GuardedLeader leading = raft.impl() instanceof GuardedLeader role ? role : null;
     status =
@@ -69,17 +65,16 @@ final class Reporter {
             raft.raftId(),
             leading != null,
             raft.currentTerm(),
-            leader == null ? null : raft.memberId(leader),
-            raft.recovery().isAbstaining(),
+            leader == null ? null : raft.contacts.idOf(leader),
+            raft.recovery.isAbstaining(),
             commit,
             raft.last_appended,
             commit,
             leading != null ? commit : Math.max(raft.leaderCommit(), commit),
-            raft.configurations().latest(),
-            raft.contacts().inTouch(),
-            leading != null ? leading.status(now) : List.of(),
+            raft.configurations.latest(),
+            raft.contacts.inTouch(),
+            leading != null ? leading.matchIndexes() : Map.of(),
             logBytes,
-            snapshot.map(SnapshotFile::index).orElse(0L),
-            snapshot.map(SnapshotFile::size).orElse(0L));
+            raft.durableLog().snapshotBytes());
   }
 }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * RAFT with one way in: whatever happens waits in the {@link Inbox} for Raft's thread, and what
- * that thread throws ends the process. The superclass's other ways to the log are closed.
+ * Routes all work through the {@link Inbox} to the Raft thread, and halts the process if that
+ * thread throws. Disables the superclass's other paths to the log.
  */
 @NullMarked
 abstract class SingleThreadedRaft extends RAFT {
@@ -29,7 +29,6 @@ abstract class SingleThreadedRaft extends RAFT {
   private volatile boolean halted;
   private volatile boolean stopping;
 
-  /** What Raft's thread does, round after round. */
   abstract RaftLoop loop();
 
   final void haltBy(Halt halt) {
@@ -41,7 +40,7 @@ abstract class SingleThreadedRaft extends RAFT {
     stopping = false;
   }
 
-  /** Has the thread do the last things and waits until it has; it does nothing afterwards. */
+  /** Runs a final task on the Raft thread and waits until the loop has ended. */
   final void endThread(Runnable last) {
     stopping = true;
     if (synchronous || halted) {
@@ -57,14 +56,14 @@ abstract class SingleThreadedRaft extends RAFT {
     }
   }
 
-  /** False when too many wait. Any thread. */
+  /** Queues a proposal, or returns false if the inbox is full. Thread-safe. */
   final boolean offer(LogEntry entry) {
     boolean taken = inbox.propose(entry);
     runIfSynchronous();
     return taken;
   }
 
-  /** Fault 5: an unexpected Throwable ends the process; the runner would swallow it. */
+  /** Halts on any unexpected Throwable, which the library's runner would swallow (fault 5). */
   @Override
   protected void processQueue() {
     try {
@@ -83,7 +82,7 @@ abstract class SingleThreadedRaft extends RAFT {
     }
   }
 
-  /** Fault 14: the superclass blocks the transport thread when its queue is full. */
+  /** Never blocks the transport thread, unlike the superclass with a full queue (fault 14). */
   @Override
   public @Nullable Object up(Message message) {
     RaftHeader header = message.getHeader(id);
@@ -110,21 +109,21 @@ abstract class SingleThreadedRaft extends RAFT {
     }
   }
 
-  /** Fault 1: a read that commits without a majority. Reads are the ledger's. */
+  /** Disabled, because the library's read can commit a write without a majority (fault 1). */
   @Override
   public CompletableFuture<byte[]> getAsync(byte[] buf, int offset, int length, Options options) {
     throw new UnsupportedOperationException(
-        "Read-only commands are not supported. Use Ledger.fresh.");
+        "Read-only commands are not supported. Use a linearizable read.");
   }
 
-  /** Fault 9: its futures fail although the entry may be committed. */
+  /** Disabled, because the library's future can fail although the entry commits (fault 9). */
   @Override
   public CompletableFuture<byte[]> setAsync(
       byte[] buf, int offset, int length, boolean internal, Options options) {
     throw new UnsupportedOperationException("Use propose instead.");
   }
 
-  /** Has Raft's thread do something. */
+  /** Runs the action on the Raft thread. */
   void post(Runnable action) {
     inbox.post(action);
     runIfSynchronous();
@@ -148,7 +147,7 @@ abstract class SingleThreadedRaft extends RAFT {
     progress.incrementAndGet();
   }
 
-  /** Fault 5. Any thread. */
+  /** Halts the process with the exit code for this failure (fault 5). Thread-safe. */
   final void fail(Throwable t) {
     halted = true;
     Halt.Reason reason = Halt.Reason.BUG;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot that arrives in chunks: staged in a file off Raft's thread, installed on it when it is
- * complete. Another leader or another snapshot begins anew. Fields are of Raft's thread.
+ * Receives a snapshot in chunks. A background thread writes them to a staged file, and the Raft
+ * thread, which owns all fields, installs it. A new leader or snapshot restarts the transfer.
  */
 @NullMarked
 final class SnapshotReceiver {
@@ -23,7 +23,7 @@ final class SnapshotReceiver {
     this.raft = raft;
   }
 
-  /** {@code busy} while the other thread has the sink. */
+  /** A transfer in progress. It is {@code busy} while the background thread uses the sink. */
   private static final class Staged {
     final Address leader;
     final long term;
@@ -51,7 +51,7 @@ final class SnapshotReceiver {
   void chunk(Message message, RaftSignal chunk) {
     Address from = message.src();
     if (chunk.index <= raft.commitIndex()) {
-      // Fault 6: a stale snapshot would take this member back. What is committed matches.
+      // A stale snapshot would roll this member back (fault 6). Report the commit index instead.
       abort();
       raft.answer(from, new AppendResult(AppendResult.Result.OK, raft.commitIndex()));
       return;
@@ -61,7 +61,7 @@ final class SnapshotReceiver {
       if (current == null || !current.is(from, chunk)) {
         abort();
         if (sinks > 0 || raft.snapshots().isWriting()) {
-          return; // one at a time: the leader sends again after a while
+          return; // Only one snapshot can be written at a time. The leader retries.
         }
         current =
             new Staged(
@@ -73,7 +73,7 @@ final class SnapshotReceiver {
         sinks++;
       }
       if (current.busy) {
-        return; // its acknowledgement is on the way
+        return; // The acknowledgment follows when the write ends.
       }
       if (chunk.offset != current.held || current.held + message.getLength() > current.size) {
         acknowledge(current);
@@ -106,7 +106,7 @@ final class SnapshotReceiver {
   private void written(Staged writing, int bytes) {
     writing.busy = false;
     if (writing != staged) {
-      close(writing); // aborted meanwhile
+      close(writing); // The transfer was aborted during the write.
       return;
     }
     writing.held += bytes;
@@ -119,7 +119,7 @@ final class SnapshotReceiver {
       close(writing);
       return;
     }
-    raft.recovery().install(writing.sink);
+    raft.recovery.install(writing.sink);
     sinks--;
     raft.answer(writing.leader, new AppendResult(AppendResult.Result.OK, raft.commitIndex()));
   }
@@ -133,7 +133,7 @@ final class SnapshotReceiver {
             .part(current.held, current.size));
   }
 
-  /** Drops what has arrived: the leader changed, or the disk is full. */
+  /** Discards the transfer in progress, if any. */
   void abort() {
     Staged current = staged;
     staged = null;
@@ -142,7 +142,6 @@ final class SnapshotReceiver {
     }
   }
 
-  /** Whether the log has a snapshot of ours open. */
   boolean isReceiving() {
     return sinks > 0;
   }
@@ -152,7 +151,6 @@ final class SnapshotReceiver {
     sinks--;
   }
 
-  /** The leader sends again after a while. */
   private void noSpace(NoSpaceException full) {
     raft.getLog().error("%s: cannot receive a snapshot: %s", raft.raftId(), full.getMessage());
   }

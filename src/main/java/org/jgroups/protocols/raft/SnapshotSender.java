@@ -8,9 +8,8 @@ import org.jgroups.BytesMessage;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One transfer of a snapshot file to one follower: a chunk, its acknowledgement, the next chunk.
- * Reads off Raft's thread, so the leader goes on replicating meanwhile (fault 11). A lost message
- * is sent again after a while; a file that is gone, or a new leader, starts a new transfer.
+ * Sends a snapshot to one follower, one acknowledged chunk at a time, and resends lost chunks.
+ * Reads the file on a background thread, so that replication continues (fault 11).
  */
 @NullMarked
 final class SnapshotSender {
@@ -48,7 +47,7 @@ final class SnapshotSender {
     }
   }
 
-  /** The follower says how much it holds, whatever we sent: that is where we go on. */
+  /** Continues from the offset that the follower reports. */
   void acknowledged(long index, long held) {
     if (index == snapshot.index() && held >= 0 && held <= snapshot.size() && held != offset) {
       offset = held;
@@ -81,7 +80,7 @@ final class SnapshotSender {
                       chunk.remaining())
                   .putHeader(raft.getId(), header));
     } catch (IOException gone) {
-      // Replaced by a newer one meanwhile, most likely. A disk that fails shows in the log too.
+      // A newer snapshot has probably replaced the file. The log detects real disk failures.
       raft.getLog().warn("Cannot read snapshot %d; restarting the transfer: %s", index(), gone);
       raft.post(
           () -> {

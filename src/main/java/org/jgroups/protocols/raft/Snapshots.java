@@ -15,19 +15,17 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This member's own snapshots. The picture is taken on Raft's thread, which is a reference; it is
- * written beside it; the log is compacted on Raft's thread afterwards (faults 3 and 11).
+ * Takes this member's snapshots. The Raft thread captures the immutable state, a background thread
+ * writes it, and the Raft thread then compacts the log (faults 3 and 11).
  *
- * <p>One is due when the log has grown by a limit since the last one: the configured one, or half
- * the last snapshot if that is more. That avoids rewriting a large state constantly, yet bounds a
- * restart, where a byte of log takes several times as long as a byte of snapshot. All members' logs
- * grow alike, so their <em>first</em> limit is spread by their place among the members (1/3 and 2/3
- * more for the second and third of three); from then on they go at the same pace and stay apart,
- * without a word between them. Raft's thread only.
+ * <p>A snapshot is due when the log has grown by the configured limit or half the last snapshot,
+ * whichever is larger. That avoids constantly rewriting a large state, yet bounds the replay at a
+ * restart. Each member raises its first limit by its rank (by 1/3 and 2/3 for the second and third
+ * of three), so that members take their snapshots at different times.
  */
 @NullMarked
 final class Snapshots {
-  /** Entries kept for followers that are a little behind: cheaper for them than a snapshot. */
+  /** How much of the log is retained, so that slightly lagging followers need no snapshot. */
   static final long TAIL_BYTES = 16L << 20;
 
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -37,7 +35,7 @@ final class Snapshots {
   private final double spread;
   private final long tailBytes;
 
-  /** Sixteen in a tail: where the log was (index) when so much had been appended (bytes). */
+  /** Maps an index to the bytes appended up to it. There are 16 marks per retained tail. */
   private record Mark(long index, long bytes) {}
 
   private final ArrayDeque<Mark> marks = new ArrayDeque<>();
@@ -64,8 +62,7 @@ final class Snapshots {
   }
 
   private long limit() {
-    long last = raft.durableLog().snapshot().map(SnapshotFile::size).orElse(0L);
-    long limit = Math.max(limitBytes, last / 2);
+    long limit = Math.max(limitBytes, raft.durableLog().snapshotBytes() / 2);
     return spreading ? limit + (long) (limit * spread) : limit;
   }
 
@@ -74,7 +71,7 @@ final class Snapshots {
         && appendedBytes - snapshotAtBytes > limitBytes
         && now - notBeforeNanos >= 0
         && appendedBytes - snapshotAtBytes > limit()
-        && !raft.isReceivingSnapshot()) {
+        && !raft.receiver.isReceiving()) {
       CompletableFuture<Long> unused = start();
     }
   }
@@ -83,13 +80,13 @@ final class Snapshots {
     return running != null;
   }
 
-  /** Begins one unless one is being written; completes with the index of its last entry. */
+  /** Starts a snapshot unless one is in progress, and completes with its last index. */
   CompletableFuture<Long> start() {
     CompletableFuture<Long> current = running;
     if (current != null) {
       return current;
     }
-    if (raft.isReceivingSnapshot()) {
+    if (raft.receiver.isReceiving()) {
       return CompletableFuture.failedFuture(
           new IllegalStateException("A snapshot is being received from the leader."));
     }
@@ -102,14 +99,14 @@ final class Snapshots {
     running = future;
     long term = log.termAt(index);
     long atBytes = appendedBytes;
-    Configuration configuration = raft.configurations().committed();
-    ReplicatedMachine.Picture picture = raft.machine().snapshot();
+    Configuration configuration = raft.configurations.committed();
+    ReplicatedMachine.Snapshot state = raft.machine().snapshot();
     raft.background()
         .snapshot(
             () -> {
               try (SnapshotSink sink = log.beginSnapshot(index, term)) {
                 SnapshotPrefix.write(configuration, sink);
-                picture.writeTo(sink);
+                state.writeTo(sink);
                 sink.commit();
                 raft.post(() -> written(index, atBytes, future));
               } catch (NoSpaceException full) {
@@ -121,7 +118,7 @@ final class Snapshots {
     return future;
   }
 
-  /** {@link #start} for another thread's future, which completes as the snapshot does. */
+  /** Calls {@link #start} and passes the result on to the future. */
   void request(CompletableFuture<Long> future) {
     var unused =
         start()
@@ -168,7 +165,7 @@ final class Snapshots {
     future.completeExceptionally(full);
   }
 
-  /** A leader's snapshot took the place of our log. */
+  /** Resets the counters after a snapshot from the leader has replaced the log. */
   void installed() {
     snapshotAtBytes = appendedBytes;
     marks.clear();

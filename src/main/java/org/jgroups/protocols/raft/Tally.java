@@ -34,13 +34,13 @@ final class Tally {
    * @param votes from the coordinator's voters only; the first of equal candidates wins
    */
   static @Nullable Address winner(Map<Address, RaftSignal> votes, GuardedRaft coordinator) {
-    Address unanimous = best(votes, coordinator.members().size(), coordinator.configurations());
+    Address unanimous = best(votes, coordinator.members().size(), coordinator.configurations);
     if (unanimous != null) {
       return unanimous;
     }
     Map<Address, RaftSignal> withoutAbstentions = new LinkedHashMap<>(votes);
     withoutAbstentions.values().removeIf(vote -> vote.flag);
-    return best(withoutAbstentions, coordinator.majority(), coordinator.configurations());
+    return best(withoutAbstentions, coordinator.majority(), coordinator.configurations);
   }
 
   private static @Nullable Address best(

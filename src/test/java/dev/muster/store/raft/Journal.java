@@ -1,10 +1,9 @@
 package dev.muster.store.raft;
 
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
+import java.io.DataInput;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,7 @@ public final class Journal implements ReplicatedMachine {
 
   private final List<Line> lines = new ArrayList<>();
   private String poison;
+  private long index;
 
   /** Applying this text throws. */
   public void failOn(String text) {
@@ -22,16 +22,23 @@ public final class Journal implements ReplicatedMachine {
   }
 
   @Override
-  public synchronized void apply(long index, byte[] buffer, int offset, int length) {
+  public synchronized void setIndex(long index) {
+    this.index = index;
+  }
+
+  @Override
+  public synchronized byte[] apply(
+      byte[] buffer, int offset, int length, boolean serializeResponse) {
     String text = new String(buffer, offset, length, StandardCharsets.UTF_8);
     if (text.equals(poison)) {
       throw new IllegalStateException("cannot apply " + text);
     }
     lines.add(new Line(index, text));
+    return new byte[0];
   }
 
   @Override
-  public synchronized Picture snapshot() {
+  public synchronized Snapshot snapshot() {
     List<Line> copy = List.copyOf(lines);
     return out -> {
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -48,14 +55,15 @@ public final class Journal implements ReplicatedMachine {
   }
 
   @Override
-  public synchronized void restore(long index, InputStream in) throws IOException {
+  public synchronized void readContentFrom(DataInput data) throws IOException {
     lines.clear();
-    byte[] all = in.readAllBytes();
-    DataInputStream data = new DataInputStream(new java.io.ByteArrayInputStream(all));
+
     int count = data.readInt();
     for (int i = 0; i < count; i++) {
       long at = data.readLong();
-      lines.add(new Line(at, new String(data.readNBytes(data.readInt()), StandardCharsets.UTF_8)));
+      byte[] text = new byte[data.readInt()];
+      data.readFully(text);
+      lines.add(new Line(at, new String(text, StandardCharsets.UTF_8)));
     }
   }
 

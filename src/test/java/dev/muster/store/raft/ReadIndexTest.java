@@ -25,7 +25,7 @@ class ReadIndexTest {
   private static final Standing LEADER = new Standing(5, THREE, false, true);
   private static final Standing FOLLOWER = new Standing(5, THREE, false, false);
   private static final RaftStatus STATUS =
-      new RaftStatus("b", false, 5, "a", false, 0, 0, 0, 0, THREE, Map.of(), List.of(), 0, 0, 0);
+      new RaftStatus("b", false, 5, "a", false, 0, 0, 0, 0, THREE, Map.of(), Map.of(), 0, 0);
 
   private final LocalStore unused = new LocalStore();
   private final MemoryPeers network = new MemoryPeers("b");

@@ -256,9 +256,9 @@ class FaultyMemberTest {
     pass(first, 500);
     assertEquals(0, first.raft.currentTerm(), "no term is used up while it waits");
     assertEquals(
-        "first start: waiting for all members, missing c", first.guarded().election().waitsFor());
+        "first start: waiting for all members, missing c", first.guarded().election.waitsFor());
     first.view(2, a, b, c);
-    assertNull(first.guarded().election().waitsFor());
+    assertNull(first.guarded().election.waitsFor());
     wouldVote(first, b, true);
     signal(first, c, new RaftSignal(Kind.PRE_VOTE, 0).flag(true));
     assertEquals(1, first.raft.currentTerm());
@@ -277,7 +277,7 @@ class FaultyMemberTest {
     assertEquals(
         "b cannot vote because its data was lost or not yet received: waiting for all members,"
             + " missing c",
-        full.guarded().election().waitsFor());
+        full.guarded().election.waitsFor());
     wouldVote(full, b, false);
     signal(full, b, new RaftSignal(Kind.VOTE, 1));
     assertEquals(a, full.raft.leader());

@@ -6,8 +6,6 @@ import dev.muster.store.raft.RaftListener;
 import dev.muster.store.raft.log.DurableLog;
 import dev.muster.store.raft.log.LogOptions;
 import dev.muster.store.raft.membership.Configuration;
-import java.io.DataInput;
-import java.io.DataOutput;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +19,6 @@ import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.Message;
 import org.jgroups.View;
-import org.jgroups.raft.StateMachine;
 import org.jgroups.stack.Protocol;
 import org.jgroups.util.ExtendedUUID;
 import org.jgroups.util.Util;
@@ -64,7 +61,7 @@ final class Lab extends Protocol implements AutoCloseable {
       throws Exception {
     RAFT raft = new RAFT();
     Lab lab = new Lab(raft, address);
-    raft.raftId(id).members(members).stateMachine(lab.stockMachine()).maxLogCacheSize(0);
+    raft.raftId(id).members(members).stateMachine(lab.journal).maxLogCacheSize(0);
     raft.maxLogSize(64 << 20);
     InMemoryLog log = new InMemoryLog();
     log.init("lab-" + LOGS.incrementAndGet(), Map.of());
@@ -173,31 +170,6 @@ final class Lab extends Protocol implements AutoCloseable {
         .filter(header -> header instanceof RaftSignal signal && signal.kind == kind)
         .map(RaftSignal.class::cast)
         .toList();
-  }
-
-  private StateMachine stockMachine() {
-    return new StateMachine() {
-      @Override
-      public byte[] apply(byte[] data, int offset, int length, boolean serialize) {
-        journal.apply(0, data, offset, length);
-        return new byte[0];
-      }
-
-      @Override
-      public void readContentFrom(DataInput in) throws Exception {
-        byte[] bytes = new byte[in.readInt()];
-        in.readFully(bytes);
-        journal.restore(0, new java.io.ByteArrayInputStream(bytes));
-      }
-
-      @Override
-      public void writeContentTo(DataOutput out) throws Exception {
-        var bytes = new java.io.ByteArrayOutputStream();
-        journal.snapshot().writeTo(bytes);
-        out.writeInt(bytes.size());
-        out.write(bytes.toByteArray());
-      }
-    };
   }
 
   @Override

@@ -179,8 +179,10 @@ class RaftFaultsTest {
   @Test
   void guardedAppliesNothingThatIsInTheSnapshot() throws Exception {
     Journal journal = new Journal();
-    journal.apply(1, new byte[] {'x'}, 0, 1);
-    journal.apply(2, new byte[] {'y'}, 0, 1);
+    journal.setIndex(1);
+    journal.apply(new byte[] {'x'}, 0, 1, false);
+    journal.setIndex(2);
+    journal.apply(new byte[] {'y'}, 0, 1, false);
     DurableLog log = Lab.log(directory);
     log.currentTerm(1);
     log.append(1, LogEntries.create(entry(1, "x"), entry(1, "y"), entry(1, "z")));

@@ -205,7 +205,7 @@ class ReconfigurationTest {
   @Test
   void aCoordinatorDoesNotElectACandidateWithOtherVoters() throws Exception {
     start(WITH_LEARNER);
-    long same = lab.guarded().configurations().votersHash();
+    long same = lab.guarded().configurations.votersHash();
     assertEquals(b, Tally.winner(Map.of(a, vote(5, same), b, vote(6, same)), lab.guarded()));
     assertNull(Tally.winner(Map.of(a, vote(5, same), b, vote(6, same + 1)), lab.guarded()));
     assertEquals(a, Tally.winner(Map.of(a, vote(5, same), b, vote(4, same + 1)), lab.guarded()));
@@ -249,9 +249,9 @@ class ReconfigurationTest {
     open(INITIAL, true);
     ping(b, WITH_LEARNER, PROMOTED);
     ping(c, WITH_LEARNER, WITH_LEARNER);
-    assertTrue(lab.guarded().recovery().isDisoriented());
+    assertTrue(lab.guarded().recovery.isDisoriented());
     ping(d, WITH_LEARNER, PROMOTED);
-    assertFalse(lab.guarded().recovery().isDisoriented());
+    assertFalse(lab.guarded().recovery.isDisoriented());
   }
 
   @Test
@@ -263,7 +263,7 @@ class ReconfigurationTest {
     assertFalse(lab.guarded().propose(new byte[1], 1));
     assertTrue(lab.raft.isLeader());
     acknowledge(c);
-    signal(c, vote(lab.raft.lastAppended(), lab.guarded().configurations().votersHash()));
+    signal(c, vote(lab.raft.lastAppended(), lab.guarded().configurations.votersHash()));
     assertEquals(c, lab.raft.leader());
   }
 

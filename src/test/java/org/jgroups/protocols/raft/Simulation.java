@@ -294,7 +294,7 @@ final class Simulation implements AutoCloseable {
     for (Lab leader : leaders()) {
       int i = random.nextInt(labs.length);
       String id = ids.get(i);
-      Configuration current = leader.guarded().configurations().latest();
+      Configuration current = leader.guarded().configurations.latest();
       if (current.contains(id)) {
         Kind kind = random.nextBoolean() ? Kind.TRANSFER : Kind.REMOVE;
         leader
@@ -388,7 +388,7 @@ final class Simulation implements AutoCloseable {
             leaderOfTerm.keySet().stream().allMatch(term -> term <= lab.raft.currentTerm());
         assertTrue(!newest || lab.raft.lastAppended() >= last, "a leader lacks what is committed");
       }
-      Configuration own = lab.guarded().configurations().committed();
+      Configuration own = lab.guarded().configurations.committed();
       assertEquals(
           configurations.computeIfAbsent(own.version(), version -> own),
           own,

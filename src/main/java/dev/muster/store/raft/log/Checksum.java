@@ -3,7 +3,7 @@ package dev.muster.store.raft.log;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** CRC-32C (Castagnoli), the polynomial that processors compute in hardware. */
+/** Computes CRC-32C, which processors implement in hardware. */
 final class Checksum {
   private Checksum() {}
 

@@ -7,10 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A lower bound of the commit index. Written at every commit without a force (it is in the page
- * cache, so a killed process loses nothing), forced now and then; a power loss may take it back
- * some seconds, never forward, since what is committed is on disk already. Value in {@link Slots}:
- * index 8.
+ * Stores a lower bound of the commit index, as 8 bytes in a {@link Slots} file.
+ *
+ * <p>Each commit writes it without an fsync. That survives a process crash. A power loss can revert
+ * it by some seconds, which is safe because committed entries are already on disk.
  */
 final class CommitFile implements Closeable {
   private static final String NAME = "commit";

@@ -3,8 +3,8 @@ package dev.muster.store.raft.log;
 import java.nio.file.Path;
 
 /**
- * What is on disk cannot be trusted, or was written by a newer Muster. The message names the file,
- * the place and what the operator can do. Nothing has been changed by the attempt to read it.
+ * Reports a log file that is corrupt or was written by a newer version. The message names the file,
+ * the offset and the remedy. The file is left unchanged.
  */
 public final class DamagedLogException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -18,12 +18,11 @@ public final class DamagedLogException extends RuntimeException {
     this.newerFormat = newerFormat;
   }
 
-  /** What is wrong, without the advice. */
+  /** Returns the message without the remedy. */
   public String problem() {
     return problem;
   }
 
-  /** Nothing is damaged: a newer Muster wrote this. */
   public boolean isNewerFormat() {
     return newerFormat;
   }

@@ -11,12 +11,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 /**
- * The one folder of a log, and the steps that reach the disk there: a file appears under its name
- * only complete and forced (it is staged first), and every change of names is forced too. Any
- * thread.
+ * The log's directory. Thread-safe. A file is staged and fsynced before it gets its name, and every
+ * rename or deletion is fsynced too.
  */
 final class Directory {
   static final String STAGED_SUFFIX = ".staged";
@@ -24,12 +23,9 @@ final class Directory {
 
   private final Path path;
   private final boolean fsync;
-  private final FsyncListener listener;
-  private final AtomicLong forces = new AtomicLong();
-  private final AtomicLong forceNanosTotal = new AtomicLong();
-  private volatile long forceNanosLast;
+  private final LongConsumer listener;
 
-  Directory(Path path, boolean fsync, FsyncListener listener) throws IOException {
+  Directory(Path path, boolean fsync, LongConsumer listener) throws IOException {
     this.path = Files.createDirectories(path).toAbsolutePath().normalize();
     this.fsync = fsync;
     this.listener = listener;
@@ -47,19 +43,7 @@ final class Directory {
     return path.resolve(file.getFileName() + STAGED_SUFFIX);
   }
 
-  long forces() {
-    return forces.get();
-  }
-
-  long forceNanosTotal() {
-    return forceNanosTotal.get();
-  }
-
-  long forceNanosLast() {
-    return forceNanosLast;
-  }
-
-  /** Files whose name starts and ends so, in the order of their names. */
+  /** Returns the matching files, sorted by name. */
   List<Path> list(String prefix, String suffix) throws IOException {
     List<Path> found = new ArrayList<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {
@@ -80,17 +64,10 @@ final class Directory {
     }
     long start = System.nanoTime();
     file.force();
-    forced(System.nanoTime() - start);
+    listener.accept(System.nanoTime() - start);
   }
 
-  private void forced(long nanos) {
-    forces.incrementAndGet();
-    forceNanosTotal.addAndGet(nanos);
-    forceNanosLast = nanos;
-    listener.forced(nanos);
-  }
-
-  /** Gives a staged and forced file its name, replacing what had it. */
+  /** Renames a staged and fsynced file, replacing any existing one. */
   void publish(Path staged, Path file) throws IOException {
     Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     force();
@@ -102,7 +79,6 @@ final class Directory {
     }
   }
 
-  /** The directory and all files in it. */
   void deleteAll() throws IOException {
     for (Path file : list("", "")) {
       Files.delete(file);
@@ -110,7 +86,7 @@ final class Directory {
     Files.delete(path);
   }
 
-  /** A small file with this content, complete or not there at all. */
+  /** Writes a small file atomically. */
   void write(Path file, ByteBuffer content) throws IOException {
     Path staged = staged(file);
     try (LogFile out = LogFile.create(staged)) {
@@ -120,7 +96,7 @@ final class Directory {
     publish(staged, file);
   }
 
-  /** Overwrites with zeros; not forced. */
+  /** Overwrites a range with zeros, without an fsync. */
   static void zero(LogFile file, long from, long to) throws IOException {
     ByteBuffer zeros =
         ByteBuffer.allocateDirect((int) Math.min(ZERO_BYTES, Math.max(0, to - from)));
@@ -140,7 +116,7 @@ final class Directory {
       while (true) {
         try (FileChannel directory = FileChannel.open(path, StandardOpenOption.READ)) {
           directory.force(true);
-          forced(System.nanoTime() - start);
+          listener.accept(System.nanoTime() - start);
           return;
         } catch (ClosedByInterruptException e) {
           interrupted |= Thread.interrupted();

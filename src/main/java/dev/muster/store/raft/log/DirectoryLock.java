@@ -10,8 +10,8 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a second process out of the directory. The file itself stays for ever: deleting it would
- * let two processes lock two files of the same name.
+ * Prevents two processes from using one directory. The lock file is never deleted, because two
+ * processes could then lock different files of the same name.
  */
 public final class DirectoryLock implements Closeable {
   private static final String NAME = "lock";
@@ -26,13 +26,7 @@ public final class DirectoryLock implements Closeable {
     return acquire(directory.file(NAME), directory.path());
   }
 
-  /**
-   * Takes the lock, or refuses.
-   *
-   * @param file the lock, made if it is not there
-   * @param directory what it protects
-   * @throws IllegalStateException if it is taken
-   */
+  /** Locks the file, creating it if needed. Throws IllegalStateException if it is locked. */
   public static DirectoryLock acquire(Path file, Path directory) throws IOException {
     FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -12,28 +12,23 @@ import org.jgroups.protocols.raft.LogEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raft's log on disk. What a method has returned from survives any crash (the commit index alone
- * may come back lower); what cannot be trusted at start is refused with a {@link
- * DamagedLogException}.
+ * The Raft log on disk. Thread-safe. Every change except the commit index is durable when its
+ * method returns, and corruption causes a {@link DamagedLogException} at startup.
  *
  * <ul>
- *   <li><b>Entries</b>: preallocated segments of chained checksums ({@link RecordFormat}), one
- *       force per {@link #append}. A torn tail is cut off at start, a broken middle is refused;
- *       {@link SegmentScan} says how the two are told apart, and what cannot be.
- *   <li><b>Term and vote</b>: forced, never going back ({@link VoteFile}).
- *   <li><b>Snapshots</b>: staged, forced, renamed; the rename is the one moment that counts. At
- *       start everything else follows from what is there ({@link LogFiles}).
- *   <li><b>Failures</b>: an IOException while writing, forcing or reading goes to {@link Halt} and
- *       nothing is acknowledged any more. Too little space is noticed before: {@link
- *       NoSpaceException}, {@link #isWritable}.
+ *   <li>Entries are in preallocated segments with chained checksums ({@link RecordFormat}). Startup
+ *       truncates a torn tail and rejects any other damage ({@link SegmentScan}).
+ *   <li>The term and vote never go back ({@link VoteFile}).
+ *   <li>A snapshot takes effect when it is renamed into place ({@link LogFiles}).
+ *   <li>An I/O error calls {@link Halt}. Low disk space is detected before a write, and throws
+ *       {@link NoSpaceException}.
  * </ul>
  *
- * <p>Any thread may call any method. {@link #firstAppended()} is the newest snapshot's index (0
- * without one), as Raft expects: it can be asked for its term, its content is in the snapshot.
- * Entries before it are readable until {@link #compact} has deleted them.
+ * <p>{@link #firstAppended()} is the newest snapshot's index, or 0, as jgroups-raft expects.
+ * Earlier entries stay readable until {@link #compact} deletes them.
  */
 public final class DurableLog extends StockSnapshots {
-  /** {@link #termAt} of an entry that is not here (any more, or yet). */
+  /** The result of {@link #termAt} for an entry that is not in the log. */
   public static final long UNKNOWN_TERM = -1;
 
   private static final Logger LOG = Logger.getLogger(DurableLog.class);
@@ -42,7 +37,7 @@ public final class DurableLog extends StockSnapshots {
   private volatile long commitIndex;
   private @Nullable SnapshotSink sink;
 
-  /** Jgroups-raft's {@code log_class}: {@link #init} opens the directory. */
+  /** For jgroups-raft's {@code log_class} setting, which then calls {@link #init}. */
   public DurableLog() {
     this(LogOptions.defaults());
   }
@@ -52,10 +47,10 @@ public final class DurableLog extends StockSnapshots {
   }
 
   /**
-   * Opens the log in this directory, or begins one if it is empty.
+   * Opens or creates the log in the directory.
    *
-   * @throws DamagedLogException what is there cannot be trusted
-   * @throws IllegalStateException another process uses the directory
+   * @throws DamagedLogException if the log is corrupt
+   * @throws IllegalStateException if another process uses the directory
    */
   public static DurableLog open(Path directory, LogOptions options) throws IOException {
     DurableLog log = new DurableLog(options);
@@ -73,7 +68,6 @@ public final class DurableLog extends StockSnapshots {
         directory, lastAppended, commitIndex, files.vote().term(), files.snapshots().newestIndex());
   }
 
-  /** Opens the directory of this name, unless {@link #open} did already. */
   @Override
   public synchronized void init(String name, @Nullable Map<String, String> args)
       throws IOException {
@@ -90,7 +84,6 @@ public final class DurableLog extends StockSnapshots {
     closeFiles();
   }
 
-  /** Closes the log and deletes its directory. */
   @Override
   public synchronized void delete() throws IOException {
     Directory directory = files().directory();
@@ -98,14 +91,12 @@ public final class DurableLog extends StockSnapshots {
     directory.deleteAll();
   }
 
-  // ---- entries ----
-
   @Override
   public long commitIndex() {
     return commitIndex;
   }
 
-  /** Stored without a force of its own: after a power loss it may come back lower. */
+  /** Stores the commit index without an fsync, so a power loss may lower it. */
   @Override
   public synchronized Log commitIndex(long index) {
     if (index < commitIndex || index > lastAppended) {
@@ -120,7 +111,6 @@ public final class DurableLog extends StockSnapshots {
     return this;
   }
 
-  /** The newest snapshot's index; 0 without one. */
   @Override
   public long firstAppended() {
     return files().snapshots().newestIndex();
@@ -131,17 +121,16 @@ public final class DurableLog extends StockSnapshots {
     return lastAppended;
   }
 
-  /** The first entry that {@link #get} still has with its content; may be past the last. */
+  /** Returns the index of the oldest stored entry, or the next index if there is none. */
   public synchronized long firstStored() {
     return files().segments().firstIndex();
   }
 
   /**
-   * Appends the entries from this index on, with one force, replacing what is there. They are on
-   * disk when it returns.
+   * Appends the entries with one fsync, replacing any entries from this index on.
    *
-   * @throws IllegalArgumentException there would be a gap, or a committed entry would be replaced
-   * @throws NoSpaceException nothing was written
+   * @throws IllegalArgumentException if that would leave a gap or replace a committed entry
+   * @throws NoSpaceException before anything is written
    */
   @Override
   public synchronized long append(long index, LogEntries entries) {
@@ -176,18 +165,12 @@ public final class DurableLog extends StockSnapshots {
     return lastAppended;
   }
 
-  /**
-   * Whether an append would be accepted now. The layer above asks before it takes a client's write,
-   * so that the client hears a clear reason.
-   */
+  /** Returns whether the log is healthy and has enough free space for an append. */
   public boolean isWritable() {
-    return isUsable() && read("measuring free space", LogFiles::hasReserve);
+    return isUsable() && read("measuring free space", files -> files.space().hasReserve());
   }
 
-  /**
-   * The entry, or null if it is not here. At the newest snapshot's index there is always one with
-   * the right term, but it may have no command.
-   */
+  /** Returns the entry or null. The snapshot's last entry always exists, but may lack a command. */
   @Override
   public synchronized @Nullable LogEntry get(long index) {
     LogEntry stored = stored(index);
@@ -197,7 +180,7 @@ public final class DurableLog extends StockSnapshots {
         : stored;
   }
 
-  /** The term of the entry; 0 before the first one, {@link #UNKNOWN_TERM} if it is not here. */
+  /** Returns the entry's term, 0 for index 0, or {@link #UNKNOWN_TERM}. */
   @Override
   public long termAt(long index) {
     if (index == 0) {
@@ -207,12 +190,7 @@ public final class DurableLog extends StockSnapshots {
     return entry == null ? UNKNOWN_TERM : entry.term();
   }
 
-  /**
-   * Deletes the entries from this index on; they are gone when it returns, and a crash before
-   * leaves all of them or none. The term stays.
-   *
-   * @throws IllegalArgumentException the entry is committed
-   */
+  /** Atomically deletes the entries from this index on, which must not be committed. */
   @Override
   public synchronized void deleteAllEntriesStartingFrom(long index) {
     if (index <= commitIndex) {
@@ -225,20 +203,18 @@ public final class DurableLog extends StockSnapshots {
     }
   }
 
-  /** Bytes of the entries on disk, without what is only preallocated. */
+  /** Returns the size of the entries on disk, excluding preallocated space. */
   @Override
   public synchronized long sizeInBytes() {
     return files().segments().usedBytes();
   }
 
-  // ---- snapshots ----
-
   /**
-   * Begins a snapshot of everything up to and including this entry. One at a time.
+   * Starts a snapshot that includes the entries up to this index.
    *
-   * @throws NoSpaceException the disk's reserve is reached
-   * @throws IllegalArgumentException there is a snapshot that is as new
-   * @throws IllegalStateException another one is being written
+   * @throws NoSpaceException if the disk is too full
+   * @throws IllegalArgumentException if an existing snapshot is at least as new
+   * @throws IllegalStateException if another snapshot is being written
    */
   @Override
   public synchronized SnapshotSink beginSnapshot(long index, long term) {
@@ -262,12 +238,11 @@ public final class DurableLog extends StockSnapshots {
     return files().snapshots().newest();
   }
 
-  /** The newest snapshot. */
   public Optional<SnapshotFile> snapshot() {
     return Optional.ofNullable(newestSnapshot());
   }
 
-  /** {@link SnapshotSink#commit}. Not under the lock while it waits for the disk. */
+  /** Implements {@link SnapshotSink#commit}. Does not hold the lock during the fsync. */
   void commitSnapshot(SnapshotSink written) {
     long index = written.index();
     if (index > commitIndex || termAt(index) != written.term()) {
@@ -283,12 +258,10 @@ public final class DurableLog extends StockSnapshots {
   }
 
   /**
-   * Makes a received snapshot the newest one, and the log one that contains it. If the log has the
-   * snapshot's last entry with the same term, it is kept as it is; otherwise all entries are
-   * deleted and the next one is appended after the snapshot. Crash-safe: the snapshot's name
-   * decides.
+   * Installs a received snapshot, atomically. Keeps the log if it has the snapshot's last entry
+   * with the same term, and otherwise deletes all entries.
    *
-   * @throws IllegalArgumentException everything in it is committed here already: it is stale
+   * @throws IllegalArgumentException if all of the snapshot's entries are already committed
    */
   @Override
   public synchronized void installSnapshot(SnapshotSink received) {
@@ -331,10 +304,7 @@ public final class DurableLog extends StockSnapshots {
     }
   }
 
-  /**
-   * Deletes what the newest snapshot makes superfluous: segments whose entries are all at or below
-   * this index and the snapshot's, and older snapshots. The snapshot's own entry keeps its term.
-   */
+  /** Deletes older snapshots, and the segments covered by both this index and the snapshot. */
   @Override
   public synchronized void compact(long index) {
     write(
@@ -345,7 +315,6 @@ public final class DurableLog extends StockSnapshots {
         });
   }
 
-  /** Bytes of the newest snapshot's content, 0 without one. */
   public long snapshotBytes() {
     return snapshot().map(SnapshotFile::size).orElse(0L);
   }

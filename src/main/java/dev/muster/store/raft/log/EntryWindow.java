@@ -3,9 +3,9 @@ package dev.muster.store.raft.log;
 import org.jgroups.protocols.raft.LogEntry;
 import org.jspecify.annotations.Nullable;
 
-/** The newest entries in memory, consecutive, bounded by their bytes. One thread at a time. */
+/** Caches the newest consecutive entries, up to a size limit. Not thread-safe. */
 final class EntryWindow {
-  /** What an entry costs beside its payload, roughly. */
+  /** The approximate heap size of an entry without its payload. */
   private static final int OVERHEAD_BYTES = 64;
 
   private final long bytesMax;
@@ -18,7 +18,7 @@ final class EntryWindow {
     this.bytesMax = bytesMax;
   }
 
-  /** Takes the entry that follows the newest one; any other begins the window anew. */
+  /** Adds an entry. Clears the cache first unless the entry follows the newest one. */
   void add(long index, LogEntry entry) {
     if (index != next) {
       clear(index);

@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file of the log, read and written by position. An interrupt of the calling thread closes a
- * {@link FileChannel}; jgroups-raft stops its thread by an interrupt, and that must not look like a
- * failed disk. So the channel is opened again, the step (it is by position, so it may be repeated)
- * is done again, and the interrupt is kept for the caller. One thread at a time.
+ * A file with positional reads and writes that survive interrupts. Not thread-safe.
+ *
+ * <p>jgroups-raft stops its thread with an interrupt, which closes a {@link FileChannel}. That is
+ * not a disk failure, so this class reopens the file, retries and restores the interrupt flag.
  */
 final class LogFile implements Closeable {
-  /** The JDK keeps a direct buffer of the largest transfer per thread; so no transfer is large. */
+  /** Bounds the direct buffer that the JDK caches per thread for its largest transfer. */
   private static final int TRANSFER_BYTES_MAX = 1 << 20;
 
   private final Path path;
@@ -51,7 +51,7 @@ final class LogFile implements Closeable {
     return size[0];
   }
 
-  /** Writes all of the buffer's remaining bytes; the buffer's position stays. */
+  /** Writes the buffer's remaining bytes without changing its position. */
   void write(ByteBuffer bytes, long position) throws IOException {
     uninterrupted(
         open -> {
@@ -80,7 +80,7 @@ final class LogFile implements Closeable {
     return bytes.flip();
   }
 
-  /** The content reaches the disk, and the size if it changed ({@code fdatasync}). */
+  /** Calls {@code fdatasync}. */
   void force() throws IOException {
     uninterrupted(open -> open.force(false));
   }

@@ -8,16 +8,13 @@ import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.protocols.raft.LogEntry;
 
 /**
- * The open files of a log, and how they are brought to agree at start. There is no list of what is
- * valid: the newest whole snapshot and the segments say it themselves.
+ * The open files of a log. There is no manifest: startup reconciles the newest intact snapshot with
+ * the segments.
  *
- * <ul>
- *   <li>The log contains the snapshot's last entry, with its term: an ordinary snapshot.
- *   <li>It ends before that entry, or has it with another term: a received snapshot was installed
- *       and a crash came before the old entries were deleted. They are, and the log begins anew.
- *   <li>The newest snapshot is damaged: the one before it (or none) serves if the log has every
- *       entry after it; otherwise the start is refused.
- * </ul>
+ * <p>If the log lacks the snapshot's last entry or has it with another term, a crash interrupted a
+ * snapshot installation, and the entries are deleted. If the newest snapshot is damaged, the
+ * previous one (or none) is used, provided that the log has every later entry. Otherwise startup
+ * fails.
  */
 record LogFiles(
     Directory directory,
@@ -55,11 +52,11 @@ record LogFiles(
       throw DamagedLogException.in(
           directory.file("vote"), "the log exists, but the term and vote file is missing");
     }
-    // The vote file comes last: with it, the directory counts as begun.
+    // The vote file is created last, and marks the directory as initialized.
     CommitFile commit = begun ? CommitFile.open(directory) : CommitFile.create(directory);
     VoteFile vote = begun ? VoteFile.open(directory) : VoteFile.create(directory);
     long committed = commit.index();
-    // What the snapshot has need not be in the log.
+    // Entries that the snapshot covers need not be in the log.
     long needed = committed > snapshots.newestIndex() ? committed : 0;
     Segments segments = Segments.load(directory, options, needed);
     SpaceGuard space =
@@ -118,14 +115,10 @@ record LogFiles(
     return last != null && last.term() == snapshot.term();
   }
 
-  /** Deletes all entries; the next one will be appended after the snapshot. */
+  /** Deletes all entries, so that the next one follows the snapshot. */
   void restartAfter(SnapshotFile snapshot) throws IOException {
     segments.deleteAll();
     segments.begin(snapshot.index() + 1, snapshot.term());
-  }
-
-  boolean hasReserve() throws IOException {
-    return space.allows(0);
   }
 
   void requireSpaceFor(LogEntries entries) throws IOException {

@@ -1,25 +1,24 @@
 package dev.muster.store.raft.log;
 
 import dev.muster.store.raft.Halt;
+import java.util.function.LongConsumer;
 import org.jboss.logging.Logger;
 
 /**
- * How a {@link DurableLog} behaves. Start from {@link #defaults()}.
+ * The settings of a {@link DurableLog}.
  *
- * @param segmentBytes size of a preallocated segment; a larger entry gets a segment of its own
- * @param windowBytes how much of the newest entries is kept in memory
- * @param reserveBytes how much of the disk must stay free
- * @param fsync false gives up durability over a power loss; for tests and benchmarks only
- * @param fsyncListener told of every force
- * @param freeSpace how free space is measured
- * @param halt called when the disk fails; in production it does not return
+ * @param segmentBytes the size of a preallocated segment; a larger entry gets its own segment
+ * @param windowBytes the size of the in-memory cache of recent entries
+ * @param reserveBytes the disk space that must stay free
+ * @param fsync false loses writes on a power failure; for tests and benchmarks only
+ * @param fsyncListener receives each fsync's duration in nanoseconds, and must not block
  */
 public record LogOptions(
     int segmentBytes,
     int windowBytes,
     long reserveBytes,
     boolean fsync,
-    FsyncListener fsyncListener,
+    LongConsumer fsyncListener,
     FreeSpace freeSpace,
     Halt halt) {
 
@@ -71,7 +70,7 @@ public record LogOptions(
         segmentBytes, windowBytes, reserveBytes, on, fsyncListener, freeSpace, halt);
   }
 
-  public LogOptions withFsyncListener(FsyncListener listener) {
+  public LogOptions withFsyncListener(LongConsumer listener) {
     return new LogOptions(
         segmentBytes, windowBytes, reserveBytes, fsync, listener, freeSpace, halt);
   }

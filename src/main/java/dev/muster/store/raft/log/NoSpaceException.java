@@ -2,10 +2,7 @@ package dev.muster.store.raft.log;
 
 import java.nio.file.Path;
 
-/**
- * Refused before anything was written, because the disk would have less than its reserve left. The
- * log is whole and goes on as soon as space is free again.
- */
+/** Rejects a write that would use the disk's reserve. The log stays unchanged and usable. */
 public final class NoSpaceException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

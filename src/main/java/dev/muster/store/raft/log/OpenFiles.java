@@ -1,5 +1,6 @@
 package dev.muster.store.raft.log;
 
+import dev.muster.store.raft.Halt;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jboss.logging.Logger;
@@ -9,22 +10,23 @@ import org.jgroups.protocols.raft.LogEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ground that {@link DurableLog} stands on: its files while they are open, each use of them
- * under {@link FailStop}, and what needs nothing but the files: term, vote and meters. Any thread.
+ * The base of {@link DurableLog}: access to its files, the term and the vote. Thread-safe.
+ *
+ * <p>The first I/O failure calls {@link Halt}, and every later operation fails. Nothing is retried,
+ * because the disk's content is unknown after a failed fsync.
  */
 public abstract class OpenFiles implements Log {
   private static final Logger LOG = Logger.getLogger(DurableLog.class);
 
   final LogOptions options;
-  private final FailStop failStop;
+  private volatile @Nullable Throwable failure;
   private volatile @Nullable LogFiles opened;
 
   OpenFiles(LogOptions options) {
     this.options = options;
-    this.failStop = new FailStop(options.halt());
   }
 
-  /** What was acknowledged must be on disk: this cannot be switched off at run time. */
+  /** Ignores the setting, so that durability cannot be turned off at run time. */
   @Override
   public final Log useFsync(boolean on) {
     if (on != options.fsync()) {
@@ -43,11 +45,7 @@ public abstract class OpenFiles implements Log {
     return files().vote().term();
   }
 
-  /**
-   * On disk before it returns; a new term begins without a vote.
-   *
-   * @throws IllegalArgumentException the term is lower than the current one
-   */
+  /** Durably stores the term, which must not decrease. A new term starts without a vote. */
   @Override
   public final Log currentTerm(long term) {
     write("storing term " + term, files -> files.vote().term(term));
@@ -60,10 +58,9 @@ public abstract class OpenFiles implements Log {
   }
 
   /**
-   * A vote in the current term, on disk before it returns. No vote (null) changes nothing: a vote
-   * that was given stays until the next term.
+   * Durably stores a vote in the current term. Null is ignored: a vote cannot be withdrawn.
    *
-   * @throws IllegalStateException this node voted for somebody else in this term
+   * @throws IllegalStateException if this node has voted for another member in this term
    */
   @Override
   public final Log votedFor(@Nullable Address member) {
@@ -71,22 +68,9 @@ public abstract class OpenFiles implements Log {
     return this;
   }
 
-  /** Begins the term if it is new and votes in it, as one step. */
+  /** Atomically stores a term and a vote in it. */
   public final void vote(long term, Address candidate) {
     write("storing a vote in term " + term, files -> files.vote().termAndVote(term, candidate));
-  }
-
-  /** How long the last force took; 0 before the first one. */
-  public final long fsyncNanosLast() {
-    return files().directory().forceNanosLast();
-  }
-
-  public final long fsyncNanosTotal() {
-    return files().directory().forceNanosTotal();
-  }
-
-  public final long fsyncs() {
-    return files().directory().forces();
   }
 
   final void opened(LogFiles files) {
@@ -97,9 +81,8 @@ public abstract class OpenFiles implements Log {
     return opened != null;
   }
 
-  /** Open, and nothing has failed yet. */
   final boolean isUsable() {
-    return opened != null && !failStop.failed();
+    return opened != null && failure == null;
   }
 
   final void closeFiles() {
@@ -109,7 +92,7 @@ public abstract class OpenFiles implements Log {
     }
     opened = null;
     try {
-      if (!failStop.failed()) {
+      if (failure == null) {
         files.commit().force();
       }
     } catch (IOException e) {
@@ -120,7 +103,19 @@ public abstract class OpenFiles implements Log {
   }
 
   final UncheckedIOException diskFailed(String doing, IOException cause) {
-    return failStop.diskFailed(doing, cause);
+    String message =
+        "The disk failed while %s: %s. This node is halting to avoid acknowledging lost writes."
+                .formatted(doing, cause)
+            + " Check the disk and its free space, then restart the node.";
+    halt(Halt.Reason.DISK, message, cause);
+    return new UncheckedIOException(message, cause);
+  }
+
+  private void halt(Halt.Reason reason, String message, Throwable cause) {
+    if (failure == null) {
+      failure = cause;
+      options.halt().halt(reason, message, cause);
+    }
   }
 
   final LogFiles files() {
@@ -128,30 +123,39 @@ public abstract class OpenFiles implements Log {
     if (files == null) {
       throw new IllegalStateException("The log is not open");
     }
-    failStop.requireHealthy();
+    if (failure != null) {
+      throw new IllegalStateException("The log stopped after a disk failure", failure);
+    }
     return files;
   }
 
   final void write(String doing, Write step) {
-    LogFiles files = files();
-    failStop.run(doing, () -> step.run(files));
+    try {
+      step.run(files());
+    } catch (IOException e) {
+      throw diskFailed(doing, e);
+    }
   }
 
   final <T> T read(String doing, Read<T> step) {
-    LogFiles files = files();
-    return failStop.call(doing, () -> step.run(files));
+    try {
+      return step.run(files());
+    } catch (IOException e) {
+      throw diskFailed(doing, e);
+    }
   }
 
-  /** The entry in the segments, or null if it is not there. */
+  /** Returns the entry from the segments, or null. */
   final @Nullable LogEntry stored(long index) {
     LogFiles files = files();
     try {
       return files.segments().read(index);
     } catch (IOException e) {
-      throw failStop.diskFailed("reading entry " + index, e);
+      throw diskFailed("reading entry " + index, e);
     } catch (DamagedLogException e) {
-      // It was whole when the node started.
-      throw failStop.unreadable(e);
+      // The entry was intact at startup.
+      halt(Halt.Reason.UNREADABLE, String.valueOf(e.getMessage()), e);
+      throw e;
     }
   }
 

@@ -6,23 +6,21 @@ import java.util.zip.CRC32C;
 import org.jgroups.protocols.raft.LogEntry;
 
 /**
- * A segment file, version 1. Integers are big endian; all that is not written yet is zero.
+ * A segment file, version 1. Integers are big endian; unwritten space is zero.
  *
  * <pre>
  * segment  = header record* zeros
  * header   =  0 magic 8 | 8 version 4 | 12 seed 4 | 16 first index 8 | 24 capacity 8 | 32 crc 4
  *            | zeros up to 64
- * record   =  0 crc 4 | 4 previous crc 4 | 8 payload length 4 | 12 place in batch 4 | 16 index 8
+ * record   =  0 crc 4 | 4 previous crc 4 | 8 payload length 4 | 12 position in batch 4 | 16 index 8
  *            | 24 term 8 | 32 flags 1 | 33 payload | zeros up to a multiple of 8
  * </pre>
  *
- * A record's crc (CRC-32C) covers everything of it after the crc itself, so also the crc of the
- * record before it: records form a chain, and one that was lost, swapped or left over from an older
- * use of the file does not fit. The first record of a segment continues from the header's seed,
- * which is the last crc of the segment before it.
+ * A record's CRC-32C covers the rest of the record, including the previous record's CRC. This chain
+ * exposes missing, swapped and stale records. The header's seed is the previous segment's last CRC.
  *
- * <p>The <i>place in batch</i> counts the records of one append, which share one force, from 0. It
- * tells what a crash may have torn from what was already on disk: see {@link SegmentScan}.
+ * <p>The position in batch numbers the records of one append from 0. {@link SegmentScan} uses it to
+ * tell a torn write from corruption.
  */
 final class RecordFormat {
   static final int FORMAT_VERSION = 1;
@@ -59,7 +57,6 @@ final class RecordFormat {
     return header.putInt(Checksum.of(header, 0, HEADER_CRC_AT)).rewind();
   }
 
-  /** What the header of a segment says, verified. */
   record SegmentHeader(int seed, long firstIndex, long capacity) {
     static SegmentHeader read(Path file, ByteBuffer header) {
       if (header.getLong(0) != MAGIC) {
@@ -76,9 +73,7 @@ final class RecordFormat {
     }
   }
 
-  /**
-   * Fills {@code header} with a record's header, complete with its crc; the payload comes after.
-   */
+  /** Writes a record's header into the buffer, and returns the record's CRC. */
   static int recordHeader(
       ByteBuffer header, int previousCrc, long index, int placeInBatch, LogEntry entry) {
     int length = payloadBytes(entry);
@@ -98,10 +93,7 @@ final class RecordFormat {
     return (int) crc.getValue();
   }
 
-  /**
-   * A record seen at a place of a buffer. Nothing it says may be believed before {@link #whole} is
-   * true.
-   */
+  /** A record at an offset in a buffer. Its fields are valid only if {@link #whole} is true. */
   record Seen(ByteBuffer bytes, int at) {
     boolean blank() {
       return bytes.getInt(at) == 0 && length() == 0 && index() == 0 && term() == 0;
@@ -134,7 +126,7 @@ final class RecordFormat {
       return bytes.getLong(at + TERM_AT);
     }
 
-    /** The index of the first record of the append that this one came with. */
+    /** Returns the index of the first record that was appended in the same batch. */
     long batchFirst() {
       return index() - bytes.getInt(at + PLACE_AT);
     }

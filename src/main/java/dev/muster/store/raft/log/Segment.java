@@ -11,10 +11,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.jgroups.protocols.raft.LogEntry;
 
-/**
- * One preallocated file of consecutive records ({@link RecordFormat}) and the position of each. One
- * thread at a time.
- */
+/** A preallocated file of consecutive records ({@link RecordFormat}). Not thread-safe. */
 final class Segment implements Closeable {
   private static final String PREFIX = "segment-";
   private static final String SUFFIX = ".log";
@@ -45,7 +42,7 @@ final class Segment implements Closeable {
     return directory.list(PREFIX, SUFFIX);
   }
 
-  /** A new empty segment, there under its name after any crash from now on. */
+  /** Creates an empty segment durably. */
   static Segment create(Directory directory, long firstIndex, int seed, long capacity)
       throws IOException {
     Path path = path(directory, firstIndex);
@@ -74,7 +71,7 @@ final class Segment implements Closeable {
     }
   }
 
-  /** Verifies and finds the records below {@code limitIndex}. Changes nothing on disk. */
+  /** Verifies and indexes the records below {@code limitIndex}, without changing the file. */
   SegmentScan.End load(long limitIndex) throws IOException {
     long size = Math.min(file.size(), header.capacity());
     SegmentScan scan =
@@ -95,7 +92,7 @@ final class Segment implements Closeable {
     return scanned;
   }
 
-  /** What {@link #load} found wrong at {@link #end()}. */
+  /** Describes the damage that {@link #load} found at {@link #end()}, or is empty. */
   String problem() {
     return problem;
   }
@@ -108,7 +105,7 @@ final class Segment implements Closeable {
     return header.capacity() - end;
   }
 
-  /** Notes a record that was written at {@link #end()}. */
+  /** Registers a record that was written at {@link #end()}. */
   void added(long bytes, int crc, long term) {
     if (count == positions.length) {
       positions = Arrays.copyOf(positions, count * 2);
@@ -131,10 +128,7 @@ final class Segment implements Closeable {
     return seen.entry();
   }
 
-  /**
-   * Forgets the entries from {@code fromIndex} on and overwrites them, and all that may come after
-   * them, with zeros; forced. Not atomic: {@link Truncation} makes it so.
-   */
+  /** Zeroes the file from this entry on. Atomic only together with {@link Truncation}. */
   void cut(Directory directory, long fromIndex) throws IOException {
     int keep = Math.toIntExact(fromIndex - header.firstIndex());
     if (keep < count) {
@@ -173,12 +167,12 @@ final class Segment implements Closeable {
     return header.firstIndex();
   }
 
-  /** One less than {@link #firstIndex()} while there are no records. */
+  /** Returns {@code firstIndex() - 1} for an empty segment. */
   long lastIndex() {
     return header.firstIndex() + count - 1;
   }
 
-  /** The term of the last record, 0 while there is none. */
+  /** Returns 0 for an empty segment. */
   long lastTerm() {
     return lastTerm;
   }

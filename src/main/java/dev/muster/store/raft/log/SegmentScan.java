@@ -5,29 +5,25 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Reads a segment from its beginning and says where its records end and why.
+ * Scans a segment to find where its valid records end, and why.
  *
- * <p><b>Torn or damaged?</b> A crash can tear only the last append, because everything before it
- * was forced; the disk may have written its pages in any order, so there may be whole records after
- * a torn one. Each record names the first of its append. So: if a whole record after the bad one
- * began with a <i>later</i> append, the bad one had been forced, and the middle of the log is
- * broken. If there is none, the bad record belongs to the last append and is taken for torn.
+ * <p>A crash can tear only the last append, because all earlier ones were fsynced. Its pages may be
+ * written in any order, so intact records can follow a torn one. If one of them belongs to a later
+ * append, the bad record had been fsynced and the log is corrupt. Otherwise it counts as torn.
  *
- * <p>What this cannot tell: a bit that rotted in the very last append, after it was forced and
- * acknowledged, looks like a torn write. It is caught only if the stored commit index says that the
- * entry was committed (the log is refused then); that index is written without a force of its own,
- * so after a power loss it may be some seconds old. A cluster survives this: an entry is
- * acknowledged when a majority has it on disk. A node alone may lose its last append this way.
+ * <p>Bit rot in the last append looks like a torn write. It is detected only if the stored commit
+ * index covers the entry, and after a power loss that index may be seconds old. A cluster still has
+ * the entry on other members, but a single node can lose its last append this way.
  */
 final class SegmentScan {
   enum End {
-    /** Nothing but zeros after the last record, or the file is full. */
+    /** Only zeros follow the last record, or the file is full. */
     CLEAN,
     /** The last append is incomplete. */
     TORN,
-    /** Records that were once on disk are damaged. */
+    /** Records that had been fsynced are damaged. */
     BROKEN,
-    /** The limit was reached; what comes after it was not looked at. */
+    /** The scan stopped at the limit index. */
     LIMIT
   }
 
@@ -42,7 +38,6 @@ final class SegmentScan {
   long lastTerm;
   String problem = "";
 
-  /** Reads records up to, and not including, {@code limitIndex}. */
   SegmentScan(ByteBuffer bytes, long firstIndex, int seed, long limitIndex) {
     this.bytes = bytes;
     this.index = firstIndex;
@@ -63,7 +58,7 @@ final class SegmentScan {
         return end("record checksum mismatch");
       }
       if (seen.index() != index || seen.previousCrc() != crc) {
-        // A whole record in the wrong place was not torn: something before it is gone.
+        // An intact record in the wrong place is not torn: an earlier record is missing.
         problem = "entry %d does not follow the previous record".formatted(seen.index());
         return End.BROKEN;
       }
@@ -90,8 +85,7 @@ final class SegmentScan {
     problem = what;
     for (int place = at; place <= bytes.limit() - RecordFormat.RECORD_HEADER_BYTES; ) {
       Seen seen = new Seen(bytes, place);
-      // The index is looked at first: a checksum over any bytes that may be a length costs too
-      // much.
+      // Check the index first, because a checksum at every possible offset is too slow.
       long ahead = seen.index() - index;
       if (ahead > 0 && ahead <= bytes.limit() && seen.whole()) {
         if (seen.batchFirst() > index) {

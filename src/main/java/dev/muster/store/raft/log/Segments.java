@@ -12,10 +12,7 @@ import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.protocols.raft.LogEntry;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The entries on disk: consecutive segments, the last of which is appended to. One thread at a
- * time.
- */
+/** The log's consecutive segments. Appends go to the last one. Not thread-safe. */
 final class Segments implements Closeable {
   private static final int WRITE_BUFFER_BYTES = 1 << 20;
   private static final Logger LOG = Logger.getLogger(Segments.class);
@@ -28,7 +25,7 @@ final class Segments implements Closeable {
   private final ByteBuffer header = ByteBuffer.allocate(RecordFormat.RECORD_HEADER_BYTES);
   private long bufferPosition;
 
-  /** Set by {@link #load}: the last append was torn, or a truncation has to be finished. */
+  /** The index from which {@link #repair} truncates, after a torn append or truncation. */
   private long cutFrom = Truncation.NONE;
 
   private Segments(Directory directory, LogOptions options) {
@@ -37,10 +34,7 @@ final class Segments implements Closeable {
     this.window = new EntryWindow(options.windowBytes());
   }
 
-  /**
-   * Verifies all that is there, up to where a pending truncation begins. Refuses what a crash
-   * cannot explain. Changes nothing on disk: {@link #repair} does.
-   */
+  /** Verifies the segments without changing them. Rejects damage that a crash cannot explain. */
   static Segments load(Directory directory, LogOptions options, long commitIndex)
       throws IOException {
     Segments loaded = new Segments(directory, options);
@@ -81,7 +75,7 @@ final class Segments implements Closeable {
   }
 
   private static void requireFollows(Segment previous, Segment next) {
-    // Segments are made one after the other, each when the one before is full and forced.
+    // A segment is created only after the previous one is full and fsynced.
     long expected = previous.lastIndex() + 1;
     if (next.firstIndex() != expected || next.seed() != previous.lastCrc()) {
       throw DamagedLogException.at(
@@ -117,7 +111,7 @@ final class Segments implements Closeable {
     return null;
   }
 
-  /** Cuts a torn tail off and finishes a truncation. */
+  /** Truncates a torn tail, or finishes an interrupted truncation. */
   void repair() throws IOException {
     if (segments.isEmpty()) {
       return;
@@ -141,7 +135,7 @@ final class Segments implements Closeable {
     }
   }
 
-  /** The term of the last entry, or 0 while there is none in the last segment. */
+  /** Returns the last entry's term, or 0 if the last segment is empty. */
   long lastTerm() {
     Segment last = lastScanned();
     return last == null ? 0 : last.lastTerm();
@@ -151,7 +145,6 @@ final class Segments implements Closeable {
     return segments.isEmpty();
   }
 
-  /** The first index that has a place here; {@link #lastIndex()} is one less while it is empty. */
   long firstIndex() {
     return segments.get(0).firstIndex();
   }
@@ -168,7 +161,7 @@ final class Segments implements Closeable {
     return bytes;
   }
 
-  /** Disk space that an append of these needs beyond what is preallocated. */
+  /** Returns the disk space that the entries need beyond what is preallocated. */
   long newBytesFor(LogEntries entries) {
     long bytes = 0;
     for (LogEntry entry : entries) {
@@ -177,7 +170,7 @@ final class Segments implements Closeable {
     return bytes <= active().bytesLeft() ? 0 : bytes + segmentBytes;
   }
 
-  /** Writes all entries, forces once (and once more for each segment that becomes full). */
+  /** Writes the entries with one fsync, plus one for each segment that fills up. */
   void append(LogEntries entries) throws IOException {
     long index = lastIndex() + 1;
     int place = 0;
@@ -236,7 +229,7 @@ final class Segments implements Closeable {
     Segment full = active();
     long first = full.lastIndex() + 1;
     if (first == full.firstIndex()) {
-      // Empty, and still too small: a larger one takes its name.
+      // The segment is empty but too small, so a larger one replaces it.
       segments.remove(segments.size() - 1);
       full.close();
     }
@@ -246,14 +239,13 @@ final class Segments implements Closeable {
     return next;
   }
 
-  /** A log that has nothing on disk begins at this index. */
+  /** Creates the first segment of an empty log. */
   void begin(long firstIndex, long termBefore) throws IOException {
     ByteBuffer origin = ByteBuffer.allocate(2 * Long.BYTES).putLong(firstIndex).putLong(termBefore);
     int seed = Checksum.of(origin, 0, 2 * Long.BYTES);
     segments.add(Segment.create(directory, firstIndex, seed, segmentBytes));
   }
 
-  /** Null if the index is not here. */
   @Nullable LogEntry read(long index) throws IOException {
     LogEntry recent = window.get(index);
     if (recent != null) {
@@ -280,7 +272,7 @@ final class Segments implements Closeable {
     return null;
   }
 
-  /** Deletes the entries from this index on; after a crash at any point all of them are gone. */
+  /** Deletes the entries from this index on, atomically. */
   void truncateFrom(long index) throws IOException {
     Truncation.begin(directory, index);
     cut(index);
@@ -295,7 +287,7 @@ final class Segments implements Closeable {
     active().cut(directory, index);
   }
 
-  /** Deletes all segments, the newest first: what a crash leaves is a shorter log without gaps. */
+  /** Deletes all segments, newest first, so that a crash leaves no gap. */
   void deleteAll() throws IOException {
     window.dropFrom(0);
     while (!segments.isEmpty()) {
@@ -309,9 +301,7 @@ final class Segments implements Closeable {
     directory.delete(last.path());
   }
 
-  /**
-   * Deletes the segments that have no entry above this index, the oldest first, but never the last.
-   */
+  /** Deletes the segments that end at or before this index, except the active one. */
   void deleteUpTo(long index) throws IOException {
     while (segments.size() > 1 && segments.get(0).lastIndex() <= index) {
       Segment oldest = segments.remove(0);

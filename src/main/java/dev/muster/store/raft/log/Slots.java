@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small file of two slots, each holding a whole value with its sequence and checksum. A write
- * goes to the older slot, so a torn one leaves the value before it. One thread at a time.
+ * A small file of two slots, each holding a value with its sequence and checksum. A write goes to
+ * the older slot, so a torn one leaves the value before it. Not thread-safe.
  *
  * <pre>
  * file = slot slot, each 4096 bytes, so that no two share a disk block
@@ -44,7 +44,7 @@ final class Slots implements Closeable {
     return new Slots(directory, LogFile.open(path), magic, 2, value);
   }
 
-  /** Opens with the newest whole slot; a file without one is refused. */
+  /** Opens the file with the newest intact slot. Fails if both are damaged. */
   static Slots open(Directory directory, Path path, long magic) throws IOException {
     LogFile file = LogFile.open(path);
     try {
@@ -91,7 +91,7 @@ final class Slots implements Closeable {
     return new Slots(directory, file, magic, bytes.getLong(12), value);
   }
 
-  /** One of the two slots was not whole when the file was opened. */
+  /** Returns whether one slot was damaged when the file was opened. */
   boolean damaged() {
     return damaged;
   }
@@ -100,16 +100,14 @@ final class Slots implements Closeable {
     return value;
   }
 
-  /** Not forced: survives the process, and a power loss some seconds later. */
+  /** Writes without an fsync, so a power loss can revert the value. */
   void write(byte[] next) throws IOException {
     file.write(slot(magic, sequence + 1, next), (sequence + 1) % 2 * SLOT_BYTES);
     sequence++;
     value = next;
   }
 
-  /**
-   * Both slots, one after the other, each forced: then damage to one of them takes nothing back.
-   */
+  /** Writes and fsyncs each slot in turn, so that damage to one cannot revert the value. */
   void writeBothForced(byte[] next) throws IOException {
     write(next);
     force();

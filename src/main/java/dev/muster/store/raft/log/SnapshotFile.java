@@ -10,27 +10,14 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * A complete snapshot: the content of everything up to and including the entry at {@link #index()}.
- * Immutable, any thread. It may be deleted when a newer one is there and the log is compacted; what
- * is open then can be read to its end, but opening it throws {@link java.io.FileNotFoundException}:
- * take {@link DurableLog#snapshot()} again.
+ * A complete snapshot of the entries up to {@code index}. After a compaction deletes its file, open
+ * streams stay readable, but opening it throws {@link java.io.FileNotFoundException}.
+ *
+ * @param size the bytes of content, without header and footer
  */
-public final class SnapshotFile {
-  private final Path path;
-  private final long index;
-  private final long term;
-  private final long size;
-  private final int crc;
+public record SnapshotFile(Path path, long index, long term, long size, int crc) {
 
-  SnapshotFile(Path path, long index, long term, long size, int crc) {
-    this.path = path;
-    this.index = index;
-    this.term = term;
-    this.size = size;
-    this.crc = crc;
-  }
-
-  /** Verifies a whole file. */
+  /** Verifies the whole file. Throws {@link DamagedLogException} if it is corrupt. */
   static SnapshotFile verified(Path path) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
       long size = file.length() - SnapshotFormat.HEADER_BYTES - SnapshotFormat.FOOTER_BYTES;
@@ -63,40 +50,18 @@ public final class SnapshotFile {
     }
   }
 
-  public Path path() {
-    return path;
-  }
-
-  /** The last entry that is part of the content. */
-  public long index() {
-    return index;
-  }
-
-  /** The term of the entry at {@link #index()}. */
-  public long term() {
-    return term;
-  }
-
-  /** Bytes of the content. */
-  public long size() {
-    return size;
-  }
-
   /**
-   * The content. Reading its end verifies the checksum and throws {@link DamagedLogException} if it
-   * is wrong: what was read must not be used before the end was reached.
+   * Opens the content. The checksum is verified at the end of the stream, so read all of it before
+   * using any. A mismatch throws {@link DamagedLogException}.
    */
   public InputStream open() throws IOException {
-    // Not a FileChannel: an interrupt of the reader would close it.
+    // An interrupt would close a FileChannel.
     InputStream in = new FileInputStream(path.toFile());
     in.skipNBytes(SnapshotFormat.HEADER_BYTES);
     return new Verifying(in);
   }
 
-  /**
-   * A part of the content, to send it in chunks: {@code length} bytes, or fewer at the end. Not
-   * verified (the receiver's whole snapshot is).
-   */
+  /** Reads a chunk of the content, which is shorter at the end, without verifying it. */
   public ByteBuffer read(long offset, int length) throws IOException {
     if (offset < 0 || offset > size || length < 0) {
       throw new IllegalArgumentException(

@@ -7,17 +7,13 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * Where a snapshot is written: a staged file that nobody sees before {@link #commit()} (a snapshot
- * of this node) or {@link DurableLog#installSnapshot} (one that was received). {@link #close()}
- * without either discards it. Any thread, not necessarily Raft's; appends go on meanwhile.
+ * Writes a snapshot to a staged file, on any thread, while appends continue. It takes effect on
+ * {@link #commit()} or {@link DurableLog#installSnapshot}. Closing it earlier discards it.
  */
 public final class SnapshotSink extends OutputStream {
   private static final int BUFFER_BYTES = 256 << 10;
 
-  /**
-   * Forced in parts: the disk would otherwise have all of a large snapshot to write when the log
-   * wants its next small force.
-   */
+  /** Fsyncs in parts, so that a large snapshot does not delay the log's next fsync. */
   private static final long FORCE_BYTES = 8L << 20;
 
   private final DurableLog log;
@@ -46,12 +42,10 @@ public final class SnapshotSink extends OutputStream {
     buffer.put(SnapshotFormat.header(index, term));
   }
 
-  /** The last entry that is part of the content. */
   public long index() {
     return index;
   }
 
-  /** The term of the entry at {@link #index()}. */
   public long term() {
     return term;
   }
@@ -61,7 +55,7 @@ public final class SnapshotSink extends OutputStream {
     write(new byte[] {(byte) b}, 0, 1);
   }
 
-  /** Throws {@link NoSpaceException} when the disk's reserve is reached: then close, try later. */
+  /** Throws {@link NoSpaceException} if the disk is too full. Close the sink and retry later. */
   @Override
   public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
     requireOpen();
@@ -76,18 +70,16 @@ public final class SnapshotSink extends OutputStream {
   }
 
   /**
-   * Makes this the newest snapshot: when it returns, it is on disk under its name. The one before
-   * is kept until {@link DurableLog#compact}. The content must be what this node's log says, so the
-   * index must be committed here and its term the log's.
+   * Durably makes this the newest snapshot. Its last entry must be committed in the local log. The
+   * previous snapshot remains until {@link DurableLog#compact}.
    */
   public void commit() {
     log.commitSnapshot(this);
   }
 
-  /** Discards the snapshot unless it was committed. */
   @Override
   public void close() {
-    // Waits for a write in progress; never calls the log while it holds this lock.
+    // Waits for a write in progress. Calling the log under this lock could deadlock.
     synchronized (this) {
       if (done) {
         return;
@@ -97,7 +89,7 @@ public final class SnapshotSink extends OutputStream {
     log.discard(this);
   }
 
-  /** Footer, force, name, force of the name. */
+  /** Writes the footer, fsyncs the file and renames it into place. */
   synchronized SnapshotFile finish() throws IOException {
     requireOpen();
     drain();

@@ -10,10 +10,7 @@ import java.util.Locale;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The snapshots of a directory. A file has its index in its name, so a crash never leaves a doubt
- * about what it contains. The newest is the one in force; older ones wait for {@link #deleteOld}.
- */
+/** The snapshot files of a log, named by their index. Only the newest intact one is used. */
 final class SnapshotStore {
   private static final String PREFIX = "snapshot-";
   private static final String SUFFIX = ".snap";
@@ -23,7 +20,7 @@ final class SnapshotStore {
   private final Directory directory;
   private volatile @Nullable SnapshotFile newest;
 
-  /** Damaged files that are newer than {@link #newest}, with what is wrong. */
+  /** The errors of damaged files that are newer than {@link #newest}. */
   private final List<DamagedLogException> damaged = new ArrayList<>();
 
   private final List<Path> damagedFiles = new ArrayList<>();
@@ -32,7 +29,7 @@ final class SnapshotStore {
     this.directory = directory;
   }
 
-  /** Verifies from the newest on until one is whole. Changes nothing on disk. */
+  /** Finds the newest intact snapshot, without changing any file. */
   static SnapshotStore open(Directory directory) throws IOException {
     SnapshotStore store = new SnapshotStore(directory);
     List<Path> files = directory.list(PREFIX, SUFFIX);
@@ -69,14 +66,12 @@ final class SnapshotStore {
     return damaged.isEmpty() ? null : damaged.get(0);
   }
 
-  /** The index of the newest file, be it damaged: the log must reach it to do without. */
+  /** Returns the index of the newest file, even if it is damaged. */
   long newestIndexInNames() {
     return damagedFiles.isEmpty() ? newestIndex() : indexInName(damagedFiles.get(0));
   }
 
-  /**
-   * Damaged files are kept as evidence under another name, once it is known that we can do without.
-   */
+  /** Renames the damaged files for inspection. Call only if the log can replace them. */
   void setDamagedAside() throws IOException {
     for (int i = 0; i < damagedFiles.size(); i++) {
       Path file = damagedFiles.get(i);

@@ -9,10 +9,10 @@ import org.jgroups.protocols.raft.LogEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of {@link Log} that only the stock RAFT calls, in terms of the rest. Its snapshots are
- * arrays, and it says afterwards which entry they were made at: by {@link #truncate} for its own
- * and by {@link #reinitializeTo} for a received one. Until then a snapshot is kept in memory, so
- * that there is never one on disk whose index is a guess.
+ * Implements the {@link Log} methods that only the stock protocol calls.
+ *
+ * <p>That protocol passes a snapshot first and its index later, through {@link #truncate} or {@link
+ * #reinitializeTo}. The snapshot stays in memory until its index is known.
  */
 abstract class StockSnapshots extends OpenFiles {
   private byte @Nullable [] unplaced;
@@ -32,7 +32,6 @@ abstract class StockSnapshots extends OpenFiles {
 
   abstract @Nullable SnapshotFile newestSnapshot();
 
-  /** Kept in memory until {@link #truncate} or {@link #reinitializeTo} places it. */
   @Override
   public final synchronized void setSnapshot(ByteBuffer content) {
     byte[] copy = new byte[content.remaining()];
@@ -57,7 +56,7 @@ abstract class StockSnapshots extends OpenFiles {
     }
   }
 
-  /** Places the snapshot that was set at the commit index of that moment, and compacts. */
+  /** Stores the pending snapshot at the commit index it was taken at, and compacts the log. */
   @Override
   public final synchronized void truncate(long indexExclusive) {
     if (unplaced != null && unplacedIndex > firstAppended()) {
@@ -72,11 +71,7 @@ abstract class StockSnapshots extends OpenFiles {
     compact(indexExclusive - 1);
   }
 
-  /**
-   * Installs the snapshot that was set as one of this entry; the log goes on after it.
-   *
-   * @throws IllegalStateException no snapshot was set: the entries before would be lost
-   */
+  /** Installs the pending snapshot at this index. Fails without one, as entries would be lost. */
   @Override
   public final synchronized void reinitializeTo(long index, LogEntry entry) {
     if (unplaced == null) {

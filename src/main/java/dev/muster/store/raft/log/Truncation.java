@@ -7,9 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The note that entries from an index on are being deleted. It is on disk before the first of them
- * is touched and gone when the last is, so a start after a crash in between finishes the work:
- * deleted entries never come back. File: magic 8, version 4, index 8, crc 4.
+ * Marks a truncation in progress, so that a restart finishes it and deleted entries never reappear.
+ * The file has the magic (8 bytes), version (4), index (8) and CRC (4).
  */
 final class Truncation {
   static final int FORMAT_VERSION = 1;
@@ -32,7 +31,7 @@ final class Truncation {
     directory.delete(directory.file(NAME));
   }
 
-  /** The first index of a deletion that was not finished, or {@link #NONE}. */
+  /** Returns the first index of an unfinished truncation, or {@link #NONE}. */
   static long pending(Directory directory) throws IOException {
     Path file = directory.file(NAME);
     if (!Files.exists(file)) {

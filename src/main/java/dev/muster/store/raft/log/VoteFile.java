@@ -15,10 +15,10 @@ import org.jgroups.util.Util;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The term and the vote, on disk before the method returns. A vote belongs to a term: a new term
- * begins without one, and within a term it is given once and never changed or taken back, for a
- * node that votes twice in a term can elect two leaders. Any thread (elections have threads of
- * their own). Value in {@link Slots}: term 8 | address as JGroups writes it (with a mark for none).
+ * Durably stores the term and the vote. Thread-safe. A vote never changes within its term, because
+ * a second vote could elect a second leader.
+ *
+ * <p>The value in the {@link Slots} file is the term (8 bytes), then a nullable JGroups address.
  */
 final class VoteFile implements Closeable {
   private static final String NAME = "vote";
@@ -69,7 +69,7 @@ final class VoteFile implements Closeable {
     return vote;
   }
 
-  /** A higher term begins without a vote; the same one changes nothing; a lower one is refused. */
+  /** Stores a higher term without a vote, ignores the current term and rejects a lower one. */
   synchronized void term(long next) throws IOException {
     if (next < term) {
       throw new IllegalArgumentException(
@@ -81,7 +81,7 @@ final class VoteFile implements Closeable {
     }
   }
 
-  /** No vote at all changes nothing: a vote that was given stays given until the next term. */
+  /** Stores a vote in the current term. Null is ignored: a vote cannot be withdrawn. */
   synchronized void vote(@Nullable Address candidate) throws IOException {
     if (candidate == null || candidate.equals(vote)) {
       return;
@@ -94,7 +94,7 @@ final class VoteFile implements Closeable {
     store(term, candidate);
   }
 
-  /** Both at once: begins the term if it is new and votes in it. */
+  /** Atomically stores a term and a vote in it. */
   synchronized void termAndVote(long next, Address candidate) throws IOException {
     if (next > term) {
       store(next, Objects.requireNonNull(candidate));

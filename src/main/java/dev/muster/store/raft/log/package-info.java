@@ -1,7 +1,6 @@
 /**
- * The durable log under Raft: entries, term and vote, commit index and snapshots of one node in one
- * directory. It knows nothing of what the entries mean; it promises that what it has acknowledged
- * is there after any crash, and that it refuses to start rather than lie about it.
+ * The durable Raft log: entries, term, vote, commit index and snapshots. Acknowledged writes
+ * survive any crash, and a corrupt log fails to open.
  */
 @NullMarked
 package dev.muster.store.raft.log;

@@ -6,7 +6,7 @@ import org.jgroups.logging.Log;
 import org.jgroups.logging.LogFactory;
 import org.jgroups.logging.Slf4jLogImpl;
 
-/** JGroups logs to Slf4j and does not look for Log4j, which would be linked. */
+/** Makes JGroups log to SLF4J without probing for Log4j, which the image would have to link. */
 @TargetClass(LogFactory.class)
 final class LogFactorySubstitution {
   private LogFactorySubstitution() {}

@@ -7,7 +7,7 @@ import java.nio.channels.FileChannel;
 import org.jgroups.raft.util.pmem.PmemUtilWrapper;
 import org.jspecify.annotations.Nullable;
 
-/** Persistent memory, which jgroups-raft's own log can use, and Muster's does not. */
+/** Removes persistent memory support, which only jgroups-raft's own log uses. */
 @TargetClass(PmemUtilWrapper.class)
 final class PmemUtilWrapperSubstitution {
   private PmemUtilWrapperSubstitution() {}
@@ -15,6 +15,6 @@ final class PmemUtilWrapperSubstitution {
   @Substitute
   public static @Nullable FileChannel pmemChannelFor(
       File file, int length, boolean create, boolean readSharedMetadata) {
-    return null; // an ordinary file
+    return null; // The caller falls back on an ordinary file.
   }
 }

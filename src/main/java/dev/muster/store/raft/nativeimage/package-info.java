@@ -1,8 +1,4 @@
-/**
- * What a native image needs that reflection cannot tell it: parts of JGroups are replaced that link
- * libraries which Muster does not have. On a JVM nothing here is loaded. See {@code
- * docs/native.md}.
- */
+/** GraalVM substitutions for JGroups code that links absent libraries (docs/native.md). */
 @NullMarked
 package dev.muster.store.raft.nativeimage;
 

@@ -5,17 +5,13 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/**
- * What waits to be put into an entry, in order: nothing has happened to any of it. Guarded by the
- * lock of {@link Proposals}.
- */
+/** Queues the proposals that have not been sent yet. Guarded by the lock of {@link Proposals}. */
 final class Backlog {
-  /** Commands and barriers that may wait; more are refused at once. */
   static final int WAITING_MAX = 50_000;
 
   private final Deque<Pending> queue = new ArrayDeque<>();
 
-  /** False: too many wait already. */
+  /** Returns false if the queue is full. */
   boolean add(Pending pending) {
     if (queue.size() >= WAITING_MAX) {
       return false;
@@ -32,7 +28,7 @@ final class Backlog {
     return queue.size();
   }
 
-  /** Those who have waited longest, up to so many commands and the barriers between them. */
+  /** Returns the oldest proposals, with up to this many commands, without removing them. */
   List<Pending> first(int commandsMax) {
     List<Pending> first = new ArrayList<>(Math.min(queue.size(), commandsMax));
     int commands = 0;
@@ -48,12 +44,9 @@ final class Backlog {
     return first;
   }
 
-  /**
-   * Takes out the first {@code count} of those that {@link #first} has shown. False, and nothing is
-   * taken out, if some of them were given up meanwhile.
-   */
+  /** Removes a prefix of the result of {@link #first}, or returns false if any of it expired. */
   boolean take(List<Pending> shown, int count) {
-    // Whoever is given up has waited longest: if the first is still here, all are.
+    // The oldest proposal expires first, so if it is still queued, all are.
     if (queue.peekFirst() != shown.get(0)) {
       return false;
     }
@@ -63,7 +56,7 @@ final class Backlog {
     return true;
   }
 
-  /** Takes out those who have waited too long. */
+  /** Removes and returns the proposals that have timed out. */
   List<Pending> giveUp(long nowNanos, long timeoutNanos) {
     List<Pending> givenUp = new ArrayList<>();
     while (!queue.isEmpty() && queue.getFirst().waitsLonger(nowNanos, timeoutNanos)) {
@@ -72,7 +65,6 @@ final class Backlog {
     return givenUp;
   }
 
-  /** Takes out all. */
   List<Pending> clear() {
     List<Pending> all = List.copyOf(queue);
     queue.clear();

@@ -2,19 +2,19 @@ package dev.muster.store.raft.proposals;
 
 import java.util.List;
 
-/** An entry, and who waits for it. */
+/** An encoded entry and the proposals in it. */
 final class Batch {
 
-  /** An entry's place among those of its proposer; the state applies each once, in order. */
+  /** Identifies an entry among its proposer's, so that it is applied once and in order. */
   record Tag(long incarnation, long sequence) {}
 
   final Tag tag;
   final byte[] entry;
 
-  /** How many commands the entry holds; the other members wait for a barrier. */
+  /** The number of commands. The other proposals are barriers. */
   final int commands;
 
-  /** In the order in which they were submitted, which is that of the entry's commands. */
+  /** In submission order, which is also the order of the entry's commands. */
   final List<Pending> members;
 
   /** Guarded by the lock of {@link Proposals}. */

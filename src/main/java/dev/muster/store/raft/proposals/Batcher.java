@@ -9,10 +9,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes entries of what waits. The sender's alone, and without a lock: a large entry takes its time
- * to encode, and nobody who submits shall wait for that.
- */
+/** Encodes proposals into entries. Runs on the sender thread, outside the lock. */
 final class Batcher {
   private final String proposer;
   private final LongSupplier clockMillis;
@@ -24,15 +21,15 @@ final class Batcher {
   }
 
   /**
-   * What became of those who wait.
+   * The result of encoding.
    *
-   * @param taken the first so many of them were looked at
-   * @param batch the entry with all of those but the unwritable; absent if there are no others
-   * @param unwritable whose command cannot be encoded, and why
+   * @param taken how many proposals were consumed
+   * @param batch null if none of them could be encoded
+   * @param unwritable the proposals that could not be encoded
    */
   record Packed(int taken, @Nullable Batch batch, Map<Pending, RuntimeException> unwritable) {}
 
-  /** Makes an entry of as many as go into it. */
+  /** Encodes as many proposals as fit into one entry. */
   Packed pack(Batch.Tag tag, List<Pending> waiting) {
     List<Pending> members = new ArrayList<>(waiting.size());
     Map<Pending, RuntimeException> unwritable = new LinkedHashMap<>();

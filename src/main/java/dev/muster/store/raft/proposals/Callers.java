@@ -10,10 +10,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import org.jboss.logging.Logger;
 
-/**
- * Tells callers what became of their commands, on an executor: their continuations run neither on
- * Raft's thread nor under a lock. Any thread.
- */
+/** Completes proposals on an executor, never on the Raft thread or under a lock. */
 final class Callers {
   private static final Logger LOG = Logger.getLogger(Callers.class);
   private static final Applied BARRIER_PASSED =
@@ -27,12 +24,7 @@ final class Callers {
     this.listener = listener;
   }
 
-  /**
-   * The entry was applied.
-   *
-   * @param replies to each of its commands
-   * @param states right after each of them
-   */
+  /** Completes an applied batch with each command's reply and resulting state. */
   void answer(Batch batch, List<Reply> replies, List<State> states) {
     completions.execute(
         () -> {
@@ -43,7 +35,7 @@ final class Callers {
               pending.outcome.complete(BARRIER_PASSED);
             } else {
               Reply reply = replies.get(next);
-              if (!pending.outcome.isDone()) { // given up otherwise, and counted as that
+              if (!pending.outcome.isDone()) { // A timed-out command has already been counted.
                 listener.answered(pending.command, reply, now - pending.submittedNanos);
               }
               pending.outcome.complete(new Applied(reply, states.get(next++)));
@@ -52,7 +44,6 @@ final class Callers {
         });
   }
 
-  /** Nobody waits for these any longer. */
   void giveUp(List<Pending> pendings, UnavailableException.Outcome outcome, String message) {
     if (pendings.isEmpty()) {
       return;
@@ -66,12 +57,12 @@ final class Callers {
         });
   }
 
-  /** A bug: what passes {@link dev.muster.store.core.Limits#check} can be encoded. */
+  /** Reports a bug: every command that passes the limit checks should be encodable. */
   void failUnwritable(Map<Pending, RuntimeException> unwritable) {
     if (unwritable.isEmpty()) {
       return;
     }
-    unwritable.forEach( // without the command: what is in it is not for the log
+    unwritable.forEach( // The command is not logged, because it may contain secrets.
         (pending, why) -> LOG.error("Rejected a command that cannot be encoded", why));
     completions.execute(
         () ->

@@ -13,11 +13,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries that were handed over and that this node has not applied yet, in order, and whether
- * they are to be handed over again. Guarded by the lock of {@link Proposals}.
+ * Tracks the entries that were sent to the leader but not applied here yet, in order. Guarded by
+ * the lock of {@link Proposals}.
  */
 final class EntriesUnderWay {
-  /** An entry that this node has not applied after this long is handed to the leader again. */
   static final Duration RESEND_AFTER = Duration.ofSeconds(2);
 
   private final String proposer;
@@ -25,7 +24,6 @@ final class EntriesUnderWay {
   private Batch.Tag next;
   private boolean again;
 
-  /** Nothing is handed over again before this. */
   private long notBeforeNanos = System.nanoTime();
 
   EntriesUnderWay(String proposer, long incarnation) {
@@ -33,18 +31,15 @@ final class EntriesUnderWay {
     this.next = new Batch.Tag(incarnation, 1);
   }
 
-  // ---- to the leader
-
   boolean isFull() {
     return batches.size() >= Limits.ENTRIES_IN_FLIGHT_MAX;
   }
 
-  /** The tag of the next entry. */
   Batch.Tag next() {
     return next;
   }
 
-  /** An entry with the {@link #next} tag is about to be handed over for the first time. */
+  /** Adds the entry with the {@link #next} id, before it is first sent. */
   void add(Batch batch, long nowNanos) {
     if (batches.isEmpty()) {
       again = false;
@@ -54,7 +49,7 @@ final class EntriesUnderWay {
     batches.addLast(batch);
   }
 
-  /** All are to be handed over again, not before the given time. */
+  /** Schedules a resend of all entries, at the given time or later. */
   void sendAgain(long newNotBeforeNanos) {
     again = true;
     notBeforeNanos = newNotBeforeNanos;
@@ -64,32 +59,27 @@ final class EntriesUnderWay {
     return again && !batches.isEmpty();
   }
 
-  /** How long until that may be done; not above zero: now. */
   long pauseNanos(long nowNanos) {
     return notBeforeNanos - nowNanos;
   }
 
-  /** All, to be handed over again now. */
+  /** Returns all entries, and records that they are resent now. */
   List<Batch> sentAgain(long nowNanos) {
     again = false;
     batches.forEach(batch -> batch.handedOverNanos = nowNanos);
     return List.copyOf(batches);
   }
 
-  /** Whether one has been unanswered for so long that all are to be handed over again. */
   boolean isSilent(long nowNanos) {
     return batches.stream()
         .anyMatch(batch -> nowNanos - batch.handedOverNanos > RESEND_AFTER.toNanos());
   }
 
-  // ---- from the log
-
-  /** What a state remembers of this node. */
   @Nullable Proposer knownIn(State state) {
     return state.proposers().get(proposer);
   }
 
-  /** An entry of this run was applied; answers the batch that is settled by it. */
+  /** Removes and returns the batch that an applied entry completes, or returns null. */
   @Nullable Batch applied(Entry entry, Proposer.Verdict verdict) {
     if (verdict == Proposer.Verdict.OUT_OF_ORDER) {
       again = true;
@@ -104,8 +94,8 @@ final class EntriesUnderWay {
   }
 
   /**
-   * Whether the log takes no more entries of this run: the state knows a later one, or has
-   * forgotten this one and so can never take anything but its first entry.
+   * Returns whether the state rejects all further entries of this incarnation: it knows a later
+   * one, or has evicted this one and would accept only its first entry.
    */
   boolean isOver(Entry entry, Step step) {
     if (step.verdict() == Proposer.Verdict.STALE) {
@@ -124,7 +114,7 @@ final class EntriesUnderWay {
     return known != null && known.incarnation() >= next.incarnation();
   }
 
-  /** Takes out those that a state has applied. */
+  /** Removes and returns the batches that the state has already applied. */
   List<Batch> includedIn(Proposer known) {
     List<Batch> included = new ArrayList<>();
     while (known.incarnation() == next.incarnation()
@@ -135,7 +125,7 @@ final class EntriesUnderWay {
     return included;
   }
 
-  /** Goes on under an incarnation that the state takes for newer; answers who is lost by it. */
+  /** Switches to an incarnation above any in the state, and returns the abandoned proposals. */
   List<Pending> startAnew(State state) {
     Proposer known = knownIn(state);
     long newest =
@@ -144,13 +134,11 @@ final class EntriesUnderWay {
     return clear();
   }
 
-  // ---- giving up
-
-  /** Those who have waited too long and were not told so before. Their entries stay. */
+  /** Returns the proposals that have newly timed out. Their entries stay in flight. */
   List<Pending> giveUp(long nowNanos, long timeoutNanos) {
     List<Pending> givenUp = new ArrayList<>();
     for (Batch batch : batches) {
-      // The members were queued in order: the last has waited least.
+      // Proposals are in submission order, so the rest are younger.
       for (Pending pending : batch.members) {
         if (!pending.waitsLonger(nowNanos, timeoutNanos)) {
           break;
@@ -164,7 +152,6 @@ final class EntriesUnderWay {
     return givenUp;
   }
 
-  /** Takes out all. */
   List<Pending> clear() {
     List<Pending> all = new ArrayList<>();
     batches.forEach(batch -> all.addAll(batch.members));

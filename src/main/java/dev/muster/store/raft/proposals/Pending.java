@@ -5,13 +5,13 @@ import dev.muster.store.replicated.ReplicatedStore.Applied;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A caller who waits. Without a command: a barrier. */
+/** A command that waits for its result, or a barrier if the command is null. */
 final class Pending {
   final @Nullable Command command;
   final long submittedNanos;
   final CompletableFuture<Applied> outcome = new CompletableFuture<>();
 
-  /** Told already that the outcome is unknown. Guarded by the lock of {@link Proposals}. */
+  /** Whether the caller was already failed. Guarded by the lock of {@link Proposals}. */
   boolean givenUp;
 
   Pending(@Nullable Command command, long submittedNanos) {

@@ -25,33 +25,27 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees every command of this node through: gathers what waits into entries, hands them to whoever
- * leads, hands them over again when the leader changes or stays silent, and answers the callers
- * once this node has applied them. An entry may so reach the log more than once; the state applies
- * each (incarnation, sequence) once, in order, which is what makes handing over again safe.
+ * Batches this node's commands into entries, sends them to the leader and completes them once they
+ * are applied locally. Entries are resent after a leader change or a timeout. That is safe because
+ * the state applies each (incarnation, sequence) once and in order.
  *
- * <p>There is no timer in the way of a command: the sender takes all that waits as soon as fewer
- * than {@link Limits#ENTRIES_IN_FLIGHT_MAX} entries are under way. An idle system answers at once,
- * a busy one shares its fsyncs.
+ * <p>There is no batching timer. The sender thread takes all queued commands whenever fewer than
+ * {@link Limits#ENTRIES_IN_FLIGHT_MAX} entries are in flight.
  *
- * <p>One lock guards what waits and what is under way. Nothing that takes long happens under it:
- * entries are encoded and handed over by the sender's thread, and callers are told by an executor.
+ * <p>One lock guards the queue and the in-flight entries. Encoding, sending and callbacks run
+ * outside it.
  */
 public final class Proposals implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger(Proposals.class);
 
-  /** The pause after an attempt to hand over an entry failed: no leader, or its queue was full. */
+  /** The delay before a resend when there is no leader or its queue is full. */
   private static final Duration RETRY_AFTER = Duration.ofMillis(20);
 
-  /** The way to the leader. */
   public interface Outlet {
-    /** Whether somebody leads, as far as this node knows. Cheap. */
+    /** Returns whether this node knows a leader. Must not block. */
     boolean hasLeader();
 
-    /**
-     * Tries to get an entry into the leader's log. False: there is nobody to hand it to now;
-     * nothing was sent. May block.
-     */
+    /** Sends an entry to the leader, and may block. Returns false if nothing was sent. */
     boolean handOver(byte[] entry);
   }
 
@@ -66,7 +60,7 @@ public final class Proposals implements AutoCloseable {
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** There may be something to do for the sender, the only one who waits for it. */
+  /** Wakes the sender thread. */
   private final Condition work = lock.newCondition();
 
   private final Backlog backlog = new Backlog();
@@ -74,10 +68,11 @@ public final class Proposals implements AutoCloseable {
   private boolean closed;
 
   /**
+   * Creates an instance that sends nothing until {@link #start}.
+   *
    * @param incarnation higher than in any earlier run of this node
-   * @param completions runs the callers' continuations; never Raft's thread
-   * @param timeout after which a caller is told that the cluster is unavailable
-   * @param halt for a failure of the sender's thread, without which every command would hang
+   * @param timeout how long a command may wait before it fails as unavailable
+   * @param halt called if the sender thread fails, since every command would then hang
    */
   public Proposals(
       String proposer,
@@ -104,7 +99,7 @@ public final class Proposals implements AutoCloseable {
     sender.start();
   }
 
-  /** Queues a command; see {@link dev.muster.store.replicated.Ledger#propose}. */
+  /** Queues a command. The future completes once this node has applied it. */
   public CompletableFuture<Applied> submit(Command command) {
     Limits.check(command);
     return enqueue(new Pending(command, System.nanoTime()));
@@ -136,8 +131,6 @@ public final class Proposals implements AutoCloseable {
     return pending.outcome;
   }
 
-  // ---- the sender's thread
-
   private void sendLoop() {
     try {
       while (true) {
@@ -168,7 +161,7 @@ public final class Proposals implements AutoCloseable {
     }
   }
 
-  /** What is to be handed over next, in order; empty when closed. */
+  /** Waits for the next batches to send. Returns an empty list after closing. */
   private List<Batch> awaitWork() throws InterruptedException {
     while (true) {
       List<Pending> waiting;
@@ -192,8 +185,7 @@ public final class Proposals implements AutoCloseable {
           continue;
         }
         if (!outlet.hasLeader()) {
-          // Not made into an entry yet: if nobody leads in time, the callers are told that nothing
-          // happened.
+          // Commands that time out in the queue are known not to have been applied.
           work.awaitNanos(RETRY_AFTER.toNanos());
           continue;
         }
@@ -210,8 +202,8 @@ public final class Proposals implements AutoCloseable {
   }
 
   /**
-   * Takes those who wait out of the backlog, where they have stayed so that they could be given up.
-   * False if that, or a new incarnation, has come in between: nothing was sent, so look again.
+   * Moves encoded proposals from the queue to the in-flight entries. Returns false if one expired
+   * or the incarnation changed during encoding, in which case the caller encodes again.
    */
   private boolean begin(Batch.Tag tag, List<Pending> waiting, Batcher.Packed packed) {
     Batch batch = packed.batch();
@@ -233,9 +225,7 @@ public final class Proposals implements AutoCloseable {
     return true;
   }
 
-  // ---- what becomes of entries
-
-  /** This node has applied an entry. On Raft's thread, after the state was published. */
+  /** Completes an entry's proposals. Called on the Raft thread after the state is published. */
   public void applied(Entry entry, Step step) {
     if (!entry.proposer().equals(proposer)) {
       return;
@@ -263,10 +253,7 @@ public final class Proposals implements AutoCloseable {
         lost, UNKNOWN, "This node had to restart its proposer. The command may have been applied.");
   }
 
-  /**
-   * This node's state was replaced by a snapshot that may hold entries under way; the answers to
-   * them are in the state. On Raft's thread.
-   */
+  /** Completes the in-flight entries that a restored snapshot includes. On the Raft thread. */
   public void restored(State state) {
     Proposer known = underWay.knownIn(state);
     if (known == null) {
@@ -277,8 +264,8 @@ public final class Proposals implements AutoCloseable {
     lock.lock();
     try {
       included = underWay.includedIn(known);
-      // A later run of this node: its clock went back and its directory was emptied, or a second
-      // process runs under its name.
+      // The state knows a later incarnation: the clock went back and the directory was emptied, or
+      // a second process uses this node's name.
       if (known.incarnation() > underWay.next().incarnation()) {
         lost = underWay.startAnew(state);
       }
@@ -301,14 +288,12 @@ public final class Proposals implements AutoCloseable {
         lost, UNKNOWN, "This node had to restart its proposer. The command may have been applied.");
   }
 
-  // ---- time and trouble
-
-  /** There is a new leader: whatever is under way may be lost with the old one. */
+  /** Resends the in-flight entries, which the previous leader may have lost. */
   public void leaderChanged() {
     sendAgainAfter(Duration.ZERO);
   }
 
-  /** The one who was taken for the leader did not take an entry, and needs a moment. */
+  /** Resends the in-flight entries after a pause, because the presumed leader rejected one. */
   public void rejected() {
     sendAgainAfter(RETRY_AFTER);
   }
@@ -323,10 +308,7 @@ public final class Proposals implements AutoCloseable {
     }
   }
 
-  /**
-   * Gives up on what waits too long, and hands over again what stays unanswered; called a few times
-   * a second.
-   */
+  /** Fails timed-out proposals and resends overdue entries. Called several times a second. */
   public void tick() {
     long now = System.nanoTime();
     List<Pending> neverSent;
@@ -350,7 +332,7 @@ public final class Proposals implements AutoCloseable {
         sent, UNKNOWN, "A quorum did not confirm the command in time. It may still be applied.");
   }
 
-  /** Refuses what waits, gives up on what is under way, and ends the sender. */
+  /** Fails all queued and in-flight proposals, and stops the sender thread. */
   @Override
   public void close() {
     List<Pending> neverSent;

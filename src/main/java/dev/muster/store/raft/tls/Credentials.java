@@ -23,9 +23,8 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** A certificate with its key, and who is trusted: tried out, and never changed. */
+/** A member's certificate, key and trusted CAs, verified by a test handshake. Immutable. */
 final class Credentials {
-  /** There is no way to turn off that both sides show a certificate. */
   private static final String[] PROTOCOLS = {"TLSv1.3"};
 
   private final SSLContext context;
@@ -39,10 +38,9 @@ final class Credentials {
   }
 
   /**
-   * Takes what is in the files.
+   * Parses the contents of the certificate, key and CA files, in that order.
    *
-   * @param contents of the certificate's, the key's and the CA's
-   * @throws IllegalArgumentException saying which of them is wrong, and how
+   * @throws IllegalArgumentException naming the invalid file and the reason
    */
   static Credentials of(MemberFiles files, List<Buffer> contents) {
     String own = "muster.cluster.tls.certificate=" + files.certificate() + " with its key";
@@ -50,7 +48,7 @@ final class Credentials {
         new PemKeyCertOptions().setCertValue(contents.get(0)).setKeyValue(contents.get(1));
     Credentials credentials;
     try {
-      KeyStore store = pem.loadKeyStore(null); // what has been read needs no Vert.x
+      KeyStore store = pem.loadKeyStore(null); // In-memory values need no Vert.x instance.
       String alias = store.aliases().nextElement();
       credentials =
           new Credentials(
@@ -109,20 +107,19 @@ final class Credentials {
     return context;
   }
 
-  /** Whether it has less than a tenth of its time to go: whatever renews it would have done so. */
+  /** Returns whether less than a tenth of the validity period remains, so renewal is overdue. */
   boolean endsSoon(Instant now) {
     Instant end = certificate.getNotAfter().toInstant();
     Duration life = Duration.between(certificate.getNotBefore().toInstant(), end);
     return now.isAfter(end.minus(life.dividedBy(10)));
   }
 
-  /** For people. */
   @Override
   public String toString() {
     return certificate.getSubjectX500Principal() + ", valid until " + certificate.getNotAfter();
   }
 
-  /** TLS over a connection that is there. Nothing is sent yet. */
+  /** Layers TLS over a connected socket, without starting the handshake. */
   SSLSocket over(Socket connected, boolean client) throws IOException {
     SSLSocket socket =
         (SSLSocket)
@@ -143,7 +140,7 @@ final class Credentials {
     parameters.setProtocols(PROTOCOLS);
     parameters.setNeedClientAuth(true);
     if (name != null) {
-      // Members are known by one name, not by their addresses, and both sides look at it.
+      // Members share one DNS name, which both sides verify instead of the address.
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
     }
     return parameters;

@@ -4,12 +4,10 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * By what a member is known, and knows the others: PEM files.
+ * The PEM files with a member's certificate, key and trusted CAs.
  *
- * @param certificate its own, followed by those between it and the CA's
- * @param key the certificate's, without a password
- * @param ca the certificates of those who say who is a member
- * @param name a DNS name that the certificates of all members have; null if every certificate of
- *     the CA is a member's
+ * @param certificate the member's certificate, followed by any intermediates
+ * @param key the unencrypted private key
+ * @param name a DNS name that every member's certificate must have; null to accept any
  */
 public record MemberFiles(Path certificate, Path key, Path ca, @Nullable String name) {}

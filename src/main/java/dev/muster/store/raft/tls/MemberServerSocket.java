@@ -15,20 +15,20 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
+import org.jgroups.util.DefaultThreadFactory;
 
 /**
- * Accepts members. JGroups has one thread that accepts, and waits there for what a new connection
- * says; so it is given only those that have proved to be members, and a stranger who says nothing
- * keeps nobody out.
+ * Returns only connections that have completed the TLS handshake. JGroups accepts and reads each
+ * new connection on one thread, which a silent client could otherwise block.
  */
 final class MemberServerSocket extends ServerSocket {
-  /** For a handshake, which takes milliseconds, on a machine that has much else to do. */
+  /** Generous, because the machine may be overloaded. */
   private static final int HANDSHAKE_SECONDS_MAX = 5;
 
-  /** With a thread each. */
+  /** Each handshake uses a thread. */
   private static final int STRANGERS_MAX = 64;
 
-  /** Of those who wait to be accepted: members should find room among strangers. */
+  /** Large enough for members to connect during a flood of other connections. */
   private static final int BACKLOG = 1_024;
 
   private static final Logger LOG = Logger.getLogger(MemberServerSocket.class);
@@ -37,16 +37,11 @@ final class MemberServerSocket extends ServerSocket {
   private final Refusals refusals;
   private final BlockingQueue<Socket> members = new LinkedBlockingQueue<>();
 
-  /** Those who have not shown who they are, in the order in which they came. */
+  /** The connections that have not authenticated yet, oldest first. */
   private final Queue<MemberSocket> strangers = new ConcurrentLinkedQueue<>();
 
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "muster-handshake");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(new DefaultThreadFactory("muster-handshake", true));
 
   MemberServerSocket(RenewedCredentials credentials, Refusals refusals) throws IOException {
     this.credentials = credentials;
@@ -66,8 +61,7 @@ final class MemberServerSocket extends ServerSocket {
         implAccept(socket);
         greet(socket);
       } catch (IOException | RejectedExecutionException | OutOfMemoryError failed) {
-        // The last one also says that there is no thread to be had. To accept nobody any more would
-        // be worse than to go on.
+        // OutOfMemoryError means that no thread could be started. Keep accepting regardless.
         close(socket);
         if (!isClosed()) {
           LOG.warnf("A connection could not be accepted: %s", failed);
@@ -80,7 +74,7 @@ final class MemberServerSocket extends ServerSocket {
   private void greet(MemberSocket socket) {
     strangers.add(socket);
     if (strangers.size() > STRANGERS_MAX) {
-      // Members need a moment only: who has been here for the longest is none.
+      // Members authenticate quickly, so the oldest connection is unlikely to be one.
       MemberSocket first = strangers.poll();
       if (first != null) {
         close(first);
@@ -107,7 +101,7 @@ final class MemberServerSocket extends ServerSocket {
     }
   }
 
-  /** Too many open files or threads, perhaps. */
+  /** Backs off, in case the process is out of file descriptors or threads. */
   private static void pause() {
     try {
       Thread.sleep(100);

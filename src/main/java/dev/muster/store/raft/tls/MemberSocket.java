@@ -14,18 +14,17 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection between members: a plain one with TLS over it.
+ * A plain socket with TLS layered over it.
  *
- * <p>JGroups connects in the thread that has something to send, holding a lock that all need who
- * open or accept a connection. A frozen member takes connections still, its system does, but never
- * shakes hands: so here nothing waits for that but the threads which read and write this
- * connection.
+ * <p>JGroups connects while holding a lock that every other connection needs. A frozen member's
+ * kernel still accepts connections but never completes the handshake. The handshake is therefore
+ * deferred to the threads that read and write this connection.
  */
 final class MemberSocket extends Socket {
   private final RenewedCredentials credentials;
   private final Refusals refusals;
 
-  /** Null until there is a connection. */
+  /** Null until connected. */
   private @Nullable SSLSocket tls;
 
   MemberSocket(RenewedCredentials credentials, Refusals refusals) {
@@ -39,7 +38,7 @@ final class MemberSocket extends Socket {
     tls = credentials.current().over(this, true);
   }
 
-  /** Finds out whether who has connected is a member. Blocks until it has said so, or is gone. */
+  /** Authenticates an accepted connection. Blocks until the handshake ends. */
   void greet() throws IOException {
     SSLSocket server = credentials.current().over(this, false);
     try {
@@ -50,7 +49,7 @@ final class MemberSocket extends Socket {
     tls = server;
   }
 
-  /** JGroups takes this for the end of a connection, and is silent. */
+  /** Logs the failure and converts it to an exception that JGroups treats as a normal close. */
   private SocketException refused(SSLException why) {
     refusals.add(this, why);
     SocketException end = new SocketException(why.getMessage());
@@ -91,11 +90,9 @@ final class MemberSocket extends Socket {
     }
   }
 
-  /** One thread at a time. */
+  /** Not thread-safe. */
   private final class Output extends FilterOutputStream {
-    /**
-     * Who connects says its address first, while it holds the lock: that goes with what follows.
-     */
+    /** JGroups sends the client's address under its lock, so the first write is deferred. */
     private boolean first;
 
     private byte[] kept = {};
@@ -130,7 +127,7 @@ final class MemberSocket extends Socket {
 
     @Override
     public void flush() {
-      // What is written is sent.
+      // TLS writes are unbuffered, and the deferred write must not be flushed.
     }
   }
 }

@@ -5,13 +5,13 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import org.jgroups.util.DefaultSocketFactory;
 
-/** Gives JGroups sockets on which nobody is heard but members. */
+/** Creates JGroups sockets that require mutual TLS. */
 public final class MemberSockets extends DefaultSocketFactory {
   private final RenewedCredentials credentials;
   private final Refusals refusals = new Refusals();
 
   public MemberSockets(RenewedCredentials credentials) {
-    super(credentials.current().context()); // whatever else JGroups may open speaks TLS as well
+    super(credentials.current().context()); // Any other socket that JGroups opens uses TLS too.
     this.credentials = credentials;
   }
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import javax.net.ssl.SSLException;
 import org.jboss.logging.Logger;
 
-/** Tells of connections that were no members'. Who knocks again and again does not fill the log. */
+/** Logs failed TLS handshakes, at most once a minute. */
 final class Refusals {
   private static final Duration TELL_EVERY = Duration.ofMinutes(1);
   private static final Logger LOG = Logger.getLogger(Refusals.class);
@@ -14,7 +14,7 @@ final class Refusals {
   private long quietUntilNanos = System.nanoTime();
   private int untold;
 
-  /** One side refused the other. That somebody hung up needs no word. */
+  /** Logs a rejection by either side. Ignores a peer that merely disconnected. */
   synchronized void add(Socket socket, SSLException why) {
     if (why.getCause() instanceof IOException) {
       return;
@@ -31,7 +31,7 @@ final class Refusals {
     untold = 0;
   }
 
-  /** What is wrong with a certificate is told by the innermost exception, and by its name. */
+  /** Describes the root cause, whose type and message say what is wrong with a certificate. */
   static String reason(SSLException refused) {
     Throwable cause = refused;
     while (cause.getCause() != null) {

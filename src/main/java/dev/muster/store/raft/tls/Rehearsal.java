@@ -6,25 +6,20 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
 /**
- * A handshake in memory. A key of another certificate, a certificate of another CA, without the
- * right name, for servers only or past its end: all of it shows here before it shows between
- * members.
+ * Runs a TLS handshake in memory, to detect a mismatched key, an untrusted CA, a missing name, a
+ * server-only certificate or an expired one before other members reject it.
  */
 final class Rehearsal {
   private static final int ROUNDS_MAX = 10;
 
-  /** A flight may be several records, with long chains of certificates. */
+  /** With a long certificate chain, a flight has several records. */
   private static final int FLIGHT_BYTES_MAX = 1 << 18;
 
   private final ByteBuffer read = ByteBuffer.allocate(1 << 15);
 
   private Rehearsal() {}
 
-  /**
-   * Lets the two talk until both are content.
-   *
-   * @throws SSLException if one refuses the other, saying why
-   */
+  /** Completes the handshake, or throws the reason why one side rejects the other. */
   static void of(SSLEngine client, SSLEngine server) throws SSLException {
     Rehearsal rehearsal = new Rehearsal();
     ByteBuffer up = ByteBuffer.allocate(FLIGHT_BYTES_MAX);

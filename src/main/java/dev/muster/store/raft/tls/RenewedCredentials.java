@@ -10,8 +10,8 @@ import java.util.List;
 import org.jboss.logging.Logger;
 
 /**
- * What is in the files now, or was before they were spoilt. Certificates are renewed by writing
- * their files anew: connections that begin afterwards show and expect the new ones.
+ * Reloads the credentials when their files change, and keeps the last valid ones if the files are
+ * broken. Only new connections use the reloaded credentials.
  */
 public final class RenewedCredentials {
   private static final int FILE_BYTES_MAX = 1 << 20;
@@ -20,10 +20,10 @@ public final class RenewedCredentials {
   private final MemberFiles files;
   private volatile Credentials current;
 
-  /** What was decided on: taken, or found to be wrong and told so. */
+  /** The contents that were last loaded or rejected. */
   private List<Buffer> judged;
 
-  /** What was there at the last look. */
+  /** The contents at the previous check. */
   private List<Buffer> seen;
 
   private String complaint = "";
@@ -35,11 +35,7 @@ public final class RenewedCredentials {
     this.seen = contents;
   }
 
-  /**
-   * Reads the files for the first time.
-   *
-   * @throws IllegalArgumentException saying what is wrong with them
-   */
+  /** Loads the files. Throws IllegalArgumentException if they are invalid. */
   public static RenewedCredentials of(MemberFiles files) {
     try {
       RenewedCredentials credentials = new RenewedCredentials(files, read(files));
@@ -54,7 +50,7 @@ public final class RenewedCredentials {
     return current;
   }
 
-  /** Called every few seconds, by one thread. */
+  /** Checks the files for changes. Called every few seconds, by one thread. */
   public void look() {
     look(Instant.now());
   }
@@ -67,7 +63,7 @@ public final class RenewedCredentials {
       complain(told(unreadable));
       return;
     }
-    // One file may be written before the other: what differs is taken once it has stayed the same.
+    // The files are not replaced atomically, so wait until two checks see the same contents.
     boolean settled = contents.equals(seen);
     seen = contents;
     if (settled && !contents.equals(judged)) {
@@ -77,7 +73,7 @@ public final class RenewedCredentials {
       complain(
           files.certificate() + " has not been renewed; other members reject it once it expires");
     } else {
-      complaint = ""; // the next one is told, also if it is the same
+      complaint = ""; // Log the next error even if it repeats the last one.
     }
   }
 
@@ -91,7 +87,6 @@ public final class RenewedCredentials {
     }
   }
 
-  /** Once, not at every look. */
   private void complain(String what) {
     if (!what.equals(complaint)) {
       complaint = what;

@@ -1,7 +1,4 @@
-/**
- * What members say to each other, encrypted, and who may say it: TLS 1.3 with a certificate on both
- * sides. {@code docs/decisions/0014-tls-between-members.md} gives the reasons.
- */
+/** Mutual TLS 1.3 between members. See {@code docs/decisions/0014-tls-between-members.md}. */
 @NullMarked
 package dev.muster.store.raft.tls;
 

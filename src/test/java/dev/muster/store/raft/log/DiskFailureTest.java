@@ -107,14 +107,21 @@ class DiskFailureTest {
   @Test
   void forcesAreCounted() throws Exception {
     AtomicLong told = new AtomicLong();
-    LogOptions options = SMALL.withFsync(true).withFsyncListener(nanos -> told.incrementAndGet());
+    AtomicLong totalNanos = new AtomicLong();
+    LogOptions options =
+        SMALL
+            .withFsync(true)
+            .withFsyncListener(
+                nanos -> {
+                  told.incrementAndGet();
+                  totalNanos.addAndGet(nanos);
+                });
     try (DurableLog log = DurableLog.open(directory, options)) {
       log.currentTerm(1);
       long before = told.get();
       log.append(1, entries(1, 20, 10));
       assertEquals(before + 1, told.get(), "one force for a batch");
-      assertEquals(told.get(), log.fsyncs());
-      assertTrue(log.fsyncNanosTotal() >= log.fsyncNanosLast());
+      assertTrue(totalNanos.get() > 0);
     }
   }
 }
