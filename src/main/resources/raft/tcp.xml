@@ -1,6 +1,6 @@
 <!--
-  Several members at known addresses. docs/raft.md gives the reasons. No FD_SOCK2 and no CLIENT: both listen on all addresses, without TLS.
-  TLS is not set here: Stack gives the transport its sockets.
+  A cluster with known member addresses (docs/raft.md). FD_SOCK2 and CLIENT are omitted: both listen on all addresses without TLS.
+  RaftChannel enables TLS by setting the transport's socket factory.
 -->
 <config xmlns="urn:org:jgroups">
   <raft.GuardedTcp bind_addr="${muster.raft.address}" bind_port="${muster.raft.port}" port_range="0"
@@ -22,6 +22,6 @@
   <UFC max_credits="32M" min_threshold="0.4"/>
   <MFC max_credits="64M" min_threshold="0.4"/>
   <FRAG2 frag_size="60K"/>
-  <!-- Said here, or the machine's own name is looked up, which may not exist. -->
+  <!-- Without raft_id, the library looks up the local host name, which may not resolve. -->
   <raft.GuardedRaft raft_id="${muster.raft.id}"/>
 </config>

@@ -16,7 +16,7 @@ public final class Await {
     long deadline = System.nanoTime() + limit.toNanos();
     while (!condition.call()) {
       if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError("waited " + limit + " in vain until " + what);
+        throw new AssertionError("timed out after " + limit + " waiting until " + what);
       }
       Thread.sleep(2);
     }

@@ -70,7 +70,7 @@ class ChannelPeersTest {
         .orElse(null);
   }
 
-  /** A member of a cluster in memory. */
+  /** Connects a member to an in-process cluster. */
   private ChannelPeers connected(String name) throws Exception {
     JChannel channel =
         new JChannel(
@@ -131,7 +131,7 @@ class ChannelPeersTest {
     tasks.remove().run();
     assertEquals(message(own, (byte) 5, (byte) 6), received.remove());
     peers.sendToOthers(List.of(own), ChannelPeers.PROPOSE, new byte[1]);
-    assertNull(tasks.poll(), "it is none of the others");
+    assertNull(tasks.poll(), "the node skips itself");
   }
 
   @Test
@@ -145,7 +145,7 @@ class ChannelPeersTest {
 
     BlockingQueue<byte[]> heartbeats = new LinkedBlockingQueue<>();
     b.onMessage(Peers.Topic.HEARTBEATS, heartbeats::add);
-    assertFalse(a.toLeader(Peers.Topic.HEARTBEATS, new byte[] {8}), "nobody leads");
+    assertFalse(a.toLeader(Peers.Topic.HEARTBEATS, new byte[] {8}), "there is no leader");
     a.leader(new RaftListener.Leader("b", to));
     assertTrue(a.toLeader(Peers.Topic.HEARTBEATS, new byte[] {8}));
     assertArrayEquals(new byte[] {8}, heartbeats.poll(30, TimeUnit.SECONDS));
@@ -184,11 +184,10 @@ class ChannelPeersTest {
     assertEquals(message(somebody, (byte) 4), received.remove());
   }
 
-  // ---- questions
 
   private static final Duration LONG = Duration.ofSeconds(50);
 
-  /** Runs what depends on answers, until there is one. */
+  /** Runs the executor's tasks until the response arrives. */
   private byte[] answer(CompletableFuture<byte[]> answer) throws Exception {
     while (!answer.isDone()) {
       Runnable task = tasks.poll(10, TimeUnit.MILLISECONDS);
@@ -212,11 +211,11 @@ class ChannelPeersTest {
     return CompletableFuture.completedFuture(reversed);
   }
 
-  /** Until both know of each other. */
+  /** Waits until all nodes see each other. */
   private void inTouch(ChannelPeers... peers) throws Exception {
     for (ChannelPeers each : peers) {
       for (long end = System.nanoTime() + LONG.toNanos(); each.up().size() < peers.length; ) {
-        assertTrue(System.nanoTime() < end, "they are not in touch: " + each.up());
+        assertTrue(System.nanoTime() < end, "not all nodes are reachable: " + each.up());
         Thread.sleep(5);
       }
     }
@@ -234,7 +233,7 @@ class ChannelPeersTest {
     assertArrayEquals(
         new byte[] {3, 2, 1}, answer(a.ask("b", Peers.Topic.SUBSCRIBERS, question, LONG)));
     assertArrayEquals(
-        new byte[] {9}, answer(a.ask("a", Peers.Topic.SUBSCRIBERS, question, LONG)), "oneself");
+        new byte[] {9}, answer(a.ask("a", Peers.Topic.SUBSCRIBERS, question, LONG)), "a request to itself");
   }
 
   @Test
@@ -273,7 +272,7 @@ class ChannelPeersTest {
     assertEquals(Reason.NOT_THERE, refused(a.ask("c", Peers.Topic.SUBSCRIBERS, new byte[1], LONG)));
     CompletableFuture<byte[]> open = a.ask("b", Peers.Topic.SUBSCRIBERS, new byte[1], LONG);
     channels.get("b").close();
-    assertEquals(Reason.NOT_THERE, refused(open), "before its time is up");
+    assertEquals(Reason.NOT_THERE, refused(open), "before the timeout");
   }
 
   @Test
@@ -294,11 +293,11 @@ class ChannelPeersTest {
     assertEquals(Reason.BUSY, refused(a.ask("b", Peers.Topic.SUBSCRIBERS, new byte[1], LONG)));
     ChannelPeers c = connected("c");
     inTouch(a, b, c);
-    assertTrue(asked.await(LONG.toSeconds(), TimeUnit.SECONDS), "some are still on their way");
+    assertTrue(asked.await(LONG.toSeconds(), TimeUnit.SECONDS), "some requests are still in flight");
     assertEquals(
         Reason.BUSY,
         refused(c.ask("b", Peers.Topic.SUBSCRIBERS, new byte[1], LONG)),
-        "the one that is asked");
+        "the receiver's limit");
   }
 
   @Test

@@ -8,8 +8,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DisputeTest {
 
-  /** Each letter is what a member holds, the first one this node; a dot is one not heard. */
-  @ParameterizedTest(name = "{0}, number {1} leads: {2}, at last {3}")
+  /** Each letter is a member's hash, starting with this node's. A dot is a missing report. */
+  @ParameterizedTest(name = "{0}, number {1} leads: {2}, finally {3}")
   @CsvSource({
     "AA.,   1, RIGHT, RIGHT",
     "ABB,   1, WRONG, WRONG",

@@ -49,7 +49,7 @@ class DivergenceGuardTest {
     guard.reported(member, new Report(position, WRONG), nowNanos);
   }
 
-  /** Time enough for everybody who is there to be heard. */
+  /** Advances the clock past the report timeout. */
   private void afterAWhile() {
     nowNanos += DivergenceGuard.REPORTS_FOR.toNanos();
     guard.look(nowNanos);
@@ -78,7 +78,7 @@ class DivergenceGuardTest {
     apply(1, 10);
     differs("n2", 9);
     assertEquals(OptionalLong.of(9), guard.disputed());
-    differs("n3", 10); // from this node; nobody knows whether from n2 as well
+    differs("n3", 10); // This does not show whether n3 agrees with n2.
     assertEquals(List.of(), halts);
     differs("n3", 9);
     assertHalted(Halt.Reason.DIVERGED);
@@ -88,7 +88,7 @@ class DivergenceGuardTest {
   void whoeverIsInTheMajorityGoesOnThoughTheLeaderDiffers() {
     apply(1, 10);
     differs("n2", 8);
-    agrees("n3", 5); // says nothing about 8
+    agrees("n3", 5); // This does not cover index 8.
     assertEquals(OptionalLong.of(8), guard.disputed());
     agrees("n3", 10);
     assertEquals(OptionalLong.empty(), guard.disputed());
@@ -113,7 +113,7 @@ class DivergenceGuardTest {
   void whoeverIsAloneWithTheLeaderAndDiffersHaltsButKeepsItsData() {
     apply(1, 10);
     differs("n2", 10);
-    assertEquals(List.of(), halts, "a third may still be heard");
+    assertEquals(List.of(), halts, "the third member may still report");
     afterAWhile();
     assertHalted(Halt.Reason.DISPUTED);
   }
@@ -124,7 +124,7 @@ class DivergenceGuardTest {
     apply(1, 10);
     differs("n2", 10);
     afterAWhile();
-    leader = null; // nobody knows
+    leader = null; // The leader is unknown.
     differs("n2", 10);
     afterAWhile();
     assertEquals(List.of(), halts);
@@ -135,16 +135,16 @@ class DivergenceGuardTest {
     apply(1, 10);
     differs("n2", 10);
     agrees("n3", 5);
-    nowNanos += 1; // so that its word is not too old when the dispute is
+    nowNanos += 1; // Keeps n3's report fresh when the dispute times out.
     agrees("n3", 5);
     nowNanos -= 1;
     afterAWhile();
     assertEquals(List.of(), halts);
-    assertEquals(OptionalLong.empty(), guard.disputed(), "another position is asked for");
+    assertEquals(OptionalLong.empty(), guard.disputed(), "the next report opens a new dispute");
     apply(11, 20);
     differs("n2", 15);
     assertEquals(OptionalLong.of(15), guard.disputed());
-    afterAWhile(); // n3 is gone
+    afterAWhile(); // n3 has stopped reporting.
     assertHalted(Halt.Reason.DISPUTED);
   }
 
@@ -164,7 +164,7 @@ class DivergenceGuardTest {
     apply(1, 10);
     differs("n2", 15);
     apply(11, 20);
-    // As a follower under load always sees the leader: ahead of itself.
+    // Under load, the leader's reports are always ahead of a follower.
     differs("n2", 25);
     assertEquals(OptionalLong.of(15), guard.disputed());
   }
@@ -173,7 +173,7 @@ class DivergenceGuardTest {
   void aReportThatWaitsIsNotPushedOutByLaterOnes() {
     apply(1, 10);
     differs("n2", 15);
-    differs("n2", 500); // far behind: the next ones never come within reach
+    differs("n2", 500); // A node that is far behind never reaches the latest report.
     apply(11, 20);
     differs("n2", 1_000);
     assertEquals(OptionalLong.of(15), guard.disputed());
@@ -202,7 +202,7 @@ class DivergenceGuardTest {
     for (int second = 0; second <= DivergenceGuard.REPORTS_FOR.toSeconds() + 1; second++) {
       for (String from : MEMBERS) {
         int number = MEMBERS.indexOf(from);
-        // They are never at the same position when they report.
+        // The nodes are never at the same index when they report.
         for (long position = 1; position <= 100L * second + number; position++) {
           guards.get(from).applied(position, number < different ? number - 10 : 7);
         }
@@ -230,7 +230,7 @@ class DivergenceGuardTest {
     }
   }
 
-  /** What {@link Checkpoints} does. */
+  /** Mirrors {@link Checkpoints}. */
   private void exchange(DivergenceGuard from, String sender, DivergenceGuard to, String receiver) {
     Report newest = from.newest();
     if (newest != null) {

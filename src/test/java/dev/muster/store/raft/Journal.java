@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A machine that remembers what was applied, in order, with the index. */
+/** A state machine that records each applied entry with its index. */
 public final class Journal implements ReplicatedMachine {
   public record Line(long index, String text) {}
 
@@ -16,7 +16,7 @@ public final class Journal implements ReplicatedMachine {
   private String poison;
   private long index;
 
-  /** Applying this text throws. */
+  /** Makes applying this text throw. */
   public void failOn(String text) {
     poison = text;
   }
@@ -71,7 +71,6 @@ public final class Journal implements ReplicatedMachine {
     return List.copyOf(lines);
   }
 
-  /** The newest lines, so many at most. */
   public synchronized List<Line> last(int count) {
     return List.copyOf(lines.subList(Math.max(0, lines.size() - count), lines.size()));
   }

@@ -17,11 +17,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jgroups.protocols.raft.Abstention;
 
-/** Members of clusters within this process, with real logs and sockets. */
+/** Starts clusters in this process, with real logs and loopback sockets. */
 public final class LoopbackMembers {
   private LoopbackMembers() {}
 
-  /** Three of them, by name: n1, n2 and n3. */
+  /** Returns the settings of the members n1, n2 and n3. */
   public static Map<String, RaftConfig> three(Path directory) {
     List<String> names = List.of("n1", "n2", "n3");
     List<Integer> ports = freePorts(names.size());
@@ -44,7 +44,7 @@ public final class LoopbackMembers {
     return configs;
   }
 
-  /** Starts all at once, each on its own thread, as none is ready before a majority is. */
+  /** Starts the members concurrently, because none is ready without a majority. */
   public static void start(Collection<RaftConfig> configs, Consumer<RaftConfig> start) {
     CompletableFuture.allOf(
             configs.stream()
@@ -56,7 +56,7 @@ public final class LoopbackMembers {
         .join();
   }
 
-  /** Starts a new cluster and waits for the end of its first start, which needs every member. */
+  /** Starts a new cluster and waits until every member votes. */
   public static void found(Collection<RaftConfig> configs, Consumer<RaftConfig> start)
       throws Exception {
     start(configs, start);
@@ -67,11 +67,11 @@ public final class LoopbackMembers {
                 .noneMatch(each -> Files.exists(each.directory().resolve(Abstention.MARKER))));
   }
 
-  /** Whoever leads, once somebody does. */
+  /** Waits for a leader and returns it. */
   static Stack leader(Collection<Stack> stacks) throws Exception {
     AtomicReference<Stack> leader = new AtomicReference<>();
     Await.until(
-        "one leads",
+        "a leader is elected",
         () -> {
           stacks.stream().filter(each -> each.status().leader()).findFirst().ifPresent(leader::set);
           return leader.get() != null;
@@ -79,10 +79,7 @@ public final class LoopbackMembers {
     return leader.get();
   }
 
-  /**
-   * Has the leader write texts that are not there yet, and the next one what got lost with it:
-   * members that are held up for a while elect another.
-   */
+  /** Replicates the texts to all members, and retries if a slow machine causes a leader change. */
   static void write(Collection<Stack> stacks, Collection<Journal> journals, List<String> texts)
       throws Exception {
     Callable<Boolean> written =
@@ -90,13 +87,13 @@ public final class LoopbackMembers {
     long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
     while (!written.call()) {
       if (System.nanoTime() > end) {
-        throw new AssertionError("no leader stays for long enough");
+        throw new AssertionError("no leader lasted long enough to commit the entries");
       }
       Stack leader = leader(stacks);
       long term = leader.status().term();
       texts.forEach(text -> leader.propose(text.getBytes(UTF_8), term));
       Await.until(
-          "all have applied it",
+          "all members have applied the entries",
           () -> written.call() || !leader.status().leader() || leader.status().term() != term);
     }
   }

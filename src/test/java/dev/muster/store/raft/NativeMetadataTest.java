@@ -29,9 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A native image has of reflection only what it is told: {@code reflect-config.json} must name all
- * that JGroups makes and sets by name for the stacks of this project, and all that Jackson writes.
- * With {@code -Dmuster.update=true} the file is written anew.
+ * Checks that {@code reflect-config.json} lists every class that JGroups or Jackson accesses by
+ * reflection in a native image. Run with {@code -Dmuster.update=true} to regenerate the file.
  */
 class NativeMetadataTest {
   private static final Path FILE =
@@ -64,10 +63,12 @@ class NativeMetadataTest {
     assertLinesMatch(
         expected.lines().toList(),
         Files.readAllLines(FILE),
-        "write it anew with -Dmuster.update=true");
+        "regenerate it with -Dmuster.update=true");
   }
 
-  /** The classes that travel by number: messages, headers, addresses; and the protocols. */
+  /**
+   * Adds the classes that JGroups identifies by number: messages, headers, addresses, protocols.
+   */
   private void numbered(String resource) throws IOException {
     int before = needed.size();
     try (InputStream in = Protocol.class.getResourceAsStream("/" + resource)) {
@@ -77,7 +78,7 @@ class NativeMetadataTest {
     assertFalse(needed.size() < before + 50, resource);
   }
 
-  /** What a stack is configured by: protocols and their components, setters, converters. */
+  /** Adds the stack's protocols with their components and property converters. */
   private void stack(RaftConfig config) throws Exception {
     try (Stack stack =
         Stack.open(
@@ -116,7 +117,7 @@ class NativeMetadataTest {
     }
   }
 
-  /** Our extensions of libraries, which these find by files. */
+  /** Adds the service providers. */
   private void services() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("src/main/resources/META-INF/services"))) {
       for (Path file : files.toList()) {

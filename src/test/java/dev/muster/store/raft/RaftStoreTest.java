@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The whole ledger, with real logs and real sockets, in one process. */
+/** Tests the whole store in one process, with real logs and sockets. */
 @Timeout(300)
 class RaftStoreTest {
   @TempDir java.nio.file.Path directory;
@@ -208,7 +208,7 @@ class RaftStoreTest {
     RaftStore follower =
         nodes.values().stream().filter(node -> !node.status().isLeader()).findFirst().orElseThrow();
     String name = follower.status().node();
-    // What a bug in apply would leave behind: a state that is not what the log says.
+    // Simulates a bug in apply by corrupting the state's hash.
     State right = follower.local();
     follower
         .liveState()
@@ -249,17 +249,17 @@ class RaftStoreTest {
           Peers.Topic.SUBSCRIBERS,
           question ->
               CompletableFuture.completedFuture(
-                  (peers.self() + " hears " + question.length).getBytes(UTF_8)));
+                  (peers.self() + " received" + question.length).getBytes(UTF_8)));
     }
     Peers asker = nodes.get("n1").peers();
-    await("in touch", () -> asker.up().equals(Set.of("n1", "n2", "n3")));
+    await("view with all nodes", () -> asker.up().equals(Set.of("n1", "n2", "n3")));
     byte[] large = new byte[Peers.QUESTION_BYTES_MAX];
     for (String node : asker.up()) {
       byte[] answer = get(asker.ask(node, Peers.Topic.SUBSCRIBERS, large, Duration.ofSeconds(30)));
-      assertEquals(node + " hears 65536", new String(answer, UTF_8));
+      assertEquals(node + " received65536", new String(answer, UTF_8));
     }
     nodes.remove("n3").close();
-    await("n3 is missed", () -> asker.up().equals(Set.of("n1", "n2")));
+    await("view without n3", () -> asker.up().equals(Set.of("n1", "n2")));
   }
 
   @Test
@@ -274,13 +274,13 @@ class RaftStoreTest {
             .map(node -> node.status().node())
             .toList();
     ClusterNodes asker = asking.get(followers.get(0));
-    await("answer of all", () -> asker.ask(false).join().byNode().keySet().equals(nodes.keySet()));
+    await("response from every node", () -> asker.ask(false).join().byNode().keySet().equals(nodes.keySet()));
 
     String stopped = followers.get(1);
     nodes.remove(stopped).close();
     AtomicReference<ClusterNodes.Found> last = new AtomicReference<>();
     await(
-        "answer of all the others",
+        "response from the remaining nodes",
         () -> {
           last.set(asker.ask(false).join());
           return last.get().silent().equals(Set.of(stopped)) && last.get().leader() != null;
@@ -303,7 +303,7 @@ class RaftStoreTest {
     return figures;
   }
 
-  /** Whether the command was done. */
+  /** Returns whether the command succeeded. */
   private static boolean submitQuietly(RaftStore node, Command command) {
     return node.submit(command).exceptionally(unavailable -> null).join() instanceof Reply.Done;
   }
@@ -324,7 +324,7 @@ class RaftStoreTest {
     RaftStore follower =
         nodes.values().stream().filter(node -> !node.status().isLeader()).findFirst().orElseThrow();
     await("write", () -> submitQuietly(follower, put("/k", "value")));
-    // At the top: Raft's own messages go below it.
+    // Raft's own messages are sent from below this protocol, and are not blocked.
     BlockingSends blocking = new BlockingSends();
     follower.stack().channel().getProtocolStack().insertProtocolAtTop(blocking);
     try {
@@ -337,7 +337,7 @@ class RaftStoreTest {
     }
   }
 
-  /** Whoever sends a message of the nodes' own waits. */
+  /** Blocks every non-Raft message until it is opened. */
   private static final class BlockingSends extends Protocol {
     final CountDownLatch checkpoint = new CountDownLatch(1);
     final CountDownLatch open = new CountDownLatch(1);

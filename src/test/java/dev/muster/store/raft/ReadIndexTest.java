@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The follower "b" reads. It takes "a" for the leader of term 5. */
+/** The follower "b" reads, and believes that "a" is the leader of term 5. */
 class ReadIndexTest {
   private static final Configuration THREE = Configuration.initial(List.of("a", "b", "c"), n -> "");
   private static final Standing LEADER = new Standing(5, THREE, false, true);

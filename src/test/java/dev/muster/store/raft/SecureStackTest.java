@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that speak TLS, among others who do not or have no right to. */
+/** Tests members that use mutual TLS, next to nodes without TLS or a trusted certificate. */
 @Tag("extended")
 class SecureStackTest {
   private static final TestAuthority CA = new TestAuthority("members");
@@ -62,12 +62,12 @@ class SecureStackTest {
     stacks.remove(absent).close();
     write(50);
     connect(open(absent));
-    Await.until("it has all", () -> journals.get(absent).texts().containsAll(written));
+    Await.until("the member has caught up", () -> journals.get(absent).texts().containsAll(written));
   }
 
   @Test
   void strangersStayAlone() throws Exception {
-    TestAuthority another = new TestAuthority("members"); // by name the same
+    TestAuthority another = new TestAuthority("members"); // Same name, different key.
     for (MemberFiles files :
         new MemberFiles[] {
           null, another.issue(directory.resolve("stranger"), Wish.MEMBER, another, CA)
@@ -92,12 +92,12 @@ class SecureStackTest {
       assertEquals(1, stranger.channel().getView().size());
       assertEquals(0, Stranger.answers(stranger));
       Await.until(
-          "the members are among themselves",
+          "the view contains only the members",
           () -> stacks.values().stream().allMatch(stack -> stack.channel().getView().size() == 3));
     }
   }
 
-  /** As a frozen process is: its system takes connections, and nothing comes of them. */
+  /** Simulates a frozen process, whose kernel accepts connections that are never served. */
   @Test
   void aMemberThatNeverShakesHandsStopsNobody() throws Exception {
     String absent = follower();
@@ -106,7 +106,7 @@ class SecureStackTest {
         new ServerSocket(configs.get(absent).port(), 50, InetAddress.getLoopbackAddress());
     others.add(frozen);
     frozen.setSoTimeout(60_000);
-    others.add(frozen.accept()); // somebody waits for it now
+    others.add(frozen.accept()); // A member is now waiting for the handshake.
     write(50);
   }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real stacks, as processes use them. */
+/** Tests the JGroups stacks that production uses. */
 @Tag("extended")
 class StackTest {
   @TempDir Path directory;
@@ -59,7 +59,7 @@ class StackTest {
     Journal journal = new Journal();
     Stack stack = open(config, journal);
     stack.connect();
-    Await.until("it leads", () -> stack.status().leader());
+    Await.until("the member leads", () -> stack.status().leader());
     assertTrue(propose(stack, "one"));
     assertTrue(propose(stack, "two"));
     Await.until("applied", () -> journal.size() == 2);
@@ -73,7 +73,7 @@ class StackTest {
     Journal again = new Journal();
     Stack restarted = open(config, again);
     restarted.connect();
-    Await.until("it leads", () -> restarted.status().leader());
+    Await.until("the member leads", () -> restarted.status().leader());
     Await.until("applied again", () -> again.size() == 3);
     assertEquals(List.of("one", "two", "three"), again.texts());
   }
@@ -101,7 +101,7 @@ class StackTest {
     Stack back = open(config(returning, ports, hosts), journal);
     back.connect();
     Journal another = journals.get((returning + 1) % 3);
-    Await.until("it has all again", () -> journal.lines().equals(another.lines()));
+    Await.until("the restarted member has caught up", () -> journal.lines().equals(another.lines()));
   }
 
   @Test
@@ -116,9 +116,9 @@ class StackTest {
       stacks.add(open(config(i, ports, hosts), journal));
     }
     stacks.parallelStream().forEach(StackTest::connect);
-    int tries = 1; // members that are held up for a while elect another leader for that alone
+    int tries = 1; // A slow machine can cause an unrelated election.
     while (!isFollowedWithoutAnElection(stacks, journals, "try " + tries)) {
-      assertTrue(++tries <= 3, "it has others elect another leader");
+      assertTrue(++tries <= 3, "the excluded member causes elections");
     }
   }
 
@@ -130,7 +130,7 @@ class StackTest {
     List<Stack> others = stacks.stream().filter(s -> s != apart).toList();
     long term = leader.status().term();
 
-    // As after a freeze: two have gone on without the third one, which does not know it.
+    // As after a pause: two members have excluded the third, which does not know it.
     List<Address> left = new ArrayList<>(leader.channel().getView().getMembers());
     left.remove(apart.channel().getAddress());
     View view = new View(left.get(0), leader.channel().getView().getViewId().getId() + 1, left);
@@ -140,7 +140,7 @@ class StackTest {
     }
     LoopbackMembers.write(stacks, journals, texts(text, 50));
     Await.until(
-        "it is in touch",
+        "the excluded member is reachable",
         () ->
             apart.status().term() != term
                 || (leader.status().inTouch().size() == 3 && apart.status().leaderId() != null));
@@ -162,10 +162,10 @@ class StackTest {
     stacks.parallelStream().forEach(StackTest::connect);
     Stack leader = LoopbackMembers.leader(stacks);
     Await.until("all vote", () -> stacks.stream().noneMatch(stack -> stack.status().abstaining()));
-    awaitOneView(stacks); // a leader is elected without views, which may merge later
+    awaitOneView(stacks); // Elections do not need views, which may merge later.
     int absent = stacks.get(2) == leader ? 1 : 2;
 
-    // Fault 10: stock connect() throws while the earlier life is in the view; ours tries again.
+    // The stock connect() throws while the previous process is in the view (fault 10).
     RaftConfig second =
         new RaftConfig(
             RaftConfig.CLUSTER,
@@ -184,7 +184,7 @@ class StackTest {
     stacks.get(absent).close();
     joining.join(60_000);
     assertFalse(joining.isAlive());
-    Await.until("it votes", () -> !back.status().abstaining());
+    Await.until("the member votes", () -> !back.status().abstaining());
     back.close();
 
     stacks.remove(absent);
@@ -193,16 +193,16 @@ class StackTest {
     for (int i = 0; i < 24; i++) {
       LoopbackMembers.write(stacks, journals, List.of(i + megabyte));
     }
-    for (Stack stack : stacks) { // whoever leads then
+    for (Stack stack : stacks) { // Any of them may be the leader later.
       stack.requestSnapshot().get();
     }
     Journal late = new Journal();
     Stack behind = open(config(absent, ports, hosts), late);
     behind.connect();
-    Await.until("by a snapshot", () -> behind.status().snapshotBytes() > 24 << 20);
+    Await.until("the snapshot is installed", () -> behind.status().snapshotBytes() > 24 << 20);
     journals.add(late);
     LoopbackMembers.write(stacks, journals, List.of("next"));
-    Await.until("it has the same", () -> late.lines().equals(journals.get(0).lines()));
+    Await.until("the entries are equal", () -> late.lines().equals(journals.get(0).lines()));
   }
 
   @Test
@@ -222,7 +222,7 @@ class StackTest {
             directory.resolve("another"),
             RaftConfig.SNAPSHOT_LOG_BYTES);
     Stack stranger = open(elsewhere, new Journal());
-    // In one cluster this is refused: two members cannot have one name.
+    // Within one cluster, the duplicate name would be rejected.
     stranger.channel().connect(elsewhere.cluster());
     assertEquals(1, stranger.channel().getView().size());
     assertEquals(1, here.channel().getView().size());

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Incarnations, evidence of a divergence, the watchdog. */
+/** Tests incarnations, the handling of diverged directories and the watchdog. */
 class StartAndStopTest {
   @TempDir Path parent;
   private final List<Halt.Reason> halts = new ArrayList<>();
@@ -51,7 +51,7 @@ class StartAndStopTest {
     Path aside = aside().get(0);
     assertEquals("kept", Files.readString(aside.resolve("log")));
     assertEquals("differs\n", Files.readString(aside.resolve(Evidence.NOTE)));
-    Evidence.moveAside(directory); // nothing there
+    Evidence.moveAside(directory); // The directory no longer exists.
   }
 
   @Test
@@ -61,7 +61,7 @@ class StartAndStopTest {
       Files.createDirectory(parent.resolve("raft.diverged-" + i));
     }
     Files.createDirectory(directory);
-    Evidence.moveAside(directory); // no note
+    Evidence.moveAside(directory); // Without a marker, nothing happens.
     Files.writeString(directory.resolve(Evidence.NOTE), "differs");
     assertThrows(IOException.class, () -> Evidence.moveAside(directory));
     assertTrue(Files.exists(directory.resolve(Evidence.NOTE)));

@@ -8,27 +8,27 @@ import java.util.List;
 import org.jgroups.protocols.MsgStats;
 import org.jspecify.annotations.Nullable;
 
-/** A process that has all a member has but the right to be one, and tries to join. */
+/** A process without valid credentials that tries to join a test cluster, and prints the result. */
 public final class Stranger {
-  /** What it prints if others take it for a member. */
+  /** Printed if the members let it into their view. */
   public static final String JOINED = "JOINED";
 
-  /** What it prints if somebody has answered, though nobody took it for a member. */
+  /** Printed if it received a message but did not join. */
   private static final String HEARD = "HEARD";
 
-  /** What it prints if nobody has answered a word. */
+  /** Printed if it received no message. */
   public static final String ALONE = "ALONE";
 
-  /** Members that find each other need about five seconds at most (MERGE3). */
+  /** Discovery takes at most about five seconds (MERGE3). */
   private static final Duration TRIES = Duration.ofSeconds(10);
 
   private Stranger() {}
 
   /**
-   * Tries it.
+   * Tries to join.
    *
-   * @param arguments its address, its data directory, the members as {@code host:port} with commas
-   *     between them; a certificate, its key and a CA if it has such
+   * @param arguments the bind address, the data directory, the members as comma-separated {@code
+   *     host:port}, and optionally a certificate, its key and a CA
    */
   public static void main(String... arguments) throws Exception {
     @Nullable MemberFiles tls =
@@ -62,10 +62,10 @@ public final class Stranger {
     }
     boolean joined = stack.channel().getView().size() > 1;
     System.out.println(joined ? JOINED : answers(stack) > 0 ? HEARD : ALONE);
-    Runtime.getRuntime().halt(0); // as rudely as strangers are
+    Runtime.getRuntime().halt(0); // Exit without leaving the cluster.
   }
 
-  /** How many messages have come from others: members answer each who asks for them. */
+  /** Returns the number of messages received. Members respond to every discovery request. */
   static long answers(Stack stack) {
     MsgStats stats = stack.channel().getProtocolStack().getTransport().getMessageStats();
     return stats.getNumMsgsReceived();

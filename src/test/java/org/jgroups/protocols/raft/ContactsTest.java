@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is in touch, whatever the views say; and what an election makes of it. */
+/** Tests how reachability is tracked independently of views, and how it affects elections. */
 class ContactsTest {
   private static final List<String> MEMBERS = List.of("a", "b", "c");
   private final Address a = Lab.address("a");
@@ -93,10 +93,10 @@ class ContactsTest {
     Lab lab = follower(5, b);
     assertFalse(wouldVote(lab, c));
     pass(lab, 900);
-    assertFalse(wouldVote(lab, c), "it may only be late");
+    assertFalse(wouldVote(lab, c), "the leader may only be slow");
     pass(lab, 200);
     assertTrue(wouldVote(lab, c), "silent for more than a second");
-    assertEquals(b, lab.raft.leader(), "to be asked changes nothing");
+    assertEquals(b, lab.raft.leader(), "a pre-vote request changes nothing");
     assertEquals(5, lab.raft.currentTerm());
   }
 
@@ -115,7 +115,7 @@ class ContactsTest {
     assertTrue(lab.raft.isLeader());
     signal(lab, c, Kind.PING, 1);
     pass(lab, 1_900);
-    assertTrue(lab.raft.isLeader(), "with c it is a majority");
+    assertTrue(lab.raft.isLeader(), "a and c are a majority");
     pass(lab, 200);
     assertNull(lab.raft.leader());
   }
@@ -126,9 +126,9 @@ class ContactsTest {
     lab.view(2, a, b);
     lab.sent.clear();
     pass(lab, 300);
-    assertFalse(isFed(lab, c), "it has left");
+    assertFalse(isFed(lab, c), "c has left the view");
     signal(lab, c, Kind.PING, 0);
-    assertTrue(isFed(lab, c), "it is there");
+    assertTrue(isFed(lab, c), "c is reachable again");
     assertEquals(Map.of("a", a, "b", b, "c", c), lab.guarded().status().inTouch());
   }
 
@@ -144,7 +144,7 @@ class ContactsTest {
     pass(lab, 400);
     lab.view(2, a, c);
     assertNull(lab.raft.leader());
-    assertFalse(lab.signals(c, Kind.PRE_VOTE_REQUEST).isEmpty(), "and is replaced");
+    assertFalse(lab.signals(c, Kind.PRE_VOTE_REQUEST).isEmpty(), "an election starts");
 
     heartbeat(lab, c, 6);
     assertEquals(c, lab.raft.leader());
@@ -172,7 +172,7 @@ class ContactsTest {
     pass(lab, 400);
     signal(lab, b, Kind.PRE_VOTE, 0);
     receive(lab, b, new RaftSignal(Kind.VOTE, 1).part(0, 1));
-    assertEquals(a, lab.raft.leader(), "both have space: the first");
+    assertEquals(a, lab.raft.leader(), "the first member wins a tie");
 
     Lab full = full("b", b);
     full.view(1, a, b, c);
@@ -196,13 +196,13 @@ class ContactsTest {
     Lab lab = leader();
     Address next = Lab.address("c");
     signal(lab, next, Kind.PING, 0);
-    assertEquals(c, lab.guarded().status().inTouch().get("c"), "the other one still speaks");
+    assertEquals(c, lab.guarded().status().inTouch().get("c"), "the old process is still active");
     pass(lab, 1_100);
     signal(lab, b, Kind.PING, 1);
     signal(lab, next, Kind.PING, 0);
     assertEquals(next, lab.guarded().status().inTouch().get("c"));
     signal(lab, c, Kind.PRE_VOTE, 7);
-    assertEquals(1, lab.raft.currentTerm(), "nothing that it says counts");
+    assertEquals(1, lab.raft.currentTerm(), "the replaced process is ignored");
     pass(lab, 1_100);
     signal(lab, c, Kind.PING, 1);
     assertEquals(next, lab.guarded().status().inTouch().get("c"));

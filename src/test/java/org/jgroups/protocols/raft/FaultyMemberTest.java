@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that lost their disks, or have one of another cluster, must cost the others nothing. */
+/** Checks that a member with a lost disk or another cluster's disk cannot harm the others. */
 class FaultyMemberTest {
   private static final List<String> MEMBERS = List.of("a", "b", "c");
   private static final short ID = RAFT.RAFT_ID;
@@ -106,9 +106,9 @@ class FaultyMemberTest {
 
     assertTrue(leader.guarded().propose("x".getBytes(UTF_8), 5));
     matched(leader, b, 2);
-    assertEquals(0, leader.raft.commitIndex(), "nothing that b says counts any more");
+    assertEquals(0, leader.raft.commitIndex(), "b's responses are ignored");
     matched(leader, c, 2);
-    assertEquals(2, leader.raft.commitIndex(), "the others go on");
+    assertEquals(2, leader.raft.commitIndex(), "the other members still commit");
   }
 
   @Test
@@ -120,7 +120,7 @@ class FaultyMemberTest {
     assertEquals(List.of(Halt.Reason.DIVERGED), stale.halts);
   }
 
-  /** So a leader asks how far a follower has come, also one that it has fed before. */
+  /** The leader relies on this to find a follower's match index. */
   @Test
   void anEmptyMessageIsAnsweredWhateverIsCommitted() throws Exception {
     Lab behind = member("b", b, Abstention.inMemory(false));
@@ -135,7 +135,7 @@ class FaultyMemberTest {
     assertEquals(2, answered(behind), "it lacks the third");
   }
 
-  /** Up to which entry, in the only answer since the last call. */
+  /** Returns the index in the only response since the last call. */
   private static long answered(Lab lab) {
     List<AppendEntriesResponse> answers = new ArrayList<>();
     for (Message message : lab.sent) {
@@ -178,7 +178,7 @@ class FaultyMemberTest {
     orient(empty, 0);
     append(empty, b, 1, 0, 0, 3, entry(1, "1"), entry(1, "2"));
     assertEquals(2, empty.raft.commitIndex());
-    assertTrue(empty.guarded().status().abstaining(), "3 may be committed by our former life");
+    assertTrue(empty.guarded().status().abstaining(), "the lost disk may have acknowledged entry 3");
     append(empty, b, 1, 2, 1, 4, entry(1, "3"));
     assertFalse(empty.guarded().status().abstaining());
   }
@@ -209,10 +209,7 @@ class FaultyMemberTest {
     assertEquals(1, empty.signals(c, Kind.VOTE).size());
   }
 
-  /**
-   * With its help c was elected in term 7 and has committed. Then it loses its disk, and b, which
-   * knows nothing of c, still leads term 6.
-   */
+  /** The member helped to elect c in term 7, then lost its disk. Meanwhile b still leads term 6. */
   @Test
   void anEmptyMemberTakesNothingBeforeItKnowsTheNewestTermOfItsFormerLife() throws Exception {
     Lab empty = member("a", a, Abstention.inMemory(true));
@@ -221,7 +218,7 @@ class FaultyMemberTest {
     empty.sent.clear();
     append(empty, b, 6, 0, 0, 1, entry(6, "1"));
     assertEquals(0, empty.raft.lastAppended());
-    assertEquals(List.of(), empty.sent, "an answer would make a majority");
+    assertEquals(List.of(), empty.sent, "a response would complete a majority");
     signal(empty, c, new RaftSignal(Kind.PING, 7));
     append(empty, b, 6, 0, 0, 1, entry(6, "1"));
     assertEquals(0, empty.raft.lastAppended());
@@ -239,7 +236,7 @@ class FaultyMemberTest {
     assertEquals(0, empty.raft.lastAppended());
     signal(empty, b, new RaftSignal(Kind.PING, 6));
     append(empty, b, 6, 0, 0, 1, entry(6, "1"));
-    assertEquals(1, empty.raft.lastAppended(), "nobody else can know more");
+    assertEquals(1, empty.raft.lastAppended(), "all other voters have reported");
   }
 
   private void orient(Lab empty, long term) {
@@ -283,7 +280,7 @@ class FaultyMemberTest {
     assertEquals(a, full.raft.leader());
   }
 
-  /** The member sounds others out, and this one would vote. */
+  /** Waits for the coordinator's pre-vote request and grants it. */
   private void wouldVote(Lab coordinator, Address voter, boolean abstains) {
     coordinator.sent.clear();
     for (int i = 0; i < 50 && !asked(coordinator, voter); i++) {

@@ -28,7 +28,7 @@ import org.jgroups.util.DefaultThreadFactory;
 import org.jgroups.util.ThreadFactory;
 import org.junit.jupiter.api.Test;
 
-/** One that does not answer holds nobody up. */
+/** Checks that an unreachable member does not delay messages to the others. */
 class GuardedTcpTest {
   private static final InetAddress HERE = InetAddress.getLoopbackAddress();
   private static final int LONG_MILLIS = 60_000;
@@ -84,7 +84,7 @@ class GuardedTcpTest {
         first = received.poll(200, TimeUnit.MILLISECONDS);
       }
       assertNotNull(first);
-      assertTrue(tries.get() > 1, "it was reached without a failure");
+      assertTrue(tries.get() > 1, "the simulated failure did not occur");
     }
   }
 
@@ -113,7 +113,7 @@ class GuardedTcpTest {
     return (IpAddress) channel.down(new Event(Event.GET_PHYSICAL_ADDRESS, channel.getAddress()));
   }
 
-  /** Answers as little as a machine that is away: its queue for connections is full. */
+  /** A server whose accept queue is full, so that connects hang as they do to a dead host. */
   private static final class Silent implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 1, HERE);
     private final List<Socket> queue = new ArrayList<>();

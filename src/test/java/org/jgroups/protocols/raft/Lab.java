@@ -24,8 +24,8 @@ import org.jgroups.util.ExtendedUUID;
 import org.jgroups.util.Util;
 
 /**
- * One RAFT, stock or guarded, without threads and without a network: messages go in by hand, and
- * what it sends is kept.
+ * Runs one stock or guarded RAFT instance without threads or a network. Tests inject its messages
+ * and inspect the ones it sends.
  */
 final class Lab extends Protocol implements AutoCloseable {
   private static final AtomicInteger LOGS = new AtomicInteger();
@@ -56,7 +56,7 @@ final class Lab extends Protocol implements AutoCloseable {
     return new ExtendedUUID(1, process).put(RAFT.raft_id_key, Util.stringToBytes(member));
   }
 
-  /** The stock class. Its log is in memory, and may hold entries already. */
+  /** Starts the stock protocol on an in-memory log with the given entries. */
   static Lab stock(Address address, String id, List<String> members, LogEntry... entries)
       throws Exception {
     RAFT raft = new RAFT();
@@ -156,13 +156,13 @@ final class Lab extends Protocol implements AutoCloseable {
     return null;
   }
 
-  /** What discovery has found, for members outside the view. */
+  /** Supplies the addresses that discovery has found. */
   @Override
   public Object down(Event event) {
     return event.getType() == Event.GET_LOGICAL_PHYSICAL_MAPPINGS ? discovered.get() : null;
   }
 
-  /** The signals of a kind that it has sent to somebody. */
+  /** Returns the signals of this type that were sent to the address. */
   List<RaftSignal> signals(Address to, RaftSignal.Kind kind) {
     return sent.stream()
         .filter(message -> to.equals(message.dest()))

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The faults of jgroups-raft 1.1.4, by their numbers in docs/raft.md: each shown with the stock
- * class, then absent from ours, by the same messages. (Fault 4 is the log's, fault 10 the stack's.)
+ * Reproduces the faults of jgroups-raft 1.1.4 (numbered as in docs/raft.md) on the stock protocol,
+ * and shows that the same messages do not cause them in GuardedRaft.
  */
 class RaftFaultsTest {
   private static final List<String> MEMBERS = List.of("a", "b", "c");
@@ -65,7 +65,7 @@ class RaftFaultsTest {
     return lab;
   }
 
-  /** Member b coordinates, and names us. */
+  /** Returns a member that the coordinator b has elected. */
   private Lab guardedLeader(LogEntry... entries) throws Exception {
     Lab lab = guarded(entries);
     long term = lab.raft.currentTerm() + 1;
@@ -106,7 +106,7 @@ class RaftFaultsTest {
     assertTrue(lab.guarded().propose(text.getBytes(UTF_8), lab.raft.currentTerm()));
   }
 
-  // ---- 1: reads that commit without a majority -----------------------------------------------
+  // Fault 1: reads that commit without a majority.
 
   @Test
   void stockCommitsAWriteByARead() throws Exception {
@@ -116,7 +116,7 @@ class RaftFaultsTest {
     leader.raft.process(
         List.of(
             new RAFT.DownRequest(new CompletableFuture<>(), new byte[1], 0, 1, false, null, true)));
-    assertEquals("write", leader.journal.texts().get(0), "although nobody else has it");
+    assertEquals("write", leader.journal.texts().get(0), "committed without a majority");
   }
 
   @Test
@@ -128,7 +128,7 @@ class RaftFaultsTest {
     assertEquals(0, leader.journal.size());
   }
 
-  // ---- 2: commits of what was never matched --------------------------------------------------
+  // Fault 2: commits of unmatched entries.
 
   @Test
   void stockAppliesATailThatTheNewLeaderNeverHad() throws Exception {
@@ -159,7 +159,7 @@ class RaftFaultsTest {
     assertEquals(3, follower.journal.size());
   }
 
-  // ---- 3: a crash between a snapshot and the truncation ---------------------------------------
+  // Fault 3: a crash between a snapshot and the truncation.
 
   @Test
   void stockAppliesTheLogAgainOntoItsSnapshot() throws Exception {
@@ -191,11 +191,11 @@ class RaftFaultsTest {
       journal.snapshot().writeTo(sink);
       sink.commit();
     }
-    log.close(); // never compacted
+    log.close(); // The log is not compacted.
     assertEquals(List.of("x", "y", "z"), guarded().journal.texts());
   }
 
-  // ---- 5: failures that nobody sees ----------------------------------------------------------
+  // Fault 5: swallowed failures.
 
   private static final byte[] POISON = "poison".getBytes(UTF_8);
 
@@ -219,7 +219,7 @@ class RaftFaultsTest {
     assertEquals(List.of(), follower.journal.texts(), "a halted member does nothing more");
   }
 
-  // ---- 6: old terms, no-op, stale snapshots, stale answers -------------------------------------
+  // Fault 6: entries of old terms, stale snapshots and stale responses.
 
   @Test
   void stockCommitsAnOldTermsEntryByCounting() throws Exception {
@@ -277,18 +277,18 @@ class RaftFaultsTest {
     Lab leader = guardedLeader(entry(1, "old"));
     long last = leader.raft.lastAppended();
     matched(leader, Lab.address("d"), last);
-    matched(leader, Lab.address("b"), last); // the same member, not this life of it
+    matched(leader, Lab.address("b"), last); // Another process of the same member.
     AppendResult result = new AppendResult(Result.OK, last);
     leader.receive(b, new EmptyMessage().putHeader(ID, new AppendEntriesResponse(1, result)));
     assertEquals(0, leader.raft.commitIndex());
     matched(leader, b, last);
-    matched(leader, b, 1); // late: changes nothing
+    matched(leader, b, 1); // A late response changes nothing.
     propose(leader, "next");
     matched(leader, c, last + 1);
     assertEquals(last + 1, leader.raft.commitIndex());
   }
 
-  // ---- 7: catching up ------------------------------------------------------------------------
+  // Fault 7: catching up.
 
   private static LogEntry[] megabytes(int count) {
     LogEntry[] entries = new LogEntry[count];
@@ -323,7 +323,7 @@ class RaftFaultsTest {
                     leader.raft.currentTerm(), new AppendResult(Result.FAIL_ENTRY_NOT_FOUND, 0))));
     matched(leader, b, 0);
     leader.sent.clear();
-    leader.raft.flushCommitTable(); // only ever called after an idle resend_interval
+    leader.raft.flushCommitTable(); // The library calls this only after an idle resend_interval.
     long largest = leader.sent.stream().mapToLong(RaftFaultsTest::bytes).max().orElse(0);
     assertEquals(20 << 20, largest);
   }
@@ -339,7 +339,7 @@ class RaftFaultsTest {
                 ID,
                 new AppendEntriesResponse(
                     leader.raft.currentTerm(), new AppendResult(Result.FAIL_ENTRY_NOT_FOUND, 0))));
-    assertEquals(0, bytesTo(leader, b), "first asks whether that is where it is");
+    assertEquals(0, bytesTo(leader, b), "the leader probes first");
     for (int index = 0; index <= 20; index += 2) {
       matched(leader, b, index);
     }
@@ -349,7 +349,7 @@ class RaftFaultsTest {
     }
   }
 
-  // ---- 8: one follower that hangs ------------------------------------------------------------
+  // Fault 8: a hung follower.
 
   @Test
   void stockSendsWithoutEndToAFollowerThatHangs() throws Exception {
@@ -358,7 +358,7 @@ class RaftFaultsTest {
       leader.raft.setAsync(new byte[1 << 20], 0, 1 << 20, null);
       matched(leader, c, i);
     }
-    assertTrue(bytesTo(leader, b) >= 32 << 20, "all of it waits for b in the stack");
+    assertTrue(bytesTo(leader, b) >= 32 << 20, "all entries are queued for b");
   }
 
   @Test
@@ -373,7 +373,7 @@ class RaftFaultsTest {
     assertEquals(32 << 20, bytesTo(leader, c));
   }
 
-  // ---- 9: what a leader change does to pending requests ---------------------------------------
+  // Fault 9: pending requests during a leader change.
 
   @Test
   void stockFailsARequestThatIsCommittedLater() throws Exception {
@@ -395,7 +395,7 @@ class RaftFaultsTest {
     assertFalse(leader.guarded().propose(POISON, term + 1), "it does not lead");
   }
 
-  // ---- elections -------------------------------------------------------------------------------
+  // Fault 15: elections.
 
   @Test
   void stockElectionCountsVotesOfEarlierRounds() {
@@ -404,7 +404,7 @@ class RaftFaultsTest {
     election.getVotes().reset(a, b, c);
     var late = new org.jgroups.protocols.raft.election.VoteResponse(1, 0, 0);
     election.up(
-        new EmptyMessage().setSrc(b).putHeader(election.getId(), late)); // whatever term is asked
+        new EmptyMessage().setSrc(b).putHeader(election.getId(), late)); // The vote counts regardless of its term.
     assertEquals(1, election.getVotes().numberOfValidResponses());
   }
 

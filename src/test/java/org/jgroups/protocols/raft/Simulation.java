@@ -25,16 +25,16 @@ import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.Message;
 
-/** A cluster of {@link Lab}s, a network that may lose, delay and cut, and what must hold. */
+/** Simulates a cluster on a lossy, partitioning network, and checks Raft's safety properties. */
 final class Simulation implements AutoCloseable {
-  /** More than one step applies, so that every applied line is compared. */
+  /** More entries than one step can apply, so that every applied entry is compared. */
   private static final int CHECKED = 50;
 
   private final Random random;
   private final Path directory;
   private final List<String> ids;
   private final Lab[] labs;
-  private final int[] group; // members of one group hear each other; -1: down
+  private final int[] group; // Each node's partition, or -1 if it is down.
   private final List<Message> inFlight = new ArrayList<>();
   private final List<Address> order = new ArrayList<>();
   private final Map<String, Configuration> stored = new HashMap<>();
@@ -43,7 +43,7 @@ final class Simulation implements AutoCloseable {
   private long viewId;
   private int proposals;
 
-  /** What must hold over the whole run. */
+  /** The history that the invariants are checked against. */
   private final Map<Long, Address> leaderOfTerm = new HashMap<>();
 
   private final TreeMap<Long, String> committed = new TreeMap<>();
@@ -76,7 +76,7 @@ final class Simulation implements AutoCloseable {
     DurableLog log = Lab.log(home.resolve("log"));
     Address address = Lab.address(ids.get(i), viewId);
     String id = ids.get(i);
-    // Disks are replaced with the founding settings, but removed nodes come back as joining ones.
+    // A member with a replaced disk keeps the founding settings. A removed one rejoins.
     boolean founds =
         configurations.values().stream().allMatch(each -> each.contains(id))
             && (founders.voters().size() > 1 || labs[i] == null);
@@ -112,8 +112,8 @@ final class Simulation implements AutoCloseable {
   }
 
   /**
-   * Each group gets its view, in the order in which its members came. Some members miss it until
-   * the next one, so that two may believe to coordinate the same members.
+   * Installs a view in each partition. Only the given percentage of members receives it, so that
+   * two can believe that they coordinate the same members.
    */
   private void views(int percent) {
     viewId++;
@@ -145,7 +145,7 @@ final class Simulation implements AutoCloseable {
     }
   }
 
-  /** Something happens, mostly nothing bad. */
+  /** Performs one random action, usually a message delivery. */
   void step() throws Exception {
     int dice = random.nextInt(2_000);
     if (dice < 200) {
@@ -160,7 +160,7 @@ final class Simulation implements AutoCloseable {
         group[i] = Math.min(group[i], 0);
       }
       if (random.nextBoolean()) {
-        views(); // otherwise they go on with views that contradict each other
+        views(); // Otherwise the members keep their conflicting views.
       }
     } else if (dice < 219) {
       int i = random.nextInt(labs.length);
@@ -189,7 +189,7 @@ final class Simulation implements AutoCloseable {
     collect();
   }
 
-  /** The network fails before anybody notices: the leader's log gets a tail that nobody has. */
+  /** Isolates the leader and gives it entries that no other member has. */
   void cutOffTheLeader() {
     for (int i = 0; i < labs.length; i++) {
       if (group[i] >= 0 && labs[i].raft.isLeader()) {
@@ -207,9 +207,8 @@ final class Simulation implements AutoCloseable {
   }
 
   /**
-   * A member comes back at the same moment in two views that do not know of each other, each with a
-   * coordinator of its own, and both begin a round in the same term. Sometimes it is restarted
-   * again between the first one's vote and the second one's.
+   * Restarts a member into two views whose coordinators start an election in the same term.
+   * Sometimes restarts it again between the two vote requests.
    */
   private void crossingCoordinators() throws Exception {
     int[] at = random.ints(0, labs.length).distinct().limit(labs.length).toArray();
@@ -257,7 +256,7 @@ final class Simulation implements AutoCloseable {
     views();
   }
 
-  /** A cluster begins with everybody there: see {@link Abstention}. */
+  /** Runs the first election, which needs all members ({@link Abstention}). */
   void bootstrap() {
     for (int i = 0; i < 5_000 && !everybodyApplied("first"); i++) {
       propose("first");
@@ -266,7 +265,7 @@ final class Simulation implements AutoCloseable {
     assertTrue(everybodyApplied("first"), this::toString);
   }
 
-  /** One disk is lost at a time: the next one only after the last has caught up. */
+  /** Erases a random member's disk, but only if no other member is still catching up. */
   private void wipe() throws Exception {
     int i = random.nextInt(labs.length);
     boolean healthy =
@@ -335,7 +334,7 @@ final class Simulation implements AutoCloseable {
     collect();
   }
 
-  /** Time goes by; one message arrives, is lost, or comes later. */
+  /** Advances the clock, then delivers, reorders or drops a few messages. */
   void deliver() {
     now += TimeUnit.MILLISECONDS.toNanos(random.nextInt(12));
     int ticking = random.nextInt(labs.length);
@@ -386,7 +385,7 @@ final class Simulation implements AutoCloseable {
         long last = committed.isEmpty() ? 0 : committed.lastKey();
         boolean newest =
             leaderOfTerm.keySet().stream().allMatch(term -> term <= lab.raft.currentTerm());
-        assertTrue(!newest || lab.raft.lastAppended() >= last, "a leader lacks what is committed");
+        assertTrue(!newest || lab.raft.lastAppended() >= last, "a leader lacks committed entries");
       }
       Configuration own = lab.guarded().configurations.committed();
       assertEquals(

@@ -15,10 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three or five members in one thread, on a clock and a network of the test's own, with lost and
- * late messages, partitions, coordinators of crossing views, crashes, snapshots and an emptied
- * directory. Every step is checked: one leader a term, no applied entry differs, nothing committed
- * is lost.
+ * Runs three or five members on one thread with message loss, partitions, competing elections,
+ * crashes, snapshots and lost disks. Every step checks that each term has one leader, that all
+ * members apply the same entries and that no committed entry is lost.
  */
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("muster.raft.seeds", 10);
@@ -56,7 +55,7 @@ class SimulationTest {
         int shared = Math.min(first.size(), run.journal(i).size());
         assertEquals(first.lines().subList(0, shared), run.journal(i).lines().subList(0, shared));
       }
-      assertTrue(run.applied() > 5, "a run in which little happens shows little: " + run);
+      assertTrue(run.applied() > 5, "too few entries were committed for a useful run: " + run);
     }
   }
 
@@ -110,7 +109,7 @@ class SimulationTest {
                 }
               });
       assertTrue(
-          violation.getMessage().contains("a leader lacks what is committed"), violation::toString);
+          violation.getMessage().contains("a leader lacks committed entries"), violation::toString);
     }
   }
 

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A kill between any two steps: every step ends with a force, and at each force the directory is
- * copied. Each copy must open as the log before the operation or as the log after it.
+ * Simulates a crash after every fsync of an operation, by copying the directory at that point. Each
+ * copy must open as the log before or after the operation.
  */
 class CrashImagesTest {
   @TempDir Path temporary;
@@ -47,7 +47,7 @@ class CrashImagesTest {
     void on(DurableLog log) throws Exception;
   }
 
-  /** What the images of this operation open as, in the order they were made. */
+  /** Runs the operation, and returns the distinct states that its crash images recover to. */
   private Set<String> outcomes(DurableLog log, Operation operation) throws Exception {
     String before = describe(log);
     images.clear();
@@ -68,13 +68,13 @@ class CrashImagesTest {
         assertTrue(again.lastAppended() > again.firstAppended());
       }
     }
-    assertTrue(images.size() > 2, "no step was seen");
+    assertTrue(images.size() > 2, "the operation made no fsync");
     assertEquals(before, seen.iterator().next());
     assertTrue(seen.contains(describe(log)));
     return seen;
   }
 
-  /** All that matters, except a commit index that may come back lower. */
+  /** Describes the log, except for the commit index, which a crash may lower. */
   private static String describe(DurableLog log) {
     StringBuilder text = new StringBuilder();
     text.append("snapshot ").append(log.firstAppended());

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a crash may leave is repaired, what it cannot explain is refused: at every byte. Records
- * here fill 64 bytes (31 of payload), so that there is no padding, which no checksum covers.
+ * Checks that startup repairs a torn append and rejects any other damage. Records have 31 bytes of
+ * payload and 64 in total, so there is no padding, which no checksum covers.
  */
 @Tag("extended")
 class CrashTest {
@@ -35,7 +35,7 @@ class CrashTest {
   private Path origin;
   private Path copy;
 
-  /** Two segments; all but the last ten entries were appended, and so forced, before. */
+  /** Writes two segments. All entries but the last ten were fsynced by earlier appends. */
   @BeforeEach
   void write() throws Exception {
     origin = temporary.resolve("origin");
@@ -152,7 +152,7 @@ class CrashTest {
             message.contains("byte " + (RecordFormat.SEGMENT_HEADER_BYTES + record * RECORD)),
             message);
         assertTrue(message.contains("move the directory"), message);
-        assertArrayEquals(before, Files.readAllBytes(file), "nothing is changed by a refusal");
+        assertArrayEquals(before, Files.readAllBytes(file), "a rejected log is unchanged");
       }
     }
   }
@@ -217,7 +217,7 @@ class CrashTest {
     assertThrows(DamagedLogException.class, () -> DurableLog.open(copy, SMALL));
   }
 
-  /** Whole, with the right index, but from another history: only the chain shows it. */
+  /** The record is intact and has the right index, so only the checksum chain exposes it. */
   @Test
   void aRecordOfAnotherHistoryIsRefused() throws Exception {
     LogTesting.copy(origin, copy);

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk that is nearly full is refused cleanly; one that fails stops the node. */
+/** Checks that a nearly full disk rejects writes cleanly, and that a failing disk halts. */
 class DiskFailureTest {
   @TempDir Path directory;
 
@@ -39,9 +39,9 @@ class DiskFailureTest {
       assertThrows(NoSpaceException.class, () -> log.append(9 + 2, one(1, 1)));
       assertThrows(NoSpaceException.class, () -> log.beginSnapshot(5, 1));
       assertEquals(10, log.lastAppended());
-      assertEquals(1, log.currentTerm(), "the term of what was refused was not taken");
+      assertEquals(1, log.currentTerm(), "the rejected entry's term is not stored");
 
-      // Enough for what is preallocated, not enough for one more segment.
+      // There is space for the preallocated segment, but not for another one.
       free.set(101_000);
       assertTrue(log.isWritable());
       log.append(11, one(2, 1));
@@ -120,7 +120,7 @@ class DiskFailureTest {
       log.currentTerm(1);
       long before = told.get();
       log.append(1, entries(1, 20, 10));
-      assertEquals(before + 1, told.get(), "one force for a batch");
+      assertEquals(before + 1, told.get(), "one fsync per batch");
       assertTrue(totalNanos.get() > 0);
     }
   }

@@ -21,7 +21,7 @@ import org.jgroups.protocols.raft.LogEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Raft asks of its log, in one process and over a restart. */
+/** Tests the log operations that Raft uses, before and after a restart. */
 class DurableLogTest {
   @TempDir Path directory;
 

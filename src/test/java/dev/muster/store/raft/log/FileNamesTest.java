@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileNamesTest {
-  /** A node that is started in another locale, one with digits of its own, finds its files. */
+  /** A node must find its files when it restarts in a locale with non-ASCII digits. */
   @Test
   void theyAreTheSameInEveryLocale(@TempDir Path path) throws IOException {
     Directory directory = new Directory(path, false, nanos -> {});

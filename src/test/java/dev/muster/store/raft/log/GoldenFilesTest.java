@@ -19,9 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The files of version 1, byte for byte. They are for ever: a change of the format gets a new
- * version and files of its own, and these must still be read. To make files for a new version, run
- * with {@code -Dgolden.write=<directory>}.
+ * Pins the bytes of format version 1, which must always stay readable. A format change needs a new
+ * version with its own files, which {@code -Dgolden.write=<directory>} writes.
  */
 class GoldenFilesTest {
   private static final Map<String, String> GOLDEN =

@@ -15,7 +15,7 @@ import org.jgroups.protocols.raft.LogEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that appends is killed (SIGKILL); everything it had acknowledged is there. */
+/** Kills an appending process with SIGKILL, and checks that no acknowledged entry is lost. */
 class KillTest {
   private static final int ROUNDS = 3;
   private static final long ACKNOWLEDGED_MIN = 400;
@@ -56,7 +56,7 @@ class KillTest {
       while (acknowledged < until && (line = out.readLine()) != null) {
         acknowledged = Long.parseLong(line);
       }
-      // By its handle: Process.destroyForcibly would close what it had still said, and that counts.
+      // Process.destroyForcibly would close the pipe and drop the last acknowledgments.
       child.toHandle().destroyForcibly();
       while ((line = out.readLine()) != null && !line.isEmpty()) {
         acknowledged = Math.max(acknowledged, Long.parseLong(line));
@@ -64,11 +64,11 @@ class KillTest {
     } finally {
       child.destroyForcibly().waitFor();
     }
-    assertTrue(acknowledged >= until, "the child ended by itself at " + acknowledged);
+    assertTrue(acknowledged >= until, "the child exited early at " + acknowledged);
     return acknowledged;
   }
 
-  /** The child: appends for ever, says what is on disk, and makes a snapshot now and then. */
+  /** The child process. Appends forever, prints each durable index and takes snapshots. */
   static final class Appender {
     private Appender() {}
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Random operations beside a model in memory, compared and reopened after every one. */
+/** Applies random operations to the log and an in-memory model, and compares them after each. */
 class LogModelTest {
   private static final int STEPS = 120;
 

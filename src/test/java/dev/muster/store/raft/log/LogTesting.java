@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.protocols.raft.LogEntry;
 
-/** Small helpers of the log's tests. */
+/** Helpers for the log's tests. */
 final class LogTesting {
-  /** A disk that need not survive a power loss, small segments, a small window. */
+  /** Small segments and cache, without fsync. */
   static final LogOptions SMALL =
       LogOptions.defaults()
           .withSegmentBytes(4096)
@@ -26,7 +26,7 @@ final class LogTesting {
 
   private LogTesting() {}
 
-  /** Remembers instead of ending the process. */
+  /** Records halts instead of ending the process. */
   static final class Halts implements Halt {
     final List<Reason> reasons = new ArrayList<>();
 

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A snapshot is complete and verified, or it is not there. */
+/** Checks that only complete, verified snapshots are ever used. */
 class SnapshotTest {
   @TempDir Path directory;
 
@@ -104,7 +104,7 @@ class SnapshotTest {
     Files.write(directory.resolve("snapshot-00000000000000000009.snap.staged"), new byte[9]);
     try (DurableLog log = open()) {
       assertEquals(6, log.firstAppended());
-      assertEquals(1, files(directory, "snapshot-").size(), "what was staged is removed");
+      assertEquals(1, files(directory, "snapshot-").size(), "the staged file is removed");
     }
   }
 
@@ -162,7 +162,7 @@ class SnapshotTest {
       assertEquals(100, log.firstAppended());
       assertEquals(300, log.lastAppended());
       assertEquals(1, log.termAt(101));
-      assertFalse(Files.exists(newest), "it is set aside");
+      assertFalse(Files.exists(newest), "the damaged file is renamed");
       take(log, 200, content(1000));
       log.compact(200);
     }

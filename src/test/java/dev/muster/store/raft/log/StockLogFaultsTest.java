@@ -23,9 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Why there is a log of our own: what jgroups-raft 1.1.4's FileBasedLog accepts (DESIGN.md section
- * 3, faults 3 and 4), and what this one does instead. If a stock half fails after an upgrade, the
- * fault is fixed there.
+ * Shows faults 3 and 4 (docs/raft.md) in jgroups-raft 1.1.4's FileBasedLog, and their absence from
+ * DurableLog. If a check of the stock log fails after an upgrade, the library has been fixed.
  */
 class StockLogFaultsTest {
   private static final int STOCK_HEADER = 26;
@@ -82,11 +81,11 @@ class StockLogFaultsTest {
     tenCommittedEntriesInBoth();
     cut(stockEntries(), 10L * (STOCK_HEADER + PAYLOAD) - 5);
     try (FileBasedLog log = stock()) {
-      assertEquals(10, log.lastAppended(), "it counts");
-      assertNull(log.get(10), "but is not there");
+      assertEquals(10, log.lastAppended(), "the torn entry is counted");
+      assertNull(log.get(10), "the torn entry is unreadable");
     }
     cut(oursEntries(), 64 + 10 * 64 - 5);
-    assertThrows(DamagedLogException.class, this::ours, "it was committed");
+    assertThrows(DamagedLogException.class, this::ours, "the torn entry was committed");
   }
 
   @Test
@@ -115,7 +114,7 @@ class StockLogFaultsTest {
       log.currentTerm(1);
     }
     try (FileBasedLog log = stock()) {
-      assertEquals(1, log.currentTerm(), "it will vote in terms in which it voted before");
+      assertEquals(1, log.currentTerm(), "the member could vote twice in a term");
     }
     try (DurableLog log = ours()) {
       log.currentTerm(7);
@@ -149,7 +148,7 @@ class StockLogFaultsTest {
     }
   }
 
-  /** The crash comes between the snapshot and the truncation. */
+  /** Simulates a crash between the snapshot and the truncation. */
   @Test
   void theLogIsAppliedOntoTheSnapshotThatContainsIt() throws Exception {
     try (FileBasedLog log = stock()) {
@@ -158,9 +157,9 @@ class StockLogFaultsTest {
       log.setSnapshot(ByteBuffer.wrap(new byte[] {10}));
     }
     try (FileBasedLog log = stock()) {
-      assertNotNull(log.getSnapshot(), "everything up to 10");
+      assertNotNull(log.getSnapshot(), "the snapshot covers entries 1 to 10");
       long replayedFrom = Math.max(1, log.firstAppended() + 1);
-      assertEquals(1, replayedFrom, "and everything once more");
+      assertEquals(1, replayedFrom, "the same entries are replayed");
       assertEquals(10, log.commitIndex());
     }
     try (DurableLog log = ours()) {

@@ -24,7 +24,7 @@ import org.jgroups.stack.Protocol;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The unchanged RAFT of jgroups-raft runs on this log: by {@code log_class}, over restarts. */
+/** Runs jgroups-raft's unmodified protocol on DurableLog, across restarts. */
 class StockRaftTest {
   private static final long WAIT_MILLIS_MAX = 60_000;
 

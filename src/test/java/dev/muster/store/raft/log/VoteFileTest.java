@@ -13,7 +13,7 @@ import org.jgroups.util.ExtendedUUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node never votes twice in a term, whatever happens to it in between. */
+/** Checks that a node never votes twice in a term, even after a restart or file damage. */
 class VoteFileTest {
   private static final Address A = ExtendedUUID.randomUUID("a").put("raft-id", new byte[] {'a'});
   private static final Address B = ExtendedUUID.randomUUID("b").put("raft-id", new byte[] {'b'});
@@ -66,7 +66,7 @@ class VoteFileTest {
         byte[] damaged = whole.clone();
         damaged[slot * Slots.SLOT_BYTES + at] ^= 0x40;
         if (at >= 8 && at < 12) {
-          continue; // The version: a newer format is refused, see GoldenFilesTest.
+          continue; // The version field is covered by GoldenFilesTest.
         }
         Files.write(file, damaged);
         try (DurableLog log = open()) {

@@ -189,7 +189,7 @@ class ProposalsTest {
     }
     assertTrue(
         System.nanoTime() - begin >= TimeUnit.MILLISECONDS.toNanos(4 * 20),
-        "an entry was handed over again without a pause");
+        "an entry was resent without a pause");
     log.rejecting = false;
     assertInstanceOf(Reply.Done.class, reply.get(20, TimeUnit.SECONDS));
   }
@@ -216,18 +216,18 @@ class ProposalsTest {
     for (CompletableFuture<Reply> good : List.of(before, after)) {
       assertInstanceOf(Reply.Done.class, good.get(20, TimeUnit.SECONDS));
     }
-    assertEquals(1, log.entriesApplied(), "all wait together, so they are one entry");
+    assertEquals(1, log.entriesApplied(), "queued commands share one entry");
 
     CompletableFuture<Reply> alone = submit(unwritable());
     assertThrows(ExecutionException.class, () -> alone.get(20, TimeUnit.SECONDS));
     assertInstanceOf(Reply.Done.class, submit(create(3)).get(20, TimeUnit.SECONDS));
-    assertEquals(2, log.entriesApplied(), "one without an entry left no gap");
+    assertEquals(2, log.entriesApplied(), "the failed command left no sequence gap");
     assertEquals(3, log.state().tree().root().children().size());
     assertTrue(halts.isEmpty());
   }
 
-  /** Passes the limits; its guard is begun and then found to name no path. */
-  @SuppressWarnings("NullAway") // on purpose
+  /** Returns a command that passes the limit checks but fails midway through encoding. */
+  @SuppressWarnings("NullAway") // The null path is deliberate.
   private static Command unwritable() {
     return new Command.Transact(List.of(new Guard.Exists(null)), List.of());
   }
@@ -251,7 +251,7 @@ class ProposalsTest {
             1,
             log,
             () -> {
-              // The clock is read for the entry's head, when its commands have been encoded.
+              // The clock is read after the commands are encoded.
               while (!given.isDone()) {
                 proposals.tick();
               }
@@ -308,7 +308,7 @@ class ProposalsTest {
                 true)));
   }
 
-  /** A log that loses entries, takes them twice and late, as one does that changes its leader. */
+  /** A log that loses, duplicates and delays entries, as happens during leader changes. */
   private static final class FaultyLog implements Proposals.Outlet {
     final Deque<byte[]> delayed = new ArrayDeque<>();
     State state = State.EMPTY;
@@ -358,7 +358,7 @@ class ProposalsTest {
         return true;
       }
       if (chance == 2) {
-        delayed.add(entry); // an old copy that arrives later, out of order
+        delayed.add(entry); // A stale copy arrives later, out of order.
         duplicates++;
       }
       apply(entry, true);
@@ -372,7 +372,7 @@ class ProposalsTest {
       return true;
     }
 
-    /** What a leader change does: the proposer is told, on another thread. */
+    /** Notifies the proposer on another thread, as a real leader change does. */
     private void loseLeader() {
       var unused = CompletableFuture.runAsync(proposals::leaderChanged);
     }

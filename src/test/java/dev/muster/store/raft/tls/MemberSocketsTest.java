@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Used as JGroups does it. */
+/** Uses the sockets in the same way as JGroups. */
 @Timeout(value = 60, threadMode = ThreadMode.SEPARATE_THREAD)
 class MemberSocketsTest {
   private static final TestAuthority CA = new TestAuthority("members");
 
-  /** More than are heard out at once. */
+  /** More than the limit on concurrent handshakes. */
   private static final int STRANGERS = 100;
 
   @TempDir Path directory;
@@ -75,12 +75,14 @@ class MemberSocketsTest {
     }
   }
 
-  /** JGroups accepts one after the other, and waits two seconds for the first words of each. */
+  /**
+   * JGroups accepts connections one at a time, and waits two seconds for each one's first bytes.
+   */
   @Test
   void strangersAreNeverAcceptedAndKeepNobodyWaiting() throws Exception {
     try (ServerSocket server = server(credentials())) {
       for (int i = 0; i < STRANGERS; i++) {
-        connect(new Socket(), server); // says nothing
+        connect(new Socket(), server); // Sends nothing.
       }
       connect(new Socket(), server).write("no TLS at all".getBytes(UTF_8));
       MemberSockets others = sockets(new TestAuthority("members"), "stranger");
@@ -89,13 +91,13 @@ class MemberSocketsTest {
       try {
         stranger.write("a stranger".getBytes(UTF_8));
       } catch (IOException refused) {
-        // At once, or when it reads.
+        // The rejection arrives either on this write or on a later read.
       }
       assertAccepted(sockets(CA, "client"), server);
     }
   }
 
-  /** As members do, it tries again: a handshake can take too long where a machine stands still. */
+  /** Retries like a member, because a handshake can time out on a stalled machine. */
   private void assertAccepted(MemberSockets member, ServerSocket server) throws Exception {
     FutureTask<Socket> accepting = new FutureTask<>(server::accept);
     new Thread(accepting).start();
@@ -106,7 +108,7 @@ class MemberSocketsTest {
         out.write("a member".getBytes(UTF_8));
         accepting.get(10, TimeUnit.SECONDS);
       } catch (IOException | TimeoutException tooLate) {
-        // and again
+        // Retry.
       }
     }
     try (Socket accepted = accepting.get(0, TimeUnit.SECONDS)) {

@@ -29,7 +29,7 @@ class RenewedCredentialsTest {
 
   @TempDir Path directory;
 
-  /** As cert-manager writes them if it is not told otherwise: RSA in PKCS#1. */
+  /** By default, cert-manager writes RSA keys in PKCS#1. */
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC"})
   void keysOfBothKindsAreRead(String algorithm) {
@@ -42,7 +42,7 @@ class RenewedCredentialsTest {
   void whatTheOthersWouldRefuseIsRefusedAtTheStart() throws Exception {
     refused("of another CA", "unable to find valid", CA.issue(directory, Wish.MEMBER, ANOTHER));
     refused(
-        "past its end",
+        "expired",
         "NotAfter",
         CA.issue(directory, new Wish("any", DAY.negated(), "EC", List.of()), CA));
     refused(
@@ -86,7 +86,7 @@ class RenewedCredentialsTest {
     Path renewed = CA.issue(directory.resolve("renewed")).certificate();
     byte[] key = Files.readAllBytes(renewed.resolveSibling("tls.key"));
     Files.write(directory.resolve("tls.crt"), Files.readAllBytes(renewed));
-    credentials.look(); // the key is still the old one's
+    credentials.look(); // The key still belongs to the old certificate.
     Files.write(directory.resolve("tls.key"), key);
     credentials.look();
     assertSame(first, credentials.current());
@@ -99,7 +99,7 @@ class RenewedCredentialsTest {
     RenewedCredentials credentials = RenewedCredentials.of(CA.issue(directory));
     Credentials first = credentials.current();
     try (Listener log = new Listener()) {
-      Files.writeString(directory.resolve("tls.crt"), "spoilt");
+      Files.writeString(directory.resolve("tls.crt"), "corrupt");
       for (int i = 0; i < 5; i++) {
         credentials.look();
       }
@@ -146,7 +146,7 @@ class RenewedCredentialsTest {
         () -> what + ": " + refused.getMessage());
   }
 
-  /** Hears what is logged. */
+  /** Captures log messages. */
   private static final class Listener extends Handler implements AutoCloseable {
     private final Logger logger = Logger.getLogger(RenewedCredentials.class.getName());
     private final List<String> told = new ArrayList<>();

@@ -34,9 +34,9 @@ import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** A CA of a test's own, so that nothing in the repository can expire. */
+/** A CA generated for each test run, so that no checked-in certificate can expire. */
 public final class TestAuthority {
-  /** What members are called if they have a name. */
+  /** The DNS name in member certificates. */
   public static final String MEMBERS = "members.muster.test";
 
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -57,16 +57,15 @@ public final class TestAuthority {
     }
   }
 
-  /** What a certificate is like. */
+  /** The properties of a certificate to issue. */
   public record Wish(String dnsName, Duration life, String algorithm, List<KeyPurposeId> purposes) {
     public static final Wish MEMBER = new Wish(MEMBERS, Duration.ofDays(1), "EC", List.of());
   }
 
   /**
-   * Writes the files of a member, as cert-manager names them; those that are there are replaced one
-   * after the other.
+   * Writes a member's files under cert-manager's names, replacing existing ones one at a time.
    *
-   * @param trusted whose certificates are accepted
+   * @param trusted the CAs that the member trusts
    */
   public MemberFiles issue(Path directory, Wish wish, TestAuthority... trusted) {
     try {
@@ -101,12 +100,12 @@ public final class TestAuthority {
     }
   }
 
-  /** The files of an ordinary member, which accepts those of the same CA. */
+  /** Writes the files of a member that trusts this CA. */
   public MemberFiles issue(Path directory) {
     return issue(directory, Wish.MEMBER, this);
   }
 
-  /** What a program uses that trusts this CA, and has no certificate. */
+  /** Returns a client context that trusts this CA and has no certificate. */
   public SSLContext trusted() throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
