@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -48,7 +49,7 @@ final class ChannelPeers implements Peers, Receiver {
   /** The sender's heap capacity and supported features. */
   static final int CAPABILITIES = 7;
 
-  private final Map<Integer, Handler> handlers = new ConcurrentHashMap<>();
+  private final Map<Integer, BiConsumer<Address, byte[]>> handlers = new ConcurrentHashMap<>();
   private final Executor executor;
   private final String self;
   private final Function<Address, @Nullable String> names;
@@ -58,18 +59,7 @@ final class ChannelPeers implements Peers, Receiver {
   private volatile @Nullable JChannel channel;
   private volatile RaftListener.@Nullable Leader leader;
 
-  /** Handles a message on a JGroups thread, and must not block. */
-  @FunctionalInterface
-  interface Handler {
-    void handle(Address sender, byte[] content);
-  }
-
-  /**
-   * Creates an instance without a channel.
-   *
-   * @param executor handles responses, and messages that this node sends to itself
-   * @param names maps an address to its member name, or to null for a non-member
-   */
+  /** The executor handles responses, and messages that this node sends to itself. */
   ChannelPeers(Executor executor, String self, Function<Address, @Nullable String> names) {
     this.executor = executor;
     this.self = self;
@@ -93,7 +83,8 @@ final class ChannelPeers implements Peers, Receiver {
     leader = newLeader;
   }
 
-  void on(int kind, Handler handler) {
+  /** Sets the handler of a message type. It runs on a JGroups thread and must not block. */
+  void on(int kind, BiConsumer<Address, byte[]> handler) {
     handlers.put(kind, handler);
   }
 
@@ -202,14 +193,14 @@ final class ChannelPeers implements Peers, Receiver {
   }
 
   private void handle(Address sender, int kind, byte[] content) {
-    Handler handler = handlers.get(kind);
+    BiConsumer<Address, byte[]> handler = handlers.get(kind);
     if (handler == null) {
       // A newer version may send types that this one does not know.
       LOG.debugf("Ignored a message of unknown kind %d from %s", kind, sender);
       return;
     }
     try {
-      handler.handle(sender, content);
+      handler.accept(sender, content);
     } catch (RuntimeException malformed) {
       LOG.warnf("Ignored a malformed message of kind %d from %s: %s", kind, sender, malformed);
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects the members' state hashes at a log index where they differ. Not thread-safe.
  *
- * <p>Only a majority of all members proves a node wrong, whoever leads. With a weaker rule, three
+ * <p>Only a majority of all members can outvote a node, even the leader. With a weaker rule, three
  * nodes that all differ could all discard their data.
  */
 final class Dispute {

@@ -45,11 +45,9 @@ final class Evidence {
       long kept = beside.filter(path -> path.getFileName().toString().startsWith(prefix)).count();
       if (kept >= KEPT_MAX) {
         throw new IOException(
-            "This node's state has diverged again, and "
-                + kept
-                + " earlier copies remain next to "
-                + directory
-                + ". Report this as a bug, move the copies away and restart the node.");
+            ("This node's state has diverged again, and %s earlier copies remain next to %s."
+                    + " Report this as a bug, move the copies away and restart the node.")
+                .formatted(kept, directory));
       }
     }
   }

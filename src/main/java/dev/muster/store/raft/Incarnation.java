@@ -13,7 +13,7 @@ final class Incarnation {
 
   /**
    * Stores and returns a number above any earlier one in this directory. For an emptied directory
-   * the clock makes that very likely, and {@link Proposals} recovers if it does not.
+   * the clock makes that very likely, and the proposer recovers if it does not.
    */
   static long next(Path directory, long clockMillis) throws IOException {
     Path file = directory.resolve(FILE);

@@ -12,7 +12,7 @@ import java.util.List;
  * split the cluster.
  *
  * <p>A founding member's file holds only the names until the first change. Versions without
- * membership changes accept that form and refuse to start on the other.
+ * membership changes accept that form and fail to start on the other.
  */
 final class MembersFile {
   private static final String FILE = "members";

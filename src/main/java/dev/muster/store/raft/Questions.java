@@ -47,7 +47,7 @@ final class Questions {
   private final Outlet outlet;
   private final Executor executor;
   private final AtomicLong numbers = new AtomicLong();
-  private final Map<Long, Asked> asked = new ConcurrentHashMap<>();
+  private final Map<Long, Asked> pending = new ConcurrentHashMap<>();
   private final AtomicInteger asking = new AtomicInteger();
   private final AtomicInteger answering = new AtomicInteger();
   private final Map<Integer, Function<byte[], CompletableFuture<byte[]>>> handlers =
@@ -77,14 +77,14 @@ final class Questions {
     }
     long number = numbers.incrementAndGet();
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    asked.put(number, new Asked(to, node, answer));
+    pending.put(number, new Asked(to, node, answer));
     long millis = Math.max(1, Math.min(timeout.toMillis(), Peers.QUESTION_TIMEOUT_MAX.toMillis()));
     CompletableFuture<byte[]> ended =
         answer
             .orTimeout(millis, TimeUnit.MILLISECONDS)
             .handleAsync(
                 (content, failure) -> {
-                  asked.remove(number);
+                  pending.remove(number);
                   asking.decrementAndGet();
                   if (failure == null) {
                     return content;
@@ -103,7 +103,7 @@ final class Questions {
 
   /** Fails the pending requests to nodes that have left the view. */
   void present(Set<Address> members) {
-    asked
+    pending
         .values()
         .forEach(
             each -> {
@@ -117,7 +117,7 @@ final class Questions {
   void answered(Address sender, byte[] message) {
     ByteBuffer buffer = ByteBuffer.wrap(message);
     byte version = buffer.get();
-    Asked question = asked.get(buffer.getLong());
+    Asked question = pending.get(buffer.getLong());
     int status = buffer.get();
     if (question == null || !question.to.equals(sender)) {
       return; // The request has already failed.

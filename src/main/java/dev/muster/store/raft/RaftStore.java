@@ -99,7 +99,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
       Halt halt,
       long capacityBytes)
       throws Exception {
-    java.nio.file.Path directory = config.directory().toAbsolutePath();
+    var directory = config.directory().toAbsolutePath();
     Files.createDirectories(directory.getParent());
     // The lock is outside the directory, because the directory may be moved aside.
     DirectoryLock lock =

@@ -1,5 +1,6 @@
 package org.jgroups.protocols.raft;
 
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -63,11 +64,10 @@ final class Background {
 
   void close() {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS_MAX);
-    snapshots.shutdown();
-    transfers.shutdown();
-    events.shutdown();
+    List<ExecutorService> executors = List.of(snapshots, transfers, events);
+    executors.forEach(ExecutorService::shutdown);
     try {
-      for (ExecutorService executor : new ExecutorService[] {snapshots, transfers, events}) {
+      for (ExecutorService executor : executors) {
         if (!executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
           executor.shutdownNow();
         }

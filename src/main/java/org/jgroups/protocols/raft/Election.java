@@ -191,7 +191,7 @@ final class Election {
       raft.getLog().warn("%s: stepping down because a majority is not responding", raft.raftId());
       return true;
     }
-    boolean silent = now - raft.leaderHeardNanos() > SILENCE_NANOS;
+    boolean silent = now - raft.leaderHeardNanos > SILENCE_NANOS;
     if (silent) {
       raft.getLog().warn("%s: leader %s is not responding", raft.raftId(), leader);
     }
@@ -256,7 +256,7 @@ final class Election {
   void soundedOut(Address from) {
     boolean loyal =
         raft.isLeader()
-            || (raft.leader() != null && raft.nanoTime() - raft.leaderHeardNanos() < LOYALTY_NANOS);
+            || (raft.leader() != null && raft.nanoTime() - raft.leaderHeardNanos < LOYALTY_NANOS);
     if (!loyal && !staysOut()) {
       raft.send(from, null, ownVote(RaftSignal.Kind.PRE_VOTE));
     }

@@ -75,7 +75,7 @@ final class GuardedFollower extends RaftImpl {
     append(prevIndex, received, leader);
     // Committed entries match, because every leader has them (Leader Completeness).
     matched = Math.max(matched, Math.max(last, commit));
-    guarded.leaderCommitHeard(leaderCommit);
+    guarded.leaderCommit = Math.max(guarded.leaderCommit, leaderCommit);
     committed = Math.min(leaderCommit, matched);
     return new AppendResult(Result.OK, matched);
   }

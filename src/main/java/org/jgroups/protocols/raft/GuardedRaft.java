@@ -66,8 +66,10 @@ public class GuardedRaft extends SingleThreadedRaft {
   private volatile boolean accepting = true;
 
   private long ledTerm;
-  private long leaderHeardNanos;
-  private long leaderCommit;
+  long leaderHeardNanos;
+
+  /** The highest commit index received from this term's leader. */
+  long leaderCommit;
 
   public GuardedRaft() {
     setId(RAFT_ID); // JGroups assigns ids by exact class, and this class must use RAFT's.
@@ -367,19 +369,6 @@ public class GuardedRaft extends SingleThreadedRaft {
 
   Background background() {
     return Objects.requireNonNull(background);
-  }
-
-  long leaderHeardNanos() {
-    return leaderHeardNanos;
-  }
-
-  void leaderCommitHeard(long index) {
-    leaderCommit = Math.max(leaderCommit, index);
-  }
-
-  /** Returns the highest commit index received from this term's leader. */
-  long leaderCommit() {
-    return leaderCommit;
   }
 
   /** Returns whether this member has led the current term, which it may do only once. */

@@ -70,7 +70,7 @@ final class Reporter {
             commit,
             raft.last_appended,
             commit,
-            leading != null ? commit : Math.max(raft.leaderCommit(), commit),
+            leading != null ? commit : Math.max(raft.leaderCommit, commit),
             raft.configurations.latest(),
             raft.contacts.inTouch(),
             leading != null ? leading.matchIndexes() : Map.of(),

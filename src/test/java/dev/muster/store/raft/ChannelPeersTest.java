@@ -184,7 +184,6 @@ class ChannelPeersTest {
     assertEquals(message(somebody, (byte) 4), received.remove());
   }
 
-
   private static final Duration LONG = Duration.ofSeconds(50);
 
   /** Runs the executor's tasks until the response arrives. */
@@ -233,7 +232,9 @@ class ChannelPeersTest {
     assertArrayEquals(
         new byte[] {3, 2, 1}, answer(a.ask("b", Peers.Topic.SUBSCRIBERS, question, LONG)));
     assertArrayEquals(
-        new byte[] {9}, answer(a.ask("a", Peers.Topic.SUBSCRIBERS, question, LONG)), "a request to itself");
+        new byte[] {9},
+        answer(a.ask("a", Peers.Topic.SUBSCRIBERS, question, LONG)),
+        "a request to itself");
   }
 
   @Test
@@ -293,7 +294,8 @@ class ChannelPeersTest {
     assertEquals(Reason.BUSY, refused(a.ask("b", Peers.Topic.SUBSCRIBERS, new byte[1], LONG)));
     ChannelPeers c = connected("c");
     inTouch(a, b, c);
-    assertTrue(asked.await(LONG.toSeconds(), TimeUnit.SECONDS), "some requests are still in flight");
+    assertTrue(
+        asked.await(LONG.toSeconds(), TimeUnit.SECONDS), "some requests are still in flight");
     assertEquals(
         Reason.BUSY,
         refused(c.ask("b", Peers.Topic.SUBSCRIBERS, new byte[1], LONG)),

@@ -21,7 +21,7 @@ class DivergenceGuardTest {
   private final List<String> halts = new ArrayList<>();
   private String leader = "n2";
   private long nowNanos;
-  private final DivergenceGuard guard = guard("n1");
+  private final DivergenceGuard detector = guard("n1");
 
   private DivergenceGuard guard(String self) {
     return new DivergenceGuard(
@@ -33,7 +33,7 @@ class DivergenceGuardTest {
 
   private void apply(long from, long to) {
     for (long position = from; position <= to; position++) {
-      guard.applied(position, chain(position));
+      detector.applied(position, chain(position));
     }
   }
 
@@ -42,17 +42,17 @@ class DivergenceGuardTest {
   }
 
   private void agrees(String member, long position) {
-    guard.reported(member, new Report(position, chain(position)), nowNanos);
+    detector.reported(member, new Report(position, chain(position)), nowNanos);
   }
 
   private void differs(String member, long position) {
-    guard.reported(member, new Report(position, WRONG), nowNanos);
+    detector.reported(member, new Report(position, WRONG), nowNanos);
   }
 
   /** Advances the clock past the report timeout. */
   private void afterAWhile() {
     nowNanos += DivergenceGuard.REPORTS_FOR.toNanos();
-    guard.look(nowNanos);
+    detector.look(nowNanos);
   }
 
   private void assertHalted(Halt.Reason reason) {
@@ -62,13 +62,13 @@ class DivergenceGuardTest {
 
   @Test
   void nodesThatAgreeGoOn() {
-    assertNull(guard.newest());
+    assertNull(detector.newest());
     apply(1, 10);
-    assertEquals(new Report(10, chain(10)), guard.newest());
+    assertEquals(new Report(10, chain(10)), detector.newest());
     agrees("n2", 10);
     agrees("n3", 7);
     afterAWhile();
-    assertEquals(OptionalLong.empty(), guard.disputed());
+    assertEquals(OptionalLong.empty(), detector.disputed());
     assertEquals(List.of(), halts);
   }
 
@@ -77,7 +77,7 @@ class DivergenceGuardTest {
     leader = "n1";
     apply(1, 10);
     differs("n2", 9);
-    assertEquals(OptionalLong.of(9), guard.disputed());
+    assertEquals(OptionalLong.of(9), detector.disputed());
     differs("n3", 10); // This does not show whether n3 agrees with n2.
     assertEquals(List.of(), halts);
     differs("n3", 9);
@@ -89,9 +89,9 @@ class DivergenceGuardTest {
     apply(1, 10);
     differs("n2", 8);
     agrees("n3", 5); // This does not cover index 8.
-    assertEquals(OptionalLong.of(8), guard.disputed());
+    assertEquals(OptionalLong.of(8), detector.disputed());
     agrees("n3", 10);
-    assertEquals(OptionalLong.empty(), guard.disputed());
+    assertEquals(OptionalLong.empty(), detector.disputed());
     afterAWhile();
     assertEquals(List.of(), halts);
   }
@@ -102,7 +102,7 @@ class DivergenceGuardTest {
     leader = leading;
     apply(1, 10);
     differs("n2", 10);
-    guard.reported("n3", new Report(10, WRONG - 1), nowNanos);
+    detector.reported("n3", new Report(10, WRONG - 1), nowNanos);
     assertEquals(List.of(), halts);
     afterAWhile();
     assertHalted(Halt.Reason.DISPUTED);
@@ -140,10 +140,10 @@ class DivergenceGuardTest {
     nowNanos -= 1;
     afterAWhile();
     assertEquals(List.of(), halts);
-    assertEquals(OptionalLong.empty(), guard.disputed(), "the next report opens a new dispute");
+    assertEquals(OptionalLong.empty(), detector.disputed(), "the next report opens a new dispute");
     apply(11, 20);
     differs("n2", 15);
-    assertEquals(OptionalLong.of(15), guard.disputed());
+    assertEquals(OptionalLong.of(15), detector.disputed());
     afterAWhile(); // n3 has stopped reporting.
     assertHalted(Halt.Reason.DISPUTED);
   }
@@ -153,7 +153,7 @@ class DivergenceGuardTest {
     apply(1, 10);
     differs("n4", 10);
     differs("n1", 10);
-    assertEquals(OptionalLong.empty(), guard.disputed());
+    assertEquals(OptionalLong.empty(), detector.disputed());
     differs("n2", 10);
     differs("n4", 10);
     assertEquals(List.of(), halts);
@@ -166,7 +166,7 @@ class DivergenceGuardTest {
     apply(11, 20);
     // Under load, the leader's reports are always ahead of a follower.
     differs("n2", 25);
-    assertEquals(OptionalLong.of(15), guard.disputed());
+    assertEquals(OptionalLong.of(15), detector.disputed());
   }
 
   @Test
@@ -176,21 +176,21 @@ class DivergenceGuardTest {
     differs("n2", 500); // A node that is far behind never reaches the latest report.
     apply(11, 20);
     differs("n2", 1_000);
-    assertEquals(OptionalLong.of(15), guard.disputed());
+    assertEquals(OptionalLong.of(15), detector.disputed());
   }
 
   @Test
   void whatIsTooLongAgoOrWasReplacedIsNotCompared() {
     apply(1, 10 + DivergenceGuard.POSITIONS_KEPT);
     differs("n2", 10);
-    assertEquals(OptionalLong.empty(), guard.disputed());
+    assertEquals(OptionalLong.empty(), detector.disputed());
     differs("n2", 20);
-    guard.restored();
-    assertEquals(OptionalLong.empty(), guard.disputed());
-    assertNull(guard.newest());
+    detector.restored();
+    assertEquals(OptionalLong.empty(), detector.disputed());
+    assertNull(detector.newest());
     differs("n2", DivergenceGuard.POSITIONS_KEPT);
     differs("n2", 0);
-    assertEquals(OptionalLong.empty(), guard.disputed());
+    assertEquals(OptionalLong.empty(), detector.disputed());
     assertEquals(List.of(), halts);
   }
 

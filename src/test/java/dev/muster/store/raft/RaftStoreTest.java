@@ -274,7 +274,9 @@ class RaftStoreTest {
             .map(node -> node.status().node())
             .toList();
     ClusterNodes asker = asking.get(followers.get(0));
-    await("response from every node", () -> asker.ask(false).join().byNode().keySet().equals(nodes.keySet()));
+    await(
+        "response from every node",
+        () -> asker.ask(false).join().byNode().keySet().equals(nodes.keySet()));
 
     String stopped = followers.get(1);
     nodes.remove(stopped).close();

@@ -62,7 +62,8 @@ class SecureStackTest {
     stacks.remove(absent).close();
     write(50);
     connect(open(absent));
-    Await.until("the member has caught up", () -> journals.get(absent).texts().containsAll(written));
+    Await.until(
+        "the member has caught up", () -> journals.get(absent).texts().containsAll(written));
   }
 
   @Test

@@ -101,7 +101,8 @@ class StackTest {
     Stack back = open(config(returning, ports, hosts), journal);
     back.connect();
     Journal another = journals.get((returning + 1) % 3);
-    Await.until("the restarted member has caught up", () -> journal.lines().equals(another.lines()));
+    Await.until(
+        "the restarted member has caught up", () -> journal.lines().equals(another.lines()));
   }
 
   @Test

@@ -178,7 +178,8 @@ class FaultyMemberTest {
     orient(empty, 0);
     append(empty, b, 1, 0, 0, 3, entry(1, "1"), entry(1, "2"));
     assertEquals(2, empty.raft.commitIndex());
-    assertTrue(empty.guarded().status().abstaining(), "the lost disk may have acknowledged entry 3");
+    assertTrue(
+        empty.guarded().status().abstaining(), "the lost disk may have acknowledged entry 3");
     append(empty, b, 1, 2, 1, 4, entry(1, "3"));
     assertFalse(empty.guarded().status().abstaining());
   }

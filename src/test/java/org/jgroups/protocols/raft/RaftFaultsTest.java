@@ -404,7 +404,9 @@ class RaftFaultsTest {
     election.getVotes().reset(a, b, c);
     var late = new org.jgroups.protocols.raft.election.VoteResponse(1, 0, 0);
     election.up(
-        new EmptyMessage().setSrc(b).putHeader(election.getId(), late)); // The vote counts regardless of its term.
+        new EmptyMessage()
+            .setSrc(b)
+            .putHeader(election.getId(), late)); // The vote counts regardless of its term.
     assertEquals(1, election.getVotes().numberOfValidResponses());
   }
 

@@ -40,11 +40,9 @@ public final class DamagedLogException extends RuntimeException {
 
   static DamagedLogException newer(Path file, int version, int known) {
     return new DamagedLogException(
-        file
-            + " was written by a newer Muster: its format is version "
-            + version
-            + ", but this release supports up to version "
-            + known,
+        ("%s was written by a newer Muster: its format is version %s, but this release"
+                + " supports up to version %s")
+            .formatted(file, version, known),
         ". Run the newer release, or move the directory "
             + file.getParent()
             + " away and start with an empty one to sync from the other members.",

@@ -33,11 +33,9 @@ public final class DirectoryLock implements Closeable {
     if (tryLock(channel) == null) {
       channel.close();
       throw new IllegalStateException(
-          "The directory "
-              + directory
-              + " is in use: another process (or another log in this process) has locked "
-              + file
-              + ". Stop that process or use a different data directory.");
+          ("The directory %s is in use: another process (or another log in this process) has"
+                  + " locked %s. Stop that process or use a different data directory.")
+              .formatted(directory, file));
     }
     return new DirectoryLock(channel);
   }

@@ -3,6 +3,7 @@ package dev.muster.store.raft.log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jboss.logging.Logger;
 import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.protocols.raft.LogEntry;
@@ -47,8 +48,7 @@ record LogFiles(
     }
     SnapshotStore snapshots = SnapshotStore.open(directory);
     boolean begun = VoteFile.exists(directory);
-    if (!begun
-        && (snapshots.newestIndexInNames() > 0 || Segment.list(directory).iterator().hasNext())) {
+    if (!begun && (snapshots.newestIndexInNames() > 0 || !Segment.list(directory).isEmpty())) {
       throw DamagedLogException.in(
           directory.file("vote"), "the log exists, but the term and vote file is missing");
     }
@@ -133,17 +133,12 @@ record LogFiles(
 
   @Override
   public void close() {
-    close(segments);
-    close(vote);
-    close(commit);
-    close(lock);
-  }
-
-  private static void close(Closeable file) {
-    try {
-      file.close();
-    } catch (IOException e) {
-      LOG.warn("Failed to close a log file", e);
+    for (Closeable file : List.of(segments, vote, commit, lock)) {
+      try {
+        file.close();
+      } catch (IOException e) {
+        LOG.warn("Failed to close a log file", e);
+      }
     }
   }
 }

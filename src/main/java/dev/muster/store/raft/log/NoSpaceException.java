@@ -8,15 +8,8 @@ public final class NoSpaceException extends RuntimeException {
 
   NoSpaceException(Path directory, long freeBytes, long neededBytes, long reserveBytes) {
     super(
-        "The disk of "
-            + directory
-            + " has "
-            + freeBytes
-            + " bytes free; "
-            + neededBytes
-            + " bytes are needed and "
-            + reserveBytes
-            + " must stay in reserve. Nothing was written. Free some space: writes are accepted"
-            + " again without a restart.");
+        ("The disk of %s has %s bytes free; %s bytes are needed and %s must stay in reserve."
+                + " Nothing was written. Free some space: writes are accepted again without a restart.")
+            .formatted(directory, freeBytes, neededBytes, reserveBytes));
   }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import org.jgroups.protocols.raft.LogEntry;
 
@@ -38,7 +39,7 @@ final class Segment implements Closeable {
     return directory.file(PREFIX + String.format(Locale.ROOT, "%020d", firstIndex) + SUFFIX);
   }
 
-  static Iterable<Path> list(Directory directory) throws IOException {
+  static List<Path> list(Directory directory) throws IOException {
     return directory.list(PREFIX, SUFFIX);
   }
 

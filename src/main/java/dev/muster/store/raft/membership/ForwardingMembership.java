@@ -27,14 +27,12 @@ import org.jspecify.annotations.Nullable;
  * message} or {@code UNAVAILABLE outcome message}.
  */
 public final class ForwardingMembership implements ClusterMembership {
-
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration RETRY_FOR = Duration.ofSeconds(5);
   private static final long RETRY_PAUSE_MILLIS = 50;
 
   private final ReplicatedStore store;
   private final Peers peers;
-
   private final Function<MembershipChange, CompletableFuture<Void>> raft;
 
   /**
@@ -46,10 +44,8 @@ public final class ForwardingMembership implements ClusterMembership {
       ReplicatedStore store,
       Peers peers,
       Function<MembershipChange, CompletableFuture<Void>> raft) {
-
     this.store = store;
     this.peers = peers;
-
     this.raft = raft;
     peers.onQuestion(
         Peers.Topic.MEMBERSHIP,

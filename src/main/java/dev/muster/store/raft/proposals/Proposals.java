@@ -18,8 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -58,10 +57,7 @@ public final class Proposals implements AutoCloseable {
   private final Halt halt;
   private final Thread sender;
 
-  private final ReentrantLock lock = new ReentrantLock();
-
-  /** Wakes the sender thread. */
-  private final Condition work = lock.newCondition();
+  private final Object lock = new Object();
 
   private final Backlog backlog = new Backlog();
   private final EntriesUnderWay underWay;
@@ -112,18 +108,15 @@ public final class Proposals implements AutoCloseable {
 
   private CompletableFuture<Applied> enqueue(Pending pending) {
     @Nullable String refusal = null;
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (closed) {
         refusal = "This node is shutting down.";
       } else if (backlog.add(pending)) {
-        work.signal();
+        lock.notifyAll();
       } else {
         refusal =
             "This node is overloaded: " + Backlog.WAITING_MAX + " commands are already queued.";
       }
-    } finally {
-      lock.unlock();
     }
     if (refusal != null) {
       callers.giveUp(List.of(pending), NOT_DONE, refusal);
@@ -166,8 +159,7 @@ public final class Proposals implements AutoCloseable {
     while (true) {
       List<Pending> waiting;
       Batch.Tag tag;
-      lock.lock();
-      try {
+      synchronized (lock) {
         if (closed) {
           return List.of();
         }
@@ -177,22 +169,20 @@ public final class Proposals implements AutoCloseable {
           if (pauseNanos <= 0) {
             return underWay.sentAgain(now);
           }
-          work.awaitNanos(pauseNanos);
+          TimeUnit.NANOSECONDS.timedWait(lock, pauseNanos);
           continue;
         }
         if (backlog.isEmpty() || underWay.isFull()) {
-          work.await();
+          lock.wait();
           continue;
         }
         if (!outlet.hasLeader()) {
           // Commands that time out in the queue are known not to have been applied.
-          work.awaitNanos(RETRY_AFTER.toNanos());
+          TimeUnit.NANOSECONDS.timedWait(lock, RETRY_AFTER.toNanos());
           continue;
         }
         waiting = backlog.first(Limits.ENTRY_COMMANDS_MAX);
         tag = underWay.next();
-      } finally {
-        lock.unlock();
       }
       Batcher.Packed packed = batcher.pack(tag, waiting);
       if (begin(tag, waiting, packed) && packed.batch() != null) {
@@ -207,16 +197,13 @@ public final class Proposals implements AutoCloseable {
    */
   private boolean begin(Batch.Tag tag, List<Pending> waiting, Batcher.Packed packed) {
     Batch batch = packed.batch();
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (closed || !underWay.next().equals(tag) || !backlog.take(waiting, packed.taken())) {
         return false;
       }
       if (batch != null) {
         underWay.add(batch, System.nanoTime());
       }
-    } finally {
-      lock.unlock();
     }
     callers.failUnwritable(packed.unwritable());
     if (batch != null) {
@@ -232,8 +219,7 @@ public final class Proposals implements AutoCloseable {
     }
     Batch done = null;
     List<Pending> lost = List.of();
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (entry.incarnation() != underWay.next().incarnation()) {
         return;
       }
@@ -242,9 +228,7 @@ public final class Proposals implements AutoCloseable {
       } else {
         done = underWay.applied(entry, step.verdict());
       }
-      work.signal();
-    } finally {
-      lock.unlock();
+      lock.notifyAll();
     }
     if (done != null) {
       callers.answer(done, step.replies(), step.states());
@@ -261,17 +245,14 @@ public final class Proposals implements AutoCloseable {
     }
     List<Batch> included;
     List<Pending> lost = List.of();
-    lock.lock();
-    try {
+    synchronized (lock) {
       included = underWay.includedIn(known);
       // The state knows a later incarnation: the clock went back and the directory was emptied, or
       // a second process uses this node's name.
       if (known.incarnation() > underWay.next().incarnation()) {
         lost = underWay.startAnew(state);
       }
-      work.signal();
-    } finally {
-      lock.unlock();
+      lock.notifyAll();
     }
     for (Batch batch : included) {
       @Nullable List<Reply> replies = known.answersTo(batch.tag.sequence());
@@ -299,12 +280,9 @@ public final class Proposals implements AutoCloseable {
   }
 
   private void sendAgainAfter(Duration pause) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       underWay.sendAgain(System.nanoTime() + pause.toNanos());
-      work.signal();
-    } finally {
-      lock.unlock();
+      lock.notifyAll();
     }
   }
 
@@ -313,16 +291,13 @@ public final class Proposals implements AutoCloseable {
     long now = System.nanoTime();
     List<Pending> neverSent;
     List<Pending> sent;
-    lock.lock();
-    try {
+    synchronized (lock) {
       neverSent = backlog.giveUp(now, timeoutNanos);
       sent = underWay.giveUp(now, timeoutNanos);
       if (underWay.isSilent(now)) {
         underWay.sendAgain(now);
-        work.signal();
+        lock.notifyAll();
       }
-    } finally {
-      lock.unlock();
     }
     callers.giveUp(
         neverSent,
@@ -337,14 +312,11 @@ public final class Proposals implements AutoCloseable {
   public void close() {
     List<Pending> neverSent;
     List<Pending> sent;
-    lock.lock();
-    try {
+    synchronized (lock) {
       closed = true;
       neverSent = backlog.clear();
       sent = underWay.clear();
-      work.signalAll();
-    } finally {
-      lock.unlock();
+      lock.notifyAll();
     }
     sender.interrupt();
     callers.giveUp(neverSent, NOT_DONE, "This node is shutting down.");
