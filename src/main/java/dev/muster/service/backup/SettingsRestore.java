@@ -71,7 +71,7 @@ final class SettingsRestore {
   }
 
   private List<Schema> schemasIn(State state) {
-    return Schemas.page(state, namespace, "", Integer.MAX_VALUE).schemas();
+    return Schemas.page(state, namespace, "", Integer.MAX_VALUE).entries();
   }
 
   private void putSchema(Schema schema, @Nullable Schema now) {
