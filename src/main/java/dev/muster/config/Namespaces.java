@@ -79,29 +79,17 @@ public class Namespaces {
     return enabled ? attributes.plus(APP_NAMED_LAYERS, "true") : attributes.minus(APP_NAMED_LAYERS);
   }
 
-  /** A page of namespaces, sorted by name. */
-  public record Page(List<Map.Entry<String, Node>> namespaces, boolean more) {}
-
   /**
    * Returns up to {@code limit} namespaces whose names pass the filter.
    *
    * @param afterName {@code ""} for the first page
    */
-  public static Page page(State state, String afterName, int limit, Predicate<String> shown) {
-    Node all = state.tree().find(ALL);
-    List<Map.Entry<String, Node>> found = new ArrayList<>();
-    if (all != null) {
-      for (Map.Entry<String, Node> entry : all.children().tailMap(afterName, false).entrySet()) {
-        if (!shown.test(entry.getKey())) {
-          continue;
-        }
-        if (found.size() == limit) {
-          return new Page(found, true);
-        }
-        found.add(entry);
-      }
-    }
-    return new Page(found, false);
+  public static ListPage<Map.Entry<String, Node>> page(
+      State state, String afterName, int limit, Predicate<String> shown) {
+    return ListPage.of(
+        ListPage.childrenAfter(state.tree().find(ALL), afterName)
+            .filter(entry -> shown.test(entry.getKey())),
+        limit);
   }
 
   /**
@@ -145,9 +133,7 @@ public class Namespaces {
       String text = description == null ? before.getOrDefault(DESCRIPTION, "") : description;
       PSortedMap<String, String> described =
           text.isEmpty() ? TreePMap.empty() : TreePMap.singleton(DESCRIPTION, text);
-      String max = instancesMax == null ? before.get(INSTANCES_MAX) : instancesMax.toString();
-      PSortedMap<String, String> bounded =
-          max == null ? described : described.plus(INSTANCES_MAX, max);
+      var bounded = NamespaceAttributes.with(described, INSTANCES_MAX, instancesMax, before);
       return withAppNamedLayers(
           rule.in(history.in(quota.in(bounded, before), before), before),
           appNamedLayers == null ? before.containsKey(APP_NAMED_LAYERS) : appNamedLayers);

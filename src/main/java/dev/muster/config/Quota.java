@@ -46,29 +46,16 @@ public record Quota(long itemsMax, long bytesMax) {
     /** Adds the limits to a namespace's attributes, taking unset ones from {@code before}. */
     PSortedMap<String, String> in(
         PSortedMap<String, String> attributes, PSortedMap<String, String> before) {
-      return with(with(attributes, before, ITEMS_MAX, itemsMax), before, BYTES_MAX, bytesMax);
-    }
-
-    private static PSortedMap<String, String> with(
-        PSortedMap<String, String> attributes,
-        PSortedMap<String, String> before,
-        String name,
-        @Nullable Long wished) {
-      String value = wished == null ? before.get(name) : wished.toString();
-      return value == null ? attributes : attributes.plus(name, value);
+      var all = NamespaceAttributes.with(attributes, ITEMS_MAX, itemsMax, before);
+      return NamespaceAttributes.with(all, BYTES_MAX, bytesMax, before);
     }
   }
 
   /** Reads the quota from a namespace's node. An unset limit has the highest possible value. */
   public static Quota of(Node namespace) {
     return new Quota(
-        get(namespace, ITEMS_MAX, ConfigLimits.ITEMS_MAX),
-        get(namespace, BYTES_MAX, Limits.DATA_BUDGET_BYTES_MAX));
-  }
-
-  private static long get(Node namespace, String name, long absent) {
-    String value = namespace.attributes().get(name);
-    return value == null ? absent : Long.parseLong(value);
+        NamespaceAttributes.getLong(namespace, ITEMS_MAX, ConfigLimits.ITEMS_MAX),
+        NamespaceAttributes.getLong(namespace, BYTES_MAX, Limits.DATA_BUDGET_BYTES_MAX));
   }
 
   /** Returns the namespace's usage, which counts against {@link #bytesMax}. */

@@ -1,5 +1,6 @@
 package dev.muster.config.history;
 
+import dev.muster.config.ListPage;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
@@ -94,9 +95,6 @@ public final class Releases {
     }
   }
 
-  /** A page of releases, newest first. */
-  public record Page(List<Release> releases, boolean more) {}
-
   public static Path of(String namespace) {
     return ALL.child(namespace);
   }
@@ -132,17 +130,11 @@ public final class Releases {
   }
 
   /** Returns up to {@code limit} releases below a number, newest first. */
-  public static Page page(State state, String namespace, String item, long below, int limit) {
-    List<Release> found = new ArrayList<>();
-    for (Release release : newestFirst(state, namespace, item)) {
-      if (release.number() < below) {
-        if (found.size() == limit) {
-          return new Page(found, true);
-        }
-        found.add(release);
-      }
-    }
-    return new Page(found, false);
+  public static ListPage<Release> page(
+      State state, String namespace, String item, long below, int limit) {
+    return ListPage.of(
+        newestFirst(state, namespace, item).stream().filter(release -> release.number() < below),
+        limit);
   }
 
   /**

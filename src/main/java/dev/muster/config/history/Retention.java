@@ -1,6 +1,7 @@
 package dev.muster.config.history;
 
 import dev.muster.config.ConfigLimits;
+import dev.muster.config.NamespaceAttributes;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -68,19 +69,9 @@ public record Retention(int releasesMax, int days, int deletedDays) {
     /** Adds the settings to a namespace's attributes, taking unset ones from {@code before}. */
     public PSortedMap<String, String> in(
         PSortedMap<String, String> attributes, PSortedMap<String, String> before) {
-      PSortedMap<String, String> all = attributes;
-      all = with(all, RELEASES_MAX, releasesMax, before);
-      all = with(all, DAYS, days, before);
-      return with(all, DELETED_DAYS, deletedDays, before);
-    }
-
-    private static PSortedMap<String, String> with(
-        PSortedMap<String, String> attributes,
-        String name,
-        @Nullable Integer requested,
-        PSortedMap<String, String> before) {
-      String value = requested == null ? before.get(name) : requested.toString();
-      return value == null ? attributes : attributes.plus(name, value);
+      var all = NamespaceAttributes.with(attributes, RELEASES_MAX, releasesMax, before);
+      all = NamespaceAttributes.with(all, DAYS, days, before);
+      return NamespaceAttributes.with(all, DELETED_DAYS, deletedDays, before);
     }
   }
 
@@ -92,14 +83,9 @@ public record Retention(int releasesMax, int days, int deletedDays) {
 
   public static Retention of(Node namespace) {
     return new Retention(
-        number(namespace, RELEASES_MAX, DEFAULT.releasesMax),
-        number(namespace, DAYS, DEFAULT.days),
-        number(namespace, DELETED_DAYS, DEFAULT.deletedDays));
-  }
-
-  private static int number(Node namespace, String attribute, int otherwise) {
-    String text = namespace.attributes().get(attribute);
-    return text == null ? otherwise : Integer.parseInt(text);
+        (int) NamespaceAttributes.getLong(namespace, RELEASES_MAX, DEFAULT.releasesMax),
+        (int) NamespaceAttributes.getLong(namespace, DAYS, DEFAULT.days),
+        (int) NamespaceAttributes.getLong(namespace, DELETED_DAYS, DEFAULT.deletedDays));
   }
 
   /** Returns the names of the releases to prune when a new one is added. */

@@ -1,6 +1,7 @@
 package dev.muster.config.review;
 
 import dev.muster.config.ConfigLimits;
+import dev.muster.config.ListPage;
 import dev.muster.config.Outcome.Refused;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
@@ -164,7 +165,7 @@ public record ChangeRequest(
   }
 
   /** Returns the node name, padded so that names sort by number. */
-  static String name(long number) {
+  private static String name(long number) {
     return PREFIX + String.format(Locale.ROOT, "%010d", number);
   }
 
@@ -172,6 +173,20 @@ public record ChangeRequest(
   public static @Nullable ChangeRequest find(State state, String namespace, long number) {
     Node node = state.tree().find(of(namespace, number));
     return node == null ? null : read(name(number), node);
+  }
+
+  /** Returns up to {@code limit} requests below a number, newest first. */
+  public static ListPage<ChangeRequest> page(
+      State state, String namespace, long below, boolean openOnly, int limit) {
+    Node all = state.tree().find(of(namespace));
+    if (all == null) {
+      return new ListPage<>(List.of(), false);
+    }
+    return ListPage.of(
+        all.children().headMap(name(below), false).descendingMap().entrySet().stream()
+            .map(entry -> read(entry.getKey(), entry.getValue()))
+            .filter(request -> !openOnly || request.ended() == null),
+        limit);
   }
 
   /** Returns whether a node holds the plain text of a requested item that has become secret. */
@@ -254,18 +269,18 @@ public record ChangeRequest(
   /**
    * Returns the next version's attributes. Earlier editors stay, since their changes may remain.
    */
-  PSortedMap<String, String> revised(String by, Publication publication) {
+  PSortedMap<String, String> revised(String user, Publication publication) {
     Set<String> all = new TreeSet<>(makers);
-    all.add(by);
+    all.add(user);
     return made(version + 1, all, publication);
   }
 
-  PSortedMap<String, String> approved(String by, long millis) {
-    return node.attributes().plus(APPROVAL + by, Long.toString(millis));
+  PSortedMap<String, String> approved(String user, long millis) {
+    return node.attributes().plus(APPROVAL + user, Long.toString(millis));
   }
 
-  PSortedMap<String, String> unapproved(String by) {
-    return node.attributes().minus(APPROVAL + by);
+  PSortedMap<String, String> unapproved(String user) {
+    return node.attributes().minus(APPROVAL + user);
   }
 
   PSortedMap<String, String> scheduled(long millis) {

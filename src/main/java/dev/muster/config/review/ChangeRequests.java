@@ -113,32 +113,9 @@ public class ChangeRequests {
    */
   public record Actor(String name, Consumer<ChangeRequest> permitted) {}
 
-  /** A page of requests, newest first. */
-  public record Page(List<ChangeRequest> requests, boolean more) {}
-
   /** Returns the audit subject of a request, which is its API path. */
   public static String subject(String namespace, long number) {
     return "namespaces/" + namespace + "/change-requests/" + number;
-  }
-
-  /** Returns up to {@code limit} requests below a number, newest first. */
-  public static Page page(State state, String namespace, long below, boolean openOnly, int limit) {
-    Node all = state.tree().find(ChangeRequest.of(namespace));
-    List<ChangeRequest> found = new ArrayList<>();
-    if (all != null) {
-      for (Map.Entry<String, Node> each :
-          all.children().headMap(ChangeRequest.name(below), false).descendingMap().entrySet()) {
-        ChangeRequest request = ChangeRequest.read(each.getKey(), each.getValue());
-        if (openOnly && request.ended() != null) {
-          continue;
-        }
-        if (found.size() == limit) {
-          return new Page(found, true);
-        }
-        found.add(request);
-      }
-    }
-    return new Page(found, false);
   }
 
   /**

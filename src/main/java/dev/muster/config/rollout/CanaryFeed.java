@@ -127,7 +127,7 @@ public final class CanaryFeed implements Feed {
   /** Returns an event for each item whose canary differs from the one that the client has. */
   private List<Event> reconcile(State state, long after) {
     Set<String> names = new TreeSet<>(sent.keySet());
-    Rollouts.page(state, namespace, "", Integer.MAX_VALUE).rollouts().stream()
+    Rollouts.page(state, namespace, "", Integer.MAX_VALUE).entries().stream()
         .map(Rollout::item)
         .filter(isWatched)
         .forEach(names::add);

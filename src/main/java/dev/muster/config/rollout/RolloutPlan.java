@@ -83,23 +83,23 @@ public record RolloutPlan(
 
   /** Carries over approvals only if the audience, steps and safeguards are unchanged. */
   RolloutPlan insteadOf(RolloutPlan before) {
-    boolean isSame =
-        audience.equals(before.audience)
-            && steps.equals(before.steps)
-            && failuresMax == before.failuresMax
-            && service.equals(before.service);
-    return approvedBy(isSame ? before.approvals : 0);
+
+    return approvedBy(hasSameSettings(before) ? before.approvals : 0);
   }
 
   /** Returns whether this plan only pauses the previous one. */
   public boolean isPauseOf(RolloutPlan before) {
     return pace == Pace.PAUSED
         && before.pace != Pace.HALTED
-        && audience.equals(before.audience)
-        && steps.equals(before.steps)
-        && failuresMax == before.failuresMax
-        && service.equals(before.service)
+        && hasSameSettings(before)
         && approvals <= before.approvals;
+  }
+
+  private boolean hasSameSettings(RolloutPlan other) {
+    return audience.equals(other.audience)
+        && steps.equals(other.steps)
+        && failuresMax == other.failuresMax
+        && service.equals(other.service);
   }
 
   /** Reads a plan from attributes, or returns null if they have none. */

@@ -1,5 +1,6 @@
 package dev.muster.config.rollout;
 
+import dev.muster.config.ListPage;
 import dev.muster.config.Outcome.Refused;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
@@ -17,9 +18,8 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -45,9 +45,6 @@ public final class Rollouts {
     Rollout rollout = find(state, item.segment(1), Configs.name(item));
     return rollout == null || rollout.plan().pace() == Pace.HALTED ? 0 : rollout.revision();
   }
-
-  /** A page of rollouts, sorted by encoded item name. */
-  public record Page(List<Rollout> rollouts, boolean more) {}
 
   public static Path of(String namespace) {
     return ALL.child(namespace);
@@ -90,23 +87,16 @@ public final class Rollouts {
     return content == null ? null : Rollout.of(Segments.name(name), node, content);
   }
 
-  /** Returns up to {@code limit} rollouts after an item; pass {@code ""} for the first page. */
-  public static Page page(State state, String namespace, String afterItem, int limit) {
-    Node all = state.tree().find(of(namespace));
-    List<Rollout> found = new ArrayList<>();
-    if (all != null) {
-      for (Map.Entry<String, Node> each :
-          all.children().tailMap(Segments.of(afterItem), false).entrySet()) {
-        if (found.size() == limit) {
-          return new Page(found, true);
-        }
-        Rollout rollout = read(each.getKey(), each.getValue());
-        if (rollout != null) {
-          found.add(rollout);
-        }
-      }
-    }
-    return new Page(found, false);
+  /**
+   * Returns up to {@code limit} rollouts after an item, by encoded name; {@code ""} starts the
+   * list.
+   */
+  public static ListPage<Rollout> page(State state, String namespace, String afterItem, int limit) {
+    return ListPage.of(
+        ListPage.childrenAfter(state.tree().find(of(namespace)), Segments.of(afterItem))
+            .map(entry -> read(entry.getKey(), entry.getValue()))
+            .filter(Objects::nonNull),
+        limit);
   }
 
   /** Returns the node to serve to a client: the canary if it is targeted, or else the item. */

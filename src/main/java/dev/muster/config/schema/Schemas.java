@@ -1,5 +1,6 @@
 package dev.muster.config.schema;
 
+import dev.muster.config.ListPage;
 import dev.muster.config.Outcome.Refused;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Guard;
@@ -10,7 +11,6 @@ import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -42,9 +42,6 @@ public final class Schemas {
   /** A schema in a namespace; its text is the node's data. */
   public record Schema(String target, Scope scope, Node node) {}
 
-  /** A page of schemas, sorted by encoded target. */
-  public record Page(List<Schema> schemas, boolean more) {}
-
   private Schemas() {}
 
   public static Path of(String namespace) {
@@ -65,20 +62,16 @@ public final class Schemas {
     return new Schema(target, prefix ? Scope.PREFIX : Scope.ITEM, node);
   }
 
-  /** Returns up to {@code limit} schemas after a target; pass {@code ""} for the first page. */
-  public static Page page(State state, String namespace, String afterTarget, int limit) {
-    Node all = state.tree().find(of(namespace));
-    List<Schema> found = new ArrayList<>();
-    if (all != null) {
-      for (Map.Entry<String, Node> entry :
-          all.children().tailMap(Segments.of(afterTarget), false).entrySet()) {
-        if (found.size() == limit) {
-          return new Page(found, true);
-        }
-        found.add(schema(Segments.name(entry.getKey()), entry.getValue()));
-      }
-    }
-    return new Page(found, false);
+  /**
+   * Returns up to {@code limit} schemas after a target, by encoded name; {@code ""} starts the
+   * list.
+   */
+  public static ListPage<Schema> page(
+      State state, String namespace, String afterTarget, int limit) {
+    return ListPage.of(
+        ListPage.childrenAfter(state.tree().find(of(namespace)), Segments.of(afterTarget))
+            .map(entry -> schema(Segments.name(entry.getKey()), entry.getValue())),
+        limit);
   }
 
   /** Returns the schemas of an item's prefixes, shortest first, followed by its own. */

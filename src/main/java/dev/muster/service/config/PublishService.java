@@ -41,7 +41,7 @@ public class PublishService {
         key,
         false,
         () ->
-            SecretAccess.writer(call, key, configs)
+            writer(call, key)
                 .put(
                     key.namespace(),
                     key.name(),
@@ -60,7 +60,7 @@ public class PublishService {
         key,
         true,
         () ->
-            SecretAccess.writer(call, key, configs)
+            writer(call, key)
                 .patch(key.namespace(), key.name(), patch, line, call.publication(), precondition));
   }
 
@@ -72,7 +72,7 @@ public class PublishService {
         key,
         false,
         () ->
-            SecretAccess.writer(call, key, configs)
+            writer(call, key)
                 .setProperty(
                     key.namespace(),
                     key.name(),
@@ -91,7 +91,7 @@ public class PublishService {
         key,
         false,
         () ->
-            SecretAccess.writer(call, key, configs)
+            writer(call, key)
                 .removeProperty(
                     key.namespace(), key.name(), name, line, call.publication(), precondition));
   }
@@ -133,5 +133,11 @@ public class PublishService {
                 Uni.createFrom()
                     .completionStage(write)
                     .flatMap(outcome -> warnings.written(call, key, outcome, patch)));
+  }
+
+  /** Returns a writer that checks the call's fences and discloses only what the caller may see. */
+  private ItemWriter writer(Call call, ItemKey key) {
+    ItemWriter fenced = call.fenced(configs, configs::over);
+    return SecretAccess.tryReveal(call, key) ? fenced.revealing() : fenced;
   }
 }

@@ -2,7 +2,6 @@ package dev.muster.service.config;
 
 import dev.muster.access.Verb;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.ItemWriter;
 import dev.muster.config.secret.Secrets;
 import dev.muster.service.Call;
 import dev.muster.store.core.State;
@@ -41,11 +40,5 @@ public class SecretAccess {
       call.markSecretRevealed();
     }
     return allowed;
-  }
-
-  /** Returns a writer that checks the call's fences and discloses only what the caller may see. */
-  public static ItemWriter writer(Call call, ItemKey key, ItemWriter configs) {
-    ItemWriter fenced = call.fenced(configs, configs::over);
-    return tryReveal(call, key) ? fenced.revealing() : fenced;
   }
 }

@@ -130,12 +130,12 @@ public class NamespaceService {
             cursor.limit(),
             name -> call.may(null, Addresses.namespace(name)));
     List<Namespace> found =
-        page.namespaces().stream()
+        page.entries().stream()
             .map(entry -> Namespace.of(state, entry.getKey(), entry.getValue(), usage))
             .toList();
     return new NamespacePage(
         found,
-        page.more() ? cursor.next(found.get(found.size() - 1).name()) : null,
+        page.next(last -> cursor.next(last.getKey())),
         state.tree().subtreeRevision(NamespaceNodes.ALL));
   }
 

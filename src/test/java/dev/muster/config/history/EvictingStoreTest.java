@@ -233,7 +233,7 @@ class EvictingStoreTest {
   }
 
   private List<Long> releases(String item) {
-    return Releases.page(store.local(), "n", item, Long.MAX_VALUE, 1_000).releases().stream()
+    return Releases.page(store.local(), "n", item, Long.MAX_VALUE, 1_000).entries().stream()
         .map(Releases.Release::number)
         .toList();
   }

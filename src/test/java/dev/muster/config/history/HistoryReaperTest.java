@@ -93,7 +93,7 @@ class HistoryReaperTest {
   }
 
   private List<Long> releases(String item) {
-    return Releases.page(store.local(), "n", item, Long.MAX_VALUE, 10_000).releases().stream()
+    return Releases.page(store.local(), "n", item, Long.MAX_VALUE, 10_000).entries().stream()
         .map(Releases.Release::number)
         .toList();
   }

@@ -116,7 +116,7 @@ class RecentChangesTest {
         String item = Segments.name(segment);
         Wanted wanted = selection.wanted();
         for (Releases.Release release :
-            Releases.page(state, name, item, Long.MAX_VALUE, Integer.MAX_VALUE).releases()) {
+            Releases.page(state, name, item, Long.MAX_VALUE, Integer.MAX_VALUE).entries()) {
           if (item.startsWith(selection.prefix())
               && (wanted == null || wanted.test(item, release.publication()))) {
             places.add(new Place(release.revision(), name, item, release.number()));

@@ -132,12 +132,12 @@ class RequestedRolloutsTest {
   void allStepsAreApprovedUpToThePublication() {
     begin();
     assertEquals(5, plan().audience().percent());
-    assertEquals(1, Releases.page(store.local(), "n", "x", 9, 9).releases().size());
+    assertEquals(1, Releases.page(store.local(), "n", "x", 9, 9).entries().size());
     pass(10 * MINUTE);
     assertEquals(25, plan().audience().percent());
     pass(60 * MINUTE);
     assertNull(Rollouts.find(store.local(), "n", "x"));
-    Releases.Release release = Releases.page(store.local(), "n", "x", 9, 9).releases().get(0);
+    Releases.Release release = Releases.page(store.local(), "n", "x", 9, 9).entries().get(0);
     assertEquals("2", release.held().data().utf8());
     assertEquals(new Publication("ann", "more\nchange request 1"), release.publication());
   }

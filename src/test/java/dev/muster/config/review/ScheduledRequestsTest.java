@@ -116,7 +116,7 @@ class ScheduledRequestsTest {
   }
 
   private int releases(String item) {
-    return Releases.page(store.local(), "n", item, Long.MAX_VALUE, 9).releases().size();
+    return Releases.page(store.local(), "n", item, Long.MAX_VALUE, 9).entries().size();
   }
 
   /** Ticks until the condition holds, because contents are validated on worker threads. */

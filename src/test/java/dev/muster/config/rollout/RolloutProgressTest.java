@@ -152,7 +152,7 @@ class RolloutProgressTest {
             "rollout.step namespaces/n/rollouts/x 25",
             "rollout.promote namespaces/n/rollouts/x null"),
         told);
-    Releases.Release release = Releases.page(store.local(), "n", "x", 100, 1).releases().get(0);
+    Releases.Release release = Releases.page(store.local(), "n", "x", 100, 1).entries().get(0);
     assertEquals(new Publication("ann", "more of it"), release.publication());
   }
 

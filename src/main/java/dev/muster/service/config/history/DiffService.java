@@ -95,7 +95,7 @@ public class DiffService {
   /** Finds a release by number or, without one, the latest release before another. */
   private static Side find(State state, ItemKey key, @Nullable Integer number, long before) {
     if (number == null) {
-      var latest = Releases.page(state, key.namespace(), key.name(), before, 1).releases();
+      var latest = Releases.page(state, key.namespace(), key.name(), before, 1).entries();
       return latest.isEmpty() ? Side.EMPTY : Side.of(key, latest.get(0));
     }
     if (number == 0) {

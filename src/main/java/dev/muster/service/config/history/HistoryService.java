@@ -123,9 +123,10 @@ public class HistoryService {
               version,
               () -> {
                 var page = Releases.page(state, key.namespace(), key.name(), before, limit);
-                var found = page.releases().stream().map(ReleaseSummary::of).toList();
-                Long next = page.more() ? found.get(found.size() - 1).release() : null;
-                return new ReleasePage(key.namespace(), key.name(), found, next, version);
+                var found = page.entries().stream().map(ReleaseSummary::of).toList();
+
+                return new ReleasePage(
+                    key.namespace(), key.name(), found, page.next(Release::number), version);
               });
         };
     return call.perform(Action.READ, key.address())

@@ -81,10 +81,10 @@ public class ChangeRequestQueries {
       Call call, String namespace, boolean openOnly, long before, int limit, ReadOptions options) {
     BiFunction<State, Long, RequestPage> reader =
         (state, version) -> {
-          var page = ChangeRequests.page(state, namespace, before, openOnly, limit);
-          var found = page.requests().stream().map(RequestSummary::of).toList();
-          Long next = page.more() ? found.get(found.size() - 1).number() : null;
-          return new RequestPage(namespace, found, next, version);
+          var page = ChangeRequest.page(state, namespace, before, openOnly, limit);
+          var found = page.entries().stream().map(RequestSummary::of).toList();
+
+          return new RequestPage(namespace, found, page.next(ChangeRequest::number), version);
         };
     return call.perform(Action.READ, Addresses.configs(namespace))
         .run(() -> lists.poll(call, options, namespace, ChangeRequest::of, reader));

@@ -103,8 +103,8 @@ public class RolloutService {
     BiFunction<State, Long, RolloutPage> reader =
         (state, version) -> {
           var page = Rollouts.page(state, namespace, cursor.after(), cursor.limit());
-          var found = page.rollouts().stream().map(RolloutSummary::of).toList();
-          String next = page.more() ? cursor.next(found.get(found.size() - 1).name()) : null;
+          var found = page.entries().stream().map(RolloutSummary::of).toList();
+          String next = page.next(last -> cursor.next(last.item()));
           return new RolloutPage(namespace, found, next, version);
         };
     return call.perform(Action.READ, Addresses.configs(namespace))

@@ -71,8 +71,8 @@ public class SchemaService {
     BiFunction<State, Long, SchemaPage> reader =
         (state, version) -> {
           var page = Schemas.page(state, namespace, cursor.after(), cursor.limit());
-          var found = page.schemas().stream().map(SchemaSummary::of).toList();
-          String next = page.more() ? cursor.next(found.get(found.size() - 1).target()) : null;
+          var found = page.entries().stream().map(SchemaSummary::of).toList();
+          String next = page.next(last -> cursor.next(last.target()));
           return new SchemaPage(namespace, found, next, version);
         };
     return call.perform(Action.READ, Addresses.configs(namespace))

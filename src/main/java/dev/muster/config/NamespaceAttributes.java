@@ -1,0 +1,26 @@
+package dev.muster.config;
+
+import dev.muster.store.core.Node;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+
+/** Reads and updates the optional settings that a namespace's node stores as attributes. */
+public final class NamespaceAttributes {
+  private NamespaceAttributes() {}
+
+  /** Returns a numeric setting, or the default if it is not set. */
+  public static long getLong(Node namespace, String name, long defaultValue) {
+    String value = namespace.attributes().get(name);
+    return value == null ? defaultValue : Long.parseLong(value);
+  }
+
+  /** Adds the requested value of a setting or, if that is null, its value in {@code before}. */
+  public static PSortedMap<String, String> with(
+      PSortedMap<String, String> attributes,
+      String name,
+      @Nullable Number requested,
+      PSortedMap<String, String> before) {
+    String value = requested == null ? before.get(name) : requested.toString();
+    return value == null ? attributes : attributes.plus(name, value);
+  }
+}
