@@ -162,10 +162,11 @@ public class Namespaces {
       Node remains = state.tree().find(Releases.of(name));
       if (remains != null) {
         throw new Refused(
-            ErrorCode.NAMESPACE_NOT_GONE,
-            "The history of the deleted namespace '%s' is still being removed (%d nodes left). Retry in a few seconds."
-                .formatted(name, remains.subtreeNodes()),
-            remains.subtreeNodes());
+                ErrorCode.NAMESPACE_NOT_GONE,
+                "The history of the deleted namespace '%s' is still being removed (%d nodes left). Retry in a few seconds."
+                    .formatted(name, remains.subtreeNodes()),
+                remains.subtreeNodes())
+            .toException();
       }
       List<Guard> guards = new ArrayList<>();
       List<Change> changes = new ArrayList<>();
@@ -181,10 +182,11 @@ public class Namespaces {
           changes.add(new Change.Delete(branch));
         } else {
           throw new Refused(
-              ErrorCode.NAMESPACE_NOT_GONE,
-              branch
-                  + " belongs to a ZooKeeper client, such as Kafka or Dubbo. Choose another name, or delete that node first.",
-              foreign.subtreeNodes());
+                  ErrorCode.NAMESPACE_NOT_GONE,
+                  branch
+                      + " belongs to a ZooKeeper client, such as Kafka or Dubbo. Choose another name, or delete that node first.",
+                  foreign.subtreeNodes())
+              .toException();
         }
       }
       guards.add(new Guard.Absent(path));
@@ -219,7 +221,7 @@ public class Namespaces {
     Path path = path(name);
     Node present = state.tree().find(path);
     if (present == null) {
-      throw Refused.unknownNamespace(name);
+      throw Refused.unknownNamespace(name).toException();
     }
     Preconditions.check(precondition, "the namespace '" + name + "'", present);
     // The change rule is checked first, because force does not override it.
@@ -232,28 +234,31 @@ public class Namespaces {
       }
       if (!force && !node.children().isEmpty()) {
         throw new Refused(
-            ErrorCode.NAMESPACE_NOT_EMPTY,
-            "Namespace '%s' is not empty: %s has %d nodes. Delete them first, or use ?force=true."
-                .formatted(name, branch, node.subtreeNodes() - 1),
-            node.subtreeNodes() - 1);
+                ErrorCode.NAMESPACE_NOT_EMPTY,
+                "Namespace '%s' is not empty: %s has %d nodes. Delete them first, or use ?force=true."
+                    .formatted(name, branch, node.subtreeNodes() - 1),
+                node.subtreeNodes() - 1)
+            .toException();
       }
       changes.add(force ? new Change.DeleteSubtree(branch) : new Change.Delete(branch));
     }
     long restorable = children(state, Releases.of(name));
     if (!force && restorable > 0) {
       throw new Refused(
-          ErrorCode.NAMESPACE_NOT_EMPTY,
-          "Namespace '%s' has deleted items that can still be restored. Use ?force=true to delete their history too."
-              .formatted(name),
-          restorable);
+              ErrorCode.NAMESPACE_NOT_EMPTY,
+              "Namespace '%s' has deleted items that can still be restored. Use ?force=true to delete their history too."
+                  .formatted(name),
+              restorable)
+          .toException();
     }
     long coordinated = placesInUse(state.tree().find(coordination(name)));
     if (!force && coordinated > 0) {
       throw new Refused(
-          ErrorCode.NAMESPACE_NOT_EMPTY,
-          "Namespace '%s' has %d locks, elections, counters or other coordination objects in use. Use ?force=true to delete them too."
-              .formatted(name, coordinated),
-          coordinated);
+              ErrorCode.NAMESPACE_NOT_EMPTY,
+              "Namespace '%s' has %d locks, elections, counters or other coordination objects in use. Use ?force=true to delete them too."
+                  .formatted(name, coordinated),
+              coordinated)
+          .toException();
     }
     List<Guard> guards = new ArrayList<>();
     guards.add(new Guard.Modified(path, present.stat().modifiedRevision()));

@@ -34,32 +34,27 @@ public sealed interface Outcome {
   record Requested(long revision, long number, Stat stat) implements Outcome {}
 
   /**
-   * The write was rejected and nothing changed. Code that plans a write throws the rejection, and
-   * the write's caller receives it as a result.
+   * The write was rejected and nothing changed.
+   *
+   * @param members machine-readable details of the error
    */
-  final class Refused extends MusterException implements Outcome {
-    private static final long serialVersionUID = 1L;
-
+  record Refused(ErrorCode code, String detail, Map<String, Object> members) implements Outcome {
     public Refused(ErrorCode code, String detail) {
-      super(code, detail);
+      this(code, detail, Map.of());
     }
 
     public Refused(ErrorCode code, String detail, long actual) {
       this(code, detail, actual, Map.of());
     }
 
-    public Refused(ErrorCode code, String detail, Map<String, ?> members) {
-      this(code, detail, -1, members);
-    }
-
     /**
-     * Creates a rejection with machine-readable details.
-     *
-     * @param actual the revision or count that was found; negative to omit it
+     * Creates a rejection that reports the revision or count that was found, unless it is negative.
      */
-    public Refused(ErrorCode code, String detail, long actual, Map<String, ?> members) {
-      super(code, detail);
-      with(members).withActual(actual);
+    public Refused(ErrorCode code, String detail, long actual, Map<String, Object> members) {
+      this(
+          code,
+          detail,
+          new MusterException(code, detail).with(members).withActual(actual).members());
     }
 
     public static Refused unknownNamespace(String namespace) {
@@ -76,8 +71,13 @@ public sealed interface Outcome {
 
     public static void throwIfPresent(@Nullable Refused rejection) {
       if (rejection != null) {
-        throw rejection;
+        throw rejection.toException();
       }
+    }
+
+    /** Returns the exception with which a planner reports this rejection. */
+    public RejectedWriteException toException() {
+      return new RejectedWriteException(this);
     }
 
     /** Returns a copy whose message starts with an item's name, for writes of several items. */

@@ -80,7 +80,7 @@ public record Quota(long itemsMax, long bytesMax) {
   /**
    * Checks the quota and adds guards that enforce it at commit.
    *
-   * @throws Refused if the namespace is full
+   * @throws RejectedWriteException if the namespace is full
    */
   public static void demandRoom(State state, String namespace, int newItems, List<Guard> guards) {
     Node node = NamespaceNodes.find(state, namespace);
@@ -92,12 +92,13 @@ public record Quota(long itemsMax, long bytesMax) {
       long bytes = bytes(state, namespace);
       if (bytes >= quota.bytesMax) {
         throw full(
-            namespace,
-            "bytesMax",
-            bytes,
-            quota.bytesMax,
-            "Its configuration uses %d bytes. Delete items, retain less history or raise the"
-                + " quota.");
+                namespace,
+                "bytesMax",
+                bytes,
+                quota.bytesMax,
+                "Its configuration uses %d bytes. Delete items, retain less history or raise the"
+                    + " quota.")
+            .toException();
       }
       guards.add(new Guard.Lighter(branches(namespace), quota.bytesMax));
     }
@@ -116,11 +117,12 @@ public record Quota(long itemsMax, long bytesMax) {
         configs == null || nodes + newItems - 1 <= itemsMax ? nodes - 1 : Configs.count(configs);
     if (items + newItems > itemsMax) {
       throw full(
-          namespace,
-          "itemsMax",
-          items,
-          itemsMax,
-          "It has %d items. Delete items or raise the quota.");
+              namespace,
+              "itemsMax",
+              items,
+              itemsMax,
+              "It has %d items. Delete items or raise the quota.")
+          .toException();
     }
     if (itemsMax < ConfigLimits.ITEMS_MAX) {
       // Each item that is created concurrently adds at least one node.

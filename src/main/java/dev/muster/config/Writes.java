@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Runs configuration writes in a {@link RetryLoop}, subject to the namespace's change rule.
  *
  * <p>A planner is a function from a state to a {@link PlannedWrite}. It runs again if a guard
- * fails. It rejects a write by throwing {@link Refused}; the rejection is confirmed against a
- * linearizable read and then returned as the result. Any other exception fails the future.
+ * fails. It rejects a write by throwing {@link RejectedWriteException}; the rejection is confirmed
+ * against a linearizable read and then returned as the result. Any other exception fails the
+ * future.
  */
 public final class Writes {
   public static final int ATTEMPTS_MAX = 8;
@@ -76,11 +77,11 @@ public final class Writes {
           .thenApply(write -> new Decision(enforceRules(state, write), null))
           .exceptionallyCompose(
               failure ->
-                  failure.getCause() instanceof Refused rejection
-                      ? CompletableFuture.completedFuture(new Decision(null, rejection))
+                  failure.getCause() instanceof RejectedWriteException e
+                      ? CompletableFuture.completedFuture(new Decision(null, e.rejection()))
                       : CompletableFuture.failedFuture(failure));
-    } catch (Refused rejection) {
-      return CompletableFuture.completedFuture(new Decision(null, rejection));
+    } catch (RejectedWriteException e) {
+      return CompletableFuture.completedFuture(new Decision(null, e.rejection()));
     }
   }
 

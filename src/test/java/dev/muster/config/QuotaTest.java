@@ -47,7 +47,7 @@ class QuotaTest {
   private static void full(String limit, Outcome outcome) {
     Outcome.Refused refused = assertInstanceOf(Outcome.Refused.class, outcome);
     assertEquals(ErrorCode.NAMESPACE_FULL, refused.code());
-    assertEquals(limit, refused.member("limit"));
+    assertEquals(limit, refused.members().get("limit"));
   }
 
   @Test

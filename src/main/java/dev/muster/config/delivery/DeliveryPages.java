@@ -55,7 +55,7 @@ final class DeliveryPages {
       long nowMillis) {
     Node present = NamespaceNodes.find(state, namespace);
     if (present == null) {
-      throw Refused.unknownNamespace(namespace);
+      throw Refused.unknownNamespace(namespace).toException();
     }
     Preconditions.requireItem(state, namespace, item);
     List<Guard> guards = List.of(new Guard.Exists(NamespaceNodes.path(namespace)));
@@ -68,8 +68,9 @@ final class DeliveryPages {
     List<DeliveryRecord> taken = withinShare(state, capacityBytes, records);
     if (taken.isEmpty()) {
       throw new Refused(
-          ErrorCode.DATA_BUDGET_EXCEEDED,
-          "The storage quota for delivery records is used up. Records expire after a day.");
+              ErrorCode.DATA_BUDGET_EXCEEDED,
+              "The storage quota for delivery records is used up. Records expire after a day.")
+          .toException();
     }
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Ensure(path, Life.container()));

@@ -1,7 +1,7 @@
 package dev.muster.config.item;
 
 import dev.muster.config.Outcome;
-import dev.muster.config.Outcome.Refused;
+import dev.muster.config.RejectedWriteException;
 import dev.muster.config.Writes;
 import dev.muster.config.history.Releases;
 import dev.muster.config.review.ChangeRule;
@@ -24,7 +24,7 @@ public interface Edit {
    * Computes the item's new version.
    *
    * @param item null if it does not exist
-   * @throws Refused if the edit cannot be applied
+   * @throws RejectedWriteException if the edit cannot be applied
    */
   Edition of(State state, @Nullable Node item);
 

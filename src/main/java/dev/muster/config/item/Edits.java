@@ -55,7 +55,7 @@ public final class Edits {
       @Override
       public Edition of(State state, @Nullable Node item) {
         if (item == null) {
-          throw Refused.unknownItem(namespace, name);
+          throw Refused.unknownItem(namespace, name).toException();
         }
         return new Edition(
             Content.of(item),
@@ -86,15 +86,16 @@ public final class Edits {
         Releases.Release release = Releases.find(state, namespace, name, number);
         if (release == null || release.action() == Releases.Action.DELETED) {
           throw new Refused(
-              ErrorCode.UNKNOWN_RELEASE,
-              "Release %d of '%s' %s."
-                  .formatted(
-                      number,
-                      name,
-                      release == null
-                          ? "does not exist or is no longer retained"
-                          : "is a deletion and has no content to restore"),
-              number);
+                  ErrorCode.UNKNOWN_RELEASE,
+                  "Release %d of '%s' %s."
+                      .formatted(
+                          number,
+                          name,
+                          release == null
+                              ? "does not exist or is no longer retained"
+                              : "is a deletion and has no content to restore"),
+                  number)
+              .toException();
         }
         boolean isSecret = item != null && metadata(item).isSecret(); // A secret stays secret.
         return new Edition(
@@ -181,21 +182,25 @@ public final class Edits {
     @Override
     public Edition of(State state, @Nullable Node item) {
       if (item == null) {
-        throw Refused.unknownItem(namespace, name);
+        throw Refused.unknownItem(namespace, name).toException();
       }
       Content before = publisher.read(state, namespace, name, item);
       Format format = before.format(name);
       if (!allowed.apply(format)) {
         throw new Refused(
-            ErrorCode.UNSUPPORTED_FORMAT,
-            "This edit is not supported for " + before.type() + ". Publish the whole file instead.",
-            Map.of("format", format.contentType()));
+                ErrorCode.UNSUPPORTED_FORMAT,
+                "This edit is not supported for "
+                    + before.type()
+                    + ". Publish the whole file instead.",
+                Map.of("format", format.contentType()))
+            .toException();
       }
       try {
         MergePatch.Patched after = change.apply(before.documents(name)).orElse(null);
         if (after == null) {
           throw new Refused(
-              ErrorCode.UNKNOWN_PROPERTY, "Item '" + name + "' has no property with this key.");
+                  ErrorCode.UNKNOWN_PROPERTY, "Item '" + name + "' has no property with this key.")
+              .toException();
         }
 
         return new Edition(
@@ -207,9 +212,10 @@ public final class Edits {
             after.inPlace());
       } catch (FormatException impossible) {
         throw new Refused(
-            ErrorCode.INAPPLICABLE_CHANGE,
-            String.valueOf(impossible.getMessage()),
-            Map.of("problems", impossible.problems()));
+                ErrorCode.INAPPLICABLE_CHANGE,
+                String.valueOf(impossible.getMessage()),
+                Map.of("problems", impossible.problems()))
+            .toException();
       }
     }
 

@@ -259,7 +259,7 @@ public class ItemWriter {
           Path path = Releases.of(namespace, item);
           Node history = state.tree().find(path);
           if (history == null || history.children().isEmpty()) {
-            throw Refused.unknownItem(namespace, item);
+            throw Refused.unknownItem(namespace, item).toException();
           }
           Preconditions.check(
               precondition, "item '" + item + "'", Configs.find(state, namespace, item));

@@ -1,6 +1,7 @@
 package dev.muster.config.item;
 
 import dev.muster.config.Outcome.Refused;
+import dev.muster.config.RejectedWriteException;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Node;
@@ -9,7 +10,10 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.Precondition;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the preconditions of configuration writes. Each method throws {@link Refused}. */
+/**
+ * Checks the preconditions of configuration writes. Each method throws a {@link
+ * RejectedWriteException}.
+ */
 public final class Preconditions {
   private Preconditions() {}
 
@@ -22,9 +26,10 @@ public final class Preconditions {
     Precondition.Violation violation = precondition.violation(description, target);
     if (violation != null) {
       throw new Refused(
-          violation.alreadyExists() ? ErrorCode.ALREADY_EXISTS : ErrorCode.REVISION_CONFLICT,
-          violation.detail(),
-          violation.actual());
+              violation.alreadyExists() ? ErrorCode.ALREADY_EXISTS : ErrorCode.REVISION_CONFLICT,
+              violation.detail(),
+              violation.actual())
+          .toException();
     }
   }
 
@@ -35,7 +40,7 @@ public final class Preconditions {
 
   public static void requireNamespace(State state, String namespace) {
     if (!NamespaceNodes.exists(state, namespace)) {
-      throw Refused.unknownNamespace(namespace);
+      throw Refused.unknownNamespace(namespace).toException();
     }
   }
 
@@ -43,7 +48,7 @@ public final class Preconditions {
   public static Node requireItem(State state, String namespace, String item) {
     Node node = Configs.find(state, namespace, item);
     if (node == null) {
-      throw Configs.notFound(state, namespace, item);
+      throw Configs.notFound(state, namespace, item).toException();
     }
     return node;
   }

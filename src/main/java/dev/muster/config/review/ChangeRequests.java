@@ -287,9 +287,10 @@ public class ChangeRequests {
         (state, request) -> {
           if (act != null && request.items().stream().anyMatch(item -> item.plan() != null)) {
             throw new Refused(
-                ErrorCode.INAPPLICABLE_CHANGE,
-                "A rollout cannot be force-published: the freeze would pause it at its next step."
-                    + " Remove 'rollout' from the change request.");
+                    ErrorCode.INAPPLICABLE_CHANGE,
+                    "A rollout cannot be force-published: the freeze would pause it at its next step."
+                        + " Remove 'rollout' from the change request.")
+                .toException();
           }
           List<Change> audit = act == null ? List.of() : AuditTrail.record(state, act);
           return publication(state, namespace, request, backing, List.of(), audit);
@@ -330,12 +331,14 @@ public class ChangeRequests {
           ChangeRequest request = ChangeRequest.find(state, namespace, number);
           if (request == null) {
             throw new Refused(
-                ErrorCode.UNKNOWN_CHANGE_REQUEST,
-                "Change request %d does not exist in namespace '%s'.".formatted(number, namespace));
+                    ErrorCode.UNKNOWN_CHANGE_REQUEST,
+                    "Change request %d does not exist in namespace '%s'."
+                        .formatted(number, namespace))
+                .toException();
           }
           actor.permitted.accept(request);
           if (request.ended() != null) {
-            throw alreadyClosed(request);
+            throw alreadyClosed(request).toException();
           }
           return decide.apply(state, request);
         });

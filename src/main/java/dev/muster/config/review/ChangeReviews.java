@@ -60,9 +60,10 @@ public class ChangeReviews {
         (state, request) -> {
           if (!request.approvals().containsKey(actor.name())) {
             throw new Refused(
-                ErrorCode.INAPPLICABLE_CHANGE,
-                "'%s' has not approved version %d of change request %d."
-                    .formatted(actor.name(), request.version(), number));
+                    ErrorCode.INAPPLICABLE_CHANGE,
+                    "'%s' has not approved version %d of change request %d."
+                        .formatted(actor.name(), request.version(), number))
+                .toException();
           }
           return setApprovals(
               namespace,
@@ -112,12 +113,13 @@ public class ChangeReviews {
   private static void checkReviewer(
       ChangeRequest request, long version, Actor actor, String action) {
     if (request.version() != version) {
-      throw request.versionConflict(version);
+      throw request.versionConflict(version).toException();
     }
     if (request.makers().contains(actor.name())) {
       throw new Refused(
-          ErrorCode.OWN_CHANGE_REQUEST,
-          "You cannot %s a change request that you created or edited.".formatted(action));
+              ErrorCode.OWN_CHANGE_REQUEST,
+              "You cannot %s a change request that you created or edited.".formatted(action))
+          .toException();
     }
   }
 

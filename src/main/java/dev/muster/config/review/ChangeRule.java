@@ -2,6 +2,7 @@ package dev.muster.config.review;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.Outcome.Refused;
+import dev.muster.config.RejectedWriteException;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
@@ -155,7 +156,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
    * Checks a transaction against the rules of the namespaces that it changes.
    *
    * @return guards that those rules are unchanged at commit
-   * @throws Refused if the transaction violates a rule
+   * @throws RejectedWriteException if the transaction violates a rule
    */
   public static List<Guard> enforce(State state, List<Change> changes, Backing backing) {
     List<Guard> guards = new ArrayList<>();

@@ -97,7 +97,7 @@ final class RequestContents {
     for (Proposal wish : wishes) {
       Node present = Configs.find(state, namespace, wish.item());
       if (wish.isDeletion() && present == null && wish.base() == null) {
-        throw Refused.unknownItem(namespace, wish.item());
+        throw Refused.unknownItem(namespace, wish.item()).toException();
       }
       Content content = wish.content();
       PropertyEdit property = wish.property();
@@ -112,7 +112,7 @@ final class RequestContents {
         fault = faultOfPlan(item, ItemMetadata.of(present.attributes()));
       }
       if (fault != null) {
-        throw fault.forItem(item.name());
+        throw fault.forItem(item.name()).toException();
       }
       if (content != null && item.metadata().isSecret()) {
         content = publisher.sealed(state, namespace, item.name(), content, guards, changes);
@@ -131,7 +131,8 @@ final class RequestContents {
       State state, String namespace, Proposal wish, PropertyEdit property, @Nullable Node present) {
     Long base = wish.base();
     if (base != null && present != null && base != present.stat().modifiedRevision()) {
-      throw baseMoved(state, namespace, wish.item(), "revision " + base + ". Reload it.");
+      throw baseMoved(state, namespace, wish.item(), "revision " + base + ". Reload it.")
+          .toException();
     }
     Publisher reader = property.mayReveal() ? publisher.revealing() : publisher;
     String value = property.value();

@@ -202,7 +202,8 @@ public final class ScheduledRequests implements LeaderTask {
         (state, request) -> {
           if (request.atMillis() != due.atMillis) {
             throw new Refused(
-                ErrorCode.CHANGE_REQUEST_CHANGED, "The change request was rescheduled.");
+                    ErrorCode.CHANGE_REQUEST_CHANGED, "The change request was rescheduled.")
+                .toException();
           }
           return decide.apply(state, request);
         });

@@ -35,7 +35,7 @@ record Promotion(String namespace, String item, Precondition precondition, @Null
   public Edition of(State state, @Nullable Node present) {
     Rollout rollout = Rollouts.find(state, namespace, item);
     if (present == null || rollout == null) {
-      throw Rollouts.none(item);
+      throw Rollouts.none(item).toException();
     }
     Preconditions.checkRollout(precondition, item, rollout);
     return new Edition(

@@ -214,7 +214,7 @@ public class RolloutWriter {
           Rollout rollout = Rollouts.find(state, namespace, item);
           if (rollout == null) {
             Preconditions.requireItem(state, namespace, item);
-            throw Rollouts.none(item);
+            throw Rollouts.none(item).toException();
           }
           Preconditions.checkRollout(precondition, item, rollout);
           return planner.apply(state, rollout);

@@ -125,7 +125,7 @@ public class SchemaWriter {
           Preconditions.requireNamespace(state, namespace);
           Node present = state.tree().find(path);
           if (present == null) {
-            throw Schemas.notFound(target);
+            throw Schemas.notFound(target).toException();
           }
           Preconditions.check(precondition, "the schema of '" + target + "'", present);
           return PlannedWrite.deletion(

@@ -24,6 +24,6 @@ public record ItemKey(String namespace, String name) {
   }
 
   public MusterException notFound() {
-    return Refused.unknownItem(namespace, name);
+    return Outcomes.error(Refused.unknownItem(namespace, name));
   }
 }

@@ -41,7 +41,6 @@ public final class Outcomes {
     return outcome;
   }
 
-  /** Returns a copy to throw. Batched callers share a rejection, and an exception is mutable. */
   public static MusterException error(Refused refused) {
     return new MusterException(refused.code(), refused.detail()).with(refused.members());
   }

@@ -424,7 +424,7 @@ class DeliveryRecorderTest {
       CompletableFuture<Outcome> told = one.said("n", "y", "web", never, null);
       Outcome.Refused refused = (Outcome.Refused) told.join();
       assertEquals(ErrorCode.UNKNOWN_RELEASE, refused.code());
-      assertEquals(second, refused.member("actual"));
+      assertEquals(second, refused.members().get("actual"));
     }
     CompletableFuture<Outcome> former = one.said("n", "y", "web", first, null);
     CompletableFuture<Outcome> present = one.said("n", "y", "web", second, null);

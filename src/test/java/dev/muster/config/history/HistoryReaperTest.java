@@ -244,7 +244,7 @@ class HistoryReaperTest {
       assertTrue(
           refused instanceof Outcome.Refused why
               && why.code() == ErrorCode.NAMESPACE_NOT_GONE
-              && Long.valueOf(left).equals(why.member("actual")),
+              && Long.valueOf(left).equals(why.members().get("actual")),
           refused.toString());
       reaper.tick(++tenureMillis);
       assertTrue(remains() < left && left - remains() <= HistoryReaper.REMAINS_AT_ONCE_MAX);

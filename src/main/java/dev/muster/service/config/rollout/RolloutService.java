@@ -134,7 +134,7 @@ public class RolloutService {
           NamespaceChecks.requireExists(state, key.namespace());
           Rollout rollout = Rollouts.find(state, key.namespace(), key.name());
           if (rollout == null) {
-            return Observation.absent(() -> Rollouts.none(key.name()));
+            return Observation.absent(() -> Outcomes.error(Rollouts.none(key.name())));
           }
           long version = rollout.node().stat().modifiedRevision();
           return Observation.of(version, () -> detail(call, state, key, rollout, client))

@@ -123,7 +123,7 @@ public class SchemaService {
     NamespaceChecks.requireExists(state, target.namespace());
     var schema = Schemas.find(state, target.namespace(), target.name());
     if (schema == null) {
-      return Observation.absent(() -> Schemas.notFound(target.name()));
+      return Observation.absent(() -> Outcomes.error(Schemas.notFound(target.name())));
     }
     return Observation.of(
         schema.node().stat().modifiedRevision(),

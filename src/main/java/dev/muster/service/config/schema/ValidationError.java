@@ -19,7 +19,7 @@ public record ValidationError(
     @Nullable String pointer) {
 
   public static List<ValidationError> allOf(@Nullable Refused rejection) {
-    return rejection != null && rejection.member("problems") instanceof List<?> problems
+    return rejection != null && rejection.members().get("problems") instanceof List<?> problems
         ? problems.stream().map(ValidationError::of).toList()
         : List.of();
   }

@@ -1,0 +1,22 @@
+package dev.muster.config;
+
+import dev.muster.config.Outcome.Refused;
+import dev.muster.error.MusterException;
+
+/**
+ * Thrown while a write is planned, to reject it. The write's caller receives the rejection as a
+ * result. The result is not itself an exception, because Mutiny treats such an item as a failure
+ * when a later stage throws.
+ */
+public final class RejectedWriteException extends MusterException {
+  private static final long serialVersionUID = 1L;
+
+  RejectedWriteException(Refused rejection) {
+    super(rejection.code(), rejection.detail());
+    with(rejection.members());
+  }
+
+  public Refused rejection() {
+    return new Refused(code(), detail(), members());
+  }
+}
