@@ -50,14 +50,15 @@ public final class InstanceOverrides {
   /** Returns an instance's override, which is empty if it has none. */
   public static Map<String, String> find(State state, InstanceKey key) {
     Node node = state.tree().find(path(key));
+    return node == null ? new TreeMap<>() : decode(node.data());
+  }
+
+  static Map<String, String> decode(Bytes stored) {
     SortedMap<String, String> override = new TreeMap<>();
-    if (node != null) {
-      try {
-        JSON.readTree(node.data().array())
-            .forEachEntry((name, value) -> override.put(name, value.asText()));
-      } catch (IOException corrupt) {
-        throw new UncheckedIOException(corrupt);
-      }
+    try {
+      JSON.readTree(stored.array()).forEachEntry((name, value) -> override.put(name, value.asText()));
+    } catch (IOException corrupt) {
+      throw new UncheckedIOException(corrupt);
     }
     return override;
   }
@@ -127,7 +128,7 @@ public final class InstanceOverrides {
         : new Guard.Modified(path, node.stat().modifiedRevision());
   }
 
-  private static Bytes encode(Map<String, String> override) {
+  static Bytes encode(Map<String, String> override) {
     ObjectNode json = JSON.createObjectNode();
     override.forEach(json::put);
     return Bytes.utf8(json.toString());
