@@ -14,7 +14,6 @@ import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Registration;
-import dev.muster.discovery.StoredInstance;
 import dev.muster.format.selector.Selector;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
@@ -150,7 +149,7 @@ class HealthGateTest {
   private void instance(int number, Health health) {
     put(
         new InstanceKey("n", "cart", "cart-" + number).path(),
-        StoredInstance.encode(Registration.of("10.0.0." + number, 80), null),
+        Registration.of("10.0.0." + number, 80).encode(),
         InstanceStatus.none().with(InstanceStatus.HEARTBEAT, health, "", now).in(TreePMap.empty()));
   }
 
