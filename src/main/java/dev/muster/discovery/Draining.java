@@ -3,7 +3,6 @@ package dev.muster.discovery;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.RetryLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -71,9 +70,8 @@ public final class Draining {
   }
 
   private CompletableFuture<Drain> update(InstanceKey key, UnaryOperator<InstanceStatus> change) {
-    return RetryLoop.run(
-        DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryErrors.contention(key),
+    return GuardedWrites.retry(
+        key,
         () -> {
           Drain known = find(store.local(), key);
           // The instance may have just registered on another node.

@@ -52,14 +52,14 @@ public final class Hosts {
    * @param instances how many are at the address
    * @param revision after all of them were told
    */
-  public record Told(String address, int instances, long revision) {}
+  public record MaintenanceChanged(String address, int instances, long revision) {}
 
   /**
    * Begins a maintenance, or gives it another reason; repeating it tells those that were missed.
    *
    * @throws InvalidInstanceException if the address is none, or nobody could read the reason
    */
-  public CompletableFuture<Told> begin(String address, String reason) {
+  public CompletableFuture<MaintenanceChanged> begin(String address, String reason) {
     Path path = path(address);
     String why = Texts.checkPlain("reason", reason);
     Limits.between(
@@ -85,20 +85,15 @@ public final class Hosts {
    * Ends a maintenance. Where an earlier end did not get to all instances, it tells those that it
    * missed.
    */
-  public CompletableFuture<Told> end(String address) {
+  public CompletableFuture<MaintenanceChanged> end(String address) {
     Path path = path(address);
-    return store
-        .submit(new Command.Transact(List.of(), List.of(new Change.Delete(path))))
+    return GuardedWrites.commit(store, List.of(), List.of(new Change.Delete(path)))
         .thenCompose(
-            reply -> {
-              boolean wasThere = reply instanceof Reply.Done;
-              if (reply instanceof Reply.Refused refused) {
-                DiscoveryErrors.throwUnlessConflict(refused);
-              }
+            revision -> {
               return tell(path.name(), null, new Guard.Absent(path))
                   .thenApply(
                       told -> {
-                        if (!wasThere && told.instances() == 0) {
+                        if (revision == null && told.instances() == 0) {
                           throw DiscoveryErrors.unknownHost(address);
                         }
                         return told;
@@ -112,12 +107,15 @@ public final class Hosts {
    * @param why nothing to bring them back: only those that are out are told
    * @param standing holds as long as nobody has begun or ended a maintenance since
    */
-  private CompletableFuture<Told> tell(String host, @Nullable String why, Guard standing) {
+  private CompletableFuture<MaintenanceChanged> tell(
+      String host, @Nullable String why, Guard standing) {
     return CompletableFuture.supplyAsync(() -> at(host, why == null, store.local()), workers)
         .thenCompose(
             found ->
                 tell(found, 0, why, standing)
-                    .thenApply(all -> new Told(host, found.size(), store.local().revision())));
+                    .thenApply(
+                        all ->
+                            new MaintenanceChanged(host, found.size(), store.local().revision())));
   }
 
   private CompletableFuture<Void> tell(
@@ -183,10 +181,7 @@ public final class Hosts {
   /** Holds as long as the host is maintained, or is not, as it was in the state. */
   static Guard asSeen(State state, String address) {
     Path path = path(address);
-    Node node = state.tree().find(path);
-    return node == null
-        ? new Guard.Absent(path)
-        : new Guard.Modified(path, node.stat().modifiedRevision());
+    return GuardedWrites.unchanged(path, state.tree().find(path));
   }
 
   private static Path path(String address) {

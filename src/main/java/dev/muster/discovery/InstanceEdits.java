@@ -1,11 +1,9 @@
 package dev.muster.discovery;
 
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.Session;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -22,19 +20,13 @@ public final class InstanceEdits {
   /** Changes the weight or labels, but not the address. Returns the revision of the change. */
   public static CompletableFuture<Long> edit(
       ReplicatedStore store, InstanceKey key, UnaryOperator<Instance> change) {
-    return RetryLoop.run(
-        DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryErrors.contention(key),
-        () -> tryEdit(store, key, change));
+    return GuardedWrites.retry(key, () -> tryEdit(store, key, change));
   }
 
   /** Moves an instance to a session if it belongs to another session with the same owner. */
   public static CompletableFuture<Long> takeOver(
       ReplicatedStore store, InstanceKey key, long session, String owner) {
-    return RetryLoop.run(
-        DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryErrors.contention(key),
-        () -> tryTakeOver(store, key, session, owner));
+    return GuardedWrites.retry(key, () -> tryTakeOver(store, key, session, owner));
   }
 
   private static CompletableFuture<@Nullable Long> tryEdit(
@@ -52,7 +44,7 @@ public final class InstanceEdits {
         store,
         key,
         node,
-        new Change.SetData(key.path(), StoredInstance.replace(node.data(), changed)));
+        new Change.SetData(key.path(), Registration.replaceInstance(node.data(), changed)));
   }
 
   private static CompletableFuture<@Nullable Long> tryTakeOver(
@@ -83,15 +75,6 @@ public final class InstanceEdits {
         List.of(
             new Guard.Modified(key.path(), read.stat().modifiedRevision()),
             new Guard.AttributesVersion(key.path(), read.stat().attributesVersion()));
-    return store
-        .submit(new Command.Transact(unchanged, List.of(changes)))
-        .thenApply(
-            reply -> {
-              if (reply instanceof Reply.Done done) {
-                return done.revision();
-              }
-              DiscoveryErrors.throwUnlessConflict((Reply.Refused) reply);
-              return null;
-            });
+    return GuardedWrites.commit(store, unchanged, List.of(changes));
   }
 }

@@ -1,24 +1,17 @@
 package dev.muster.discovery;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.core.type.TypeReference;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Guard;
 import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.RetryLoop;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +27,8 @@ public final class InstanceOverrides {
   /** Joins the parts of a key into one node name. No name contains it. */
   private static final String SEPARATOR = " ";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final StoredJson<Map<String, String>> JSON =
+      new StoredJson<>(new TypeReference<Map<String, String>>() {});
 
   private InstanceOverrides() {}
 
@@ -54,13 +48,7 @@ public final class InstanceOverrides {
   }
 
   static Map<String, String> decode(Bytes stored) {
-    SortedMap<String, String> override = new TreeMap<>();
-    try {
-      JSON.readTree(stored.array()).forEachEntry((name, value) -> override.put(name, value.asText()));
-    } catch (IOException corrupt) {
-      throw new UncheckedIOException(corrupt);
-    }
-    return override;
+    return new TreeMap<>(JSON.read(stored));
   }
 
   /**
@@ -69,10 +57,7 @@ public final class InstanceOverrides {
    */
   public static CompletableFuture<Long> edit(
       ReplicatedStore store, InstanceLimits limits, InstanceKey key, Edit edit) {
-    return RetryLoop.run(
-        DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryErrors.contention(key),
-        () -> tryEdit(store, limits, key, edit));
+    return GuardedWrites.retry(key, () -> tryEdit(store, limits, key, edit));
   }
 
   private static CompletableFuture<@Nullable Long> tryEdit(
@@ -94,22 +79,17 @@ public final class InstanceOverrides {
     Instance changed = edit.apply(current, previous, override);
     limits.check(key, changed, state);
     if (node != null) {
-      changes.add(new Change.SetData(key.path(), StoredInstance.replace(node.data(), changed)));
+      changes.add(
+          new Change.SetData(key.path(), Registration.replaceInstance(node.data(), changed)));
     }
     changes.add(new Change.Ensure(ALL, Life.persistent()));
     changes.add(new Change.Put(path(key), encode(override), Change.attributes(Map.of())));
-    return store
-        .submit(
-            new Command.Transact(
-                List.of(unchanged(state, key.path()), unchanged(state, path(key))), changes))
-        .thenApply(
-            reply -> {
-              if (reply instanceof Reply.Done done) {
-                return done.revision();
-              }
-              DiscoveryErrors.throwUnlessConflict((Reply.Refused) reply);
-              return null;
-            });
+    return GuardedWrites.commit(
+        store,
+        List.of(
+            GuardedWrites.unchanged(key.path(), node),
+            GuardedWrites.unchanged(path(key), state.tree().find(path(key)))),
+        changes);
   }
 
   /** Returns the path of the instance that the override with this node name belongs to. */
@@ -121,16 +101,7 @@ public final class InstanceOverrides {
     return ALL.child(String.join(SEPARATOR, key.namespace(), key.service(), key.id()));
   }
 
-  private static Guard unchanged(State state, Path path) {
-    Node node = state.tree().find(path);
-    return node == null
-        ? new Guard.Absent(path)
-        : new Guard.Modified(path, node.stat().modifiedRevision());
-  }
-
   static Bytes encode(Map<String, String> override) {
-    ObjectNode json = JSON.createObjectNode();
-    override.forEach(json::put);
-    return Bytes.utf8(json.toString());
+    return Bytes.utf8(JSON.toText(override));
   }
 }

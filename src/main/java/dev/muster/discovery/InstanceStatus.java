@@ -50,6 +50,7 @@ public record InstanceStatus(
   static final String MAINTENANCE_ATTRIBUTE = "maintenance";
   static final String KEPT_ATTRIBUTE = "kept";
 
+  private static final String ELLIPSIS = "...";
   private static final InstanceStatus NONE =
       new InstanceStatus(Collections.emptySortedMap(), List.of(), null, null, null);
 
@@ -104,8 +105,8 @@ public record InstanceStatus(
       return NONE;
     }
     return new InstanceStatus(
-        status == null ? Collections.emptySortedMap() : StatusJson.components(status),
-        history == null ? List.of() : StatusJson.history(history),
+        status == null ? Collections.emptySortedMap() : StatusJson.readComponents(status),
+        history == null ? List.of() : StatusJson.HISTORY.read(history),
         draining == null ? null : Long.valueOf(draining),
         maintenance,
         kept(kept));
@@ -127,7 +128,18 @@ public record InstanceStatus(
   public static @Nullable String reason(Node node) {
     Health verdict = health(node);
     String status = node.attributes().get(STATUS_ATTRIBUTE);
-    return verdict == Health.PASSING || status == null ? null : StatusJson.reason(status, verdict);
+    if (verdict == Health.PASSING || status == null) {
+      return null;
+    }
+    for (var component : StatusJson.COMPONENTS.read(status).entrySet()) {
+      String output = StatusWording.forDisplay(component.getKey(), component.getValue().output());
+      if (component.getValue().health() == verdict && !output.isEmpty()) {
+        return Texts.utf8Length(output) <= DiscoveryLimits.REASON_BYTES_MAX
+            ? output
+            : Texts.sanitize(output, DiscoveryLimits.REASON_BYTES_MAX, ELLIPSIS);
+      }
+    }
+    return null;
   }
 
   /**
@@ -189,7 +201,7 @@ public record InstanceStatus(
       return this;
     }
     SortedMap<String, Component> others = new TreeMap<>(components);
-    String told = StatusJson.bounded(output, DiscoveryLimits.OUTPUT_BYTES_MAX);
+    String told = Texts.sanitize(output, DiscoveryLimits.OUTPUT_BYTES_MAX, ELLIPSIS);
     others.put(component, new Component(health, nowMillis, told));
     return following(others, component, told, nowMillis);
   }
@@ -217,7 +229,7 @@ public record InstanceStatus(
       return changed;
     }
     List<HealthChange> longer = new ArrayList<>(history);
-    String why = StatusJson.bounded(reason, DiscoveryLimits.REASON_BYTES_MAX);
+    String why = Texts.sanitize(reason, DiscoveryLimits.REASON_BYTES_MAX, ELLIPSIS);
     longer.add(new HealthChange(nowMillis, verdict, component, why));
     int surplus = Math.max(0, longer.size() - DiscoveryLimits.HISTORY_MAX);
     return new InstanceStatus(
@@ -226,6 +238,10 @@ public record InstanceStatus(
         drainingSinceMillis,
         maintenance,
         verdict == Health.CRITICAL ? kept : null);
+  }
+
+  public boolean isLeaseExpired() {
+    return health(LEASE) == Health.CRITICAL;
   }
 
   public InstanceStatus withDraining(@Nullable Long sinceMillis) {
@@ -249,8 +265,9 @@ public record InstanceStatus(
         put(
             all,
             STATUS_ATTRIBUTE,
-            components.isEmpty() ? null : StatusJson.writeComponents(components));
-    all = put(all, HISTORY_ATTRIBUTE, history.isEmpty() ? null : StatusJson.writeHistory(history));
+            components.isEmpty() ? null : StatusJson.COMPONENTS.toText(components));
+    all =
+        put(all, HISTORY_ATTRIBUTE, history.isEmpty() ? null : StatusJson.HISTORY.toText(history));
     all =
         put(
             all,

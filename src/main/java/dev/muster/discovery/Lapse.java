@@ -1,6 +1,5 @@
 package dev.muster.discovery;
 
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Session;
@@ -125,11 +124,6 @@ final class Lapse {
     return node != null && node.stat().createdRevision() == instance.createdRevision()
         ? node
         : null;
-  }
-
-  /** Whether the node's life is that of the session. */
-  static boolean isOf(Node node, long session) {
-    return node.stat().life() instanceof Life.Ephemeral ephemeral && ephemeral.session() == session;
   }
 
   /** What an instance of it is to be marked with; nothing if it is not served on. */

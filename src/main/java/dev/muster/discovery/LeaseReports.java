@@ -97,7 +97,7 @@ public final class LeaseReports {
     InstanceStatus heard =
         status
             .with(InstanceStatus.HEARTBEAT, told.health(), told.output(), now)
-            .with(InstanceStatus.LEASE, Health.PASSING, LeaseVerdicts.HEARD_AGAIN, now);
+            .with(InstanceStatus.LEASE, Health.PASSING, StatusWording.HEARTBEATS_RESUMED, now);
     boolean isBetter = heard.health().compareTo(status.health()) < 0;
     long hold =
         isBetter && status.kept() == null && safeguards.flapDamping()

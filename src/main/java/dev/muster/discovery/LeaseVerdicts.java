@@ -39,11 +39,6 @@ final class LeaseVerdicts {
   /** What nobody has confirmed for so long does not come through any more. */
   static final long DOUBT_MILLIS = 60_000;
 
-  /** What the lease of an instance says that has lapsed, before how long that is. */
-  static final String LAPSED = "not heard of for ";
-
-  static final String HEARD_AGAIN = "heartbeats resumed";
-
   private final ReplicatedStore store;
   private final Verdicts verdicts;
   private final MassFailureGuard guard;
@@ -212,11 +207,15 @@ final class LeaseVerdicts {
       for (Lapse.Instance instance : lapse.instances) {
         Node node = Lapse.nodeOf(instance, state);
         InstanceStatus.Kept mark = lapse.mark(instance);
-        if (node == null || !Lapse.isOf(node, lapse.session) || isMarked(node, mark)) {
+        if (node == null || !Lifetime.belongsTo(node, lapse.session) || isMarked(node, mark)) {
           continue;
         }
         Verdicts.Finding finding =
-            finding(instance.key(), node, Health.CRITICAL, LAPSED + lapse.ttlMillis / 1_000 + " s");
+            finding(
+                instance.key(),
+                node,
+                Health.CRITICAL,
+                StatusWording.LEASE_EXPIRED + lapse.ttlMillis / 1_000 + " s");
         (mark == null ? plain : kept.computeIfAbsent(mark, each -> new ArrayList<>())).add(finding);
         if (mark != null) {
           domains.addAll(instance.domains());
@@ -243,7 +242,7 @@ final class LeaseVerdicts {
   private static boolean isMarked(Node node, InstanceStatus.@Nullable Kept mark) {
     return InstanceStatus.health(node) == Health.CRITICAL
         && InstanceStatus.kept(node) == mark
-        && InstanceStatus.of(node).health(InstanceStatus.LEASE) == Health.CRITICAL;
+        && InstanceStatus.of(node).isLeaseExpired();
   }
 
   private int writeHeard(State state, int max, List<CompletableFuture<Integer>> parts) {
@@ -281,8 +280,9 @@ final class LeaseVerdicts {
     if (node == null || InstanceStatus.health(node) == Health.PASSING) {
       return;
     }
-    if (isLapsed(InstanceStatus.of(node)) || InstanceStatus.isKept(node)) {
-      findings.add(finding(InstanceKey.of(path), node, Health.PASSING, HEARD_AGAIN));
+    if (InstanceStatus.of(node).isLeaseExpired() || InstanceStatus.isKept(node)) {
+      findings.add(
+          finding(InstanceKey.of(path), node, Health.PASSING, StatusWording.HEARTBEATS_RESUMED));
     }
   }
 
@@ -296,17 +296,12 @@ final class LeaseVerdicts {
     long hold = FlapDamping.holdMillis(status.history(), clockMillis.getAsLong());
     if (hold == 0
         || !Safeguards.of(node).flapDamping()
-        || !isLapsed(status)
+        || !status.isLeaseExpired()
         || InstanceStatus.isKept(node)) {
       return false;
     }
     Long since = damped.putIfAbsent(session, nowMillis);
     return since == null || nowMillis - since < hold;
-  }
-
-  /** Whether it is not heard of. */
-  static boolean isLapsed(InstanceStatus status) {
-    return status.health(InstanceStatus.LEASE) == Health.CRITICAL;
   }
 
   private static Verdicts.Finding finding(

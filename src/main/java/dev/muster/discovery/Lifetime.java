@@ -3,7 +3,10 @@ package dev.muster.discovery;
 import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -38,5 +41,16 @@ record Lifetime(Life life, PSortedMap<String, String> attributes) {
     return owner.length() <= Limits.SESSION_OWNER_BYTES_MAX
         ? owner
         : owner.substring(0, Limits.SESSION_OWNER_BYTES_MAX);
+  }
+
+  static boolean belongsTo(Node node, long session) {
+    return node.stat().life() instanceof Life.Ephemeral ephemeral && ephemeral.session() == session;
+  }
+
+  /** Returns the session that owns the node, or null if the node is missing or persistent. */
+  static @Nullable Session sessionOf(@Nullable Node node, State state) {
+    return node != null && node.stat().life() instanceof Life.Ephemeral ephemeral
+        ? state.sessions().get(ephemeral.session())
+        : null;
   }
 }

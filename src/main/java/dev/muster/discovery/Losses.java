@@ -98,7 +98,7 @@ final class Losses {
         .removeIf(
             each -> {
               Node node = state.tree().find(each.getKey());
-              return node != null && !Lapse.isOf(node, each.getValue().session);
+              return node != null && !Lifetime.belongsTo(node, each.getValue().session);
             });
   }
 

@@ -1,15 +1,9 @@
 package dev.muster.discovery;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +22,7 @@ public record Protection(long sinceMillis, int lost, int of, double threshold, l
   /** The child of a service that this is written into. */
   static final String NODE = ".guard";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final StoredJson<Protection> JSON = new StoredJson<>(Protection.class);
 
   /** Where the protection of a service stands. */
   static Path pathOf(Path service) {
@@ -46,15 +40,16 @@ public record Protection(long sinceMillis, int lost, int of, double threshold, l
     return stored == null ? null : decode(stored);
   }
 
-  /** What {@link #encode} wrote. */
   static Protection decode(Bytes stored) {
-    JsonNode json = read(stored);
-    return new Protection(
-        json.path("sinceMillis").asLong(),
-        json.path("lost").asInt(),
-        json.path("of").asInt(),
-        json.path("threshold").asDouble(DiscoveryLimits.PROTECTION_THRESHOLD_DEFAULT),
-        json.path("untilMillis").asLong());
+    Protection json = JSON.read(stored);
+    return json.threshold != 0
+        ? json
+        : new Protection(
+            json.sinceMillis,
+            json.lost,
+            json.of,
+            DiscoveryLimits.PROTECTION_THRESHOLD_DEFAULT,
+            json.untilMillis);
   }
 
   /** Writes it to where it stands. */
@@ -67,24 +62,6 @@ public record Protection(long sinceMillis, int lost, int of, double threshold, l
   }
 
   Bytes encode() {
-    ObjectNode json = JSON.createObjectNode();
-    json.put("sinceMillis", sinceMillis);
-    json.put("lost", lost);
-    json.put("of", of);
-    json.put("threshold", threshold);
-    json.put("untilMillis", untilMillis);
-    try {
-      return Bytes.wrap(JSON.writeValueAsBytes(json));
-    } catch (JsonProcessingException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-  }
-
-  private static JsonNode read(Bytes stored) {
-    try {
-      return JSON.readTree(stored.array());
-    } catch (IOException notOurs) {
-      throw new UncheckedIOException(notOurs);
-    }
+    return JSON.toBytes(this);
   }
 }

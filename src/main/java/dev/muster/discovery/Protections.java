@@ -2,11 +2,9 @@ package dev.muster.discovery;
 
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.RejectedException;
@@ -59,20 +57,11 @@ public final class Protections {
     if (node == null) {
       return CompletableFuture.completedFuture(state.revision());
     }
-    return store
-        .submit(
-            new Command.Transact(
-                List.of(new Guard.Created(path, node.stat().createdRevision())),
-                List.of(new Change.Delete(path))))
-        .thenApply(
-            reply -> {
-              if (reply instanceof Reply.Done done) {
-                return done.revision();
-              }
-              return switch (((Reply.Refused) reply).why()) {
-                case NO_NODE, REVISION_CONFLICT -> store.local().revision(); // it has just ended
-                default -> throw new RejectedException((Reply.Refused) reply);
-              };
-            });
+    // A conflict means that the protection has just ended.
+    return GuardedWrites.commit(
+            store,
+            List.of(new Guard.Created(path, node.stat().createdRevision())),
+            List.of(new Change.Delete(path)))
+        .thenApply(revision -> revision == null ? store.local().revision() : revision);
   }
 }

@@ -1,7 +1,8 @@
 package dev.muster.discovery;
 
+import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckSpec;
-import dev.muster.discovery.health.check.StoredChecks;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
@@ -10,6 +11,7 @@ import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +83,28 @@ public record Registration(
     return new Registration(instance, checks, presence, agent, declared, others);
   }
 
+  public Bytes encode() {
+    return encode(null);
+  }
+
+  /** Encodes the instance with the payload that another protocol's client expects to read back. */
+  public Bytes encode(@Nullable String original) {
+    Long graceMillis = presence instanceof Presence.Lease lease ? lease.graceMillis() : null;
+    return StoredInstance.encode(
+        instance, graceMillis, checks.stream().map(CheckJson::toDocument).toList(), original);
+  }
+
+  /** Replaces the address, weight and labels of a stored instance, and keeps everything else. */
+  static Bytes replaceInstance(Bytes stored, Instance instance) {
+    // The grace period is the only part of the presence that is stored with the instance.
+    OptionalLong grace = StoredInstance.graceMillis(stored);
+    var presence =
+        new Presence.Lease(
+            DiscoveryLimits.TTL_MILLIS_DEFAULT, grace.isPresent() ? grace.getAsLong() : null);
+    return new Registration(instance, CheckJson.readStored(stored), presence)
+        .encode(StoredInstance.original(stored));
+  }
+
   /** Returns whether registering can change the status even if the stored data stays the same. */
   boolean setsStatus() {
     return agent != null || declared != null;
@@ -109,13 +133,14 @@ public record Registration(
         status =
             status.with(
                 InstanceStatus.HEARTBEAT, agent.reported(), InstanceStatus.NOT_CHECKED, nowMillis);
-      } else if (LeaseVerdicts.isLapsed(status) && status.kept() == null) {
+      } else if (status.isLeaseExpired() && status.kept() == null) {
         // Registering renews the lease, but only a heartbeat restores the health.
         status = status.with(InstanceStatus.HEARTBEAT, Health.CRITICAL, "lease expired", nowMillis);
       }
       status =
           status
-              .with(InstanceStatus.LEASE, Health.PASSING, LeaseVerdicts.HEARD_AGAIN, nowMillis)
+              .with(
+                  InstanceStatus.LEASE, Health.PASSING, StatusWording.HEARTBEATS_RESUMED, nowMillis)
               .withKept(null);
     }
     String maintenance =
@@ -159,7 +184,7 @@ public record Registration(
     }
     return new Registration(
         StoredInstance.decode(node.data()),
-        StoredChecks.read(node.data()),
+        CheckJson.readStored(node.data()),
         lease == null
             ? new Presence.Persistent()
             : new Presence.Lease(

@@ -1,11 +1,5 @@
 package dev.muster.discovery;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.format.selector.Selector;
@@ -13,15 +7,11 @@ import dev.muster.format.selector.SelectorException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +44,7 @@ public record ServiceSettings(
           DiscoveryLimits.PROTECTION_MILLIS_DEFAULT,
           List.of());
 
-  private static final ObjectMapper JSON = new ObjectMapper(new JsonFactory());
+  private static final StoredJson<SettingsDocument> JSON = new StoredJson<>(SettingsDocument.class);
   private static final int CACHE_BYTES_MAX = 1 << 20;
 
   /** By node identity. Every lookup and every stream event needs the weight rules. */
@@ -117,25 +107,9 @@ public record ServiceSettings(
     }
 
     private static Summary decode(Bytes stored) {
-      String owner = "";
-      String description = "";
-      try (JsonParser json = JSON.getFactory().createParser(stored.array())) {
-        json.nextToken();
-        while (json.nextToken() == JsonToken.FIELD_NAME) {
-          String field = json.currentName();
-          json.nextToken();
-          if (field.equals("owner")) {
-            owner = json.getText();
-          } else if (field.equals("description")) {
-            description = json.getText();
-          } else {
-            break; // they are written first
-          }
-        }
-        return new Summary(owner, description);
-      } catch (IOException notOurs) {
-        throw unreadable(notOurs);
-      }
+      return new Summary(
+          Objects.requireNonNullElse(StoredJson.findField(stored, "owner", "metadata"), ""),
+          Objects.requireNonNullElse(StoredJson.findField(stored, "description", "metadata"), ""));
     }
   }
 
@@ -168,60 +142,41 @@ public record ServiceSettings(
     return instance.weight();
   }
 
+  /** The stored fields. Those of the {@link Summary} come first. */
+  record SettingsDocument(
+      String owner,
+      String description,
+      SortedMap<String, String> metadata,
+      @Nullable Double protectionThreshold,
+      @Nullable Long protectionMaxMillis,
+      List<RuleDocument> weights) {}
+
+  record RuleDocument(String where, int weight) {}
+
   Bytes encode() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-    try (JsonGenerator json = JSON.createGenerator(bytes)) {
-      json.writeStartObject();
-      json.writeStringField("owner", owner);
-      json.writeStringField("description", description);
-      json.writeObjectFieldStart("metadata");
-      for (Map.Entry<String, String> entry : metadata.entrySet()) {
-        json.writeStringField(entry.getKey(), entry.getValue());
-      }
-      json.writeEndObject();
-      json.writeNumberField("protectionThreshold", protectionThreshold);
-      json.writeNumberField("protectionMaxMillis", protectionMaxMillis);
-      json.writeArrayFieldStart("weights");
-      for (WeightRule rule : weights) {
-        json.writeStartObject();
-        json.writeStringField("where", rule.where().toString());
-        json.writeNumberField("weight", rule.weight());
-        json.writeEndObject();
-      }
-      json.writeEndArray();
-      json.writeEndObject();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return Bytes.wrap(bytes.toByteArray());
+    var rules =
+        weights.stream()
+            .map(rule -> new RuleDocument(rule.where().toString(), rule.weight()))
+            .toList();
+    return JSON.toBytes(
+        new SettingsDocument(
+            owner, description, metadata, protectionThreshold, protectionMaxMillis, rules));
   }
 
   static ServiceSettings decode(Bytes stored) {
     try {
-      JsonNode json = JSON.readTree(stored.array());
-      SortedMap<String, String> metadata = new TreeMap<>();
-      json.path("metadata")
-          .properties()
-          .forEach(entry -> metadata.put(entry.getKey(), entry.getValue().asText()));
-      List<WeightRule> weights = new ArrayList<>();
-      for (JsonNode rule : json.path("weights")) {
-        weights.add(
-            new WeightRule(
-                Selector.parse(rule.path("where").asText()), rule.path("weight").asInt()));
-      }
+      SettingsDocument json = JSON.read(stored);
       return new ServiceSettings(
-          json.path("owner").asText(),
-          json.path("description").asText(),
-          metadata,
-          json.path("protectionThreshold").asDouble(DEFAULT.protectionThreshold),
-          json.path("protectionMaxMillis").asLong(DEFAULT.protectionMaxMillis),
-          weights);
-    } catch (IOException | SelectorException notOurs) {
-      throw unreadable(notOurs);
+          json.owner,
+          json.description,
+          json.metadata,
+          Objects.requireNonNullElse(json.protectionThreshold, DEFAULT.protectionThreshold),
+          Objects.requireNonNullElse(json.protectionMaxMillis, DEFAULT.protectionMaxMillis),
+          json.weights.stream()
+              .map(rule -> new WeightRule(Selector.parse(rule.where), rule.weight))
+              .toList());
+    } catch (UncheckedIOException | SelectorException e) {
+      throw new IllegalStateException("the settings of a service are unreadable", e);
     }
-  }
-
-  private static IllegalStateException unreadable(Exception notOurs) {
-    return new IllegalStateException("the settings of a service are unreadable", notOurs);
   }
 }

@@ -3,12 +3,10 @@ package dev.muster.discovery;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -109,21 +107,17 @@ public final class Services {
             ? List.of(
                 new Change.Ensure(service, Life.container()), Change.Create.persistent(path, data))
             : unchanged ? List.of() : List.of(new Change.SetData(path, data));
-    return store
-        .submit(
-            new Command.Transact(
-                List.of(new Guard.Exists(NamespaceNodes.path(namespace)), as(path, before)),
-                changes))
+    List<Guard> guards =
+        List.of(
+            new Guard.Exists(NamespaceNodes.path(namespace)),
+            GuardedWrites.unchanged(path, before));
+    return GuardedWrites.commit(store, guards, changes)
         .thenApply(
-            reply -> {
-              if (!(reply instanceof Reply.Done done)) {
-                DiscoveryErrors.throwUnlessConflict((Reply.Refused) reply);
-                return null;
-              }
-              long modified =
-                  unchanged && before != null ? before.stat().modifiedRevision() : done.revision();
-              return new Written(wanted, before == null, modified, done.revision());
-            });
+            revision ->
+                revision == null
+                    ? null
+                    : new Written(
+                        wanted, before == null, unchanged ? revision(before) : revision, revision));
   }
 
   private CompletableFuture<@Nullable Long> resetOnce(
@@ -138,22 +132,8 @@ public final class Services {
     if (isOther(before, demanded)) {
       return conflictIfFresh(path, service, demanded);
     }
-    return store
-        .submit(new Command.Transact(List.of(as(path, before)), List.of(new Change.Delete(path))))
-        .thenApply(
-            reply -> {
-              if (!(reply instanceof Reply.Done done)) {
-                DiscoveryErrors.throwUnlessConflict((Reply.Refused) reply);
-                return null;
-              }
-              return done.revision();
-            });
-  }
-
-  private static Guard as(Path path, @Nullable Node before) {
-    return before == null
-        ? new Guard.Absent(path)
-        : new Guard.Modified(path, before.stat().modifiedRevision());
+    return GuardedWrites.commit(
+        store, List.of(GuardedWrites.unchanged(path, before)), List.of(new Change.Delete(path)));
   }
 
   private static boolean isOther(@Nullable Node before, @Nullable Long demanded) {

@@ -12,13 +12,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What texts in the registry have in common: plain, and bounded in UTF-8. */
-final class Texts {
+public final class Texts {
   private Texts() {}
 
   /**
    * @throws InvalidInstanceException naming the field, if people could not read the text
    */
-  static String checkPlain(String field, String text) {
+  public static String checkPlain(String field, String text) {
     PlainText.firstFault(text)
         .ifPresent(
             fault -> {
@@ -27,7 +27,7 @@ final class Texts {
     return text;
   }
 
-  static int utf8Length(String text) {
+  public static int utf8Length(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
@@ -90,5 +90,24 @@ final class Texts {
           "bytes");
     }
     return Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
+  }
+
+  /**
+   * Replaces unprintable characters with spaces. Truncates a longer text and appends the marker.
+   */
+  public static String sanitize(String text, int bytesMax, String marker) {
+    StringBuilder plain = new StringBuilder();
+    int bytes = 0;
+    for (int i = 0; i < text.length(); ) {
+      String character = Character.toString(text.codePointAt(i));
+      i += character.length();
+      String printable = PlainText.firstFault(character).isPresent() ? " " : character;
+      bytes += utf8Length(printable);
+      if (bytes > bytesMax) {
+        return plain.append(marker).toString();
+      }
+      plain.append(printable);
+    }
+    return plain.toString();
   }
 }

@@ -9,7 +9,6 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.RetryLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -86,10 +85,7 @@ public final class Verdicts {
       long createdRevision,
       List<Guard> further,
       UnaryOperator<InstanceStatus> change) {
-    return RetryLoop.run(
-        DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryErrors.contention(key),
-        () -> attempt(key, createdRevision, further, change));
+    return GuardedWrites.retry(key, () -> attempt(key, createdRevision, further, change));
   }
 
   private CompletableFuture<@Nullable Outcome> attempt(

@@ -1,5 +1,6 @@
 package dev.muster.discovery;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -25,7 +26,11 @@ public final class Zones {
    * @param protection while it is protected as a whole
    */
   public record Zone(
-      String name, int instances, int serving, int kept, @Nullable Protection protection) {}
+      String zone,
+      int instances,
+      int serving,
+      int kept,
+      @JsonProperty("protected") @Nullable Protection protection) {}
 
   /**
    * All zones of a state, in the order of their names. Any thread; a million instances take a

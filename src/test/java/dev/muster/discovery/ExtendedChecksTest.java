@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.muster.discovery.health.check.CheckHeaders;
+import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.CheckTerms;
 import dev.muster.discovery.health.check.StatusRanges;
-import dev.muster.discovery.health.check.StoredChecks;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
@@ -43,14 +43,14 @@ class ExtendedChecksTest extends LeaseWorld {
 
   @Test
   void aRequestBodyIsMaskedLikeAHeader() {
-    Bytes stored = StoredInstance.encode(Registration.of("127.0.0.1", 80).with(List.of(WITH_BODY)));
-    assertEquals(List.of(WITH_BODY), StoredChecks.read(stored));
+    Bytes stored = Registration.of("127.0.0.1", 80).with(List.of(WITH_BODY)).encode();
+    assertEquals(List.of(WITH_BODY), CheckJson.readStored(stored));
 
     Bytes masked = CheckHeaders.mask(stored);
     assertFalse(masked.utf8().contains("secret"));
     assertThrows(
         InvalidInstanceException.class,
-        () -> CheckHeaders.requireUnmasked(StoredChecks.read(masked)));
+        () -> CheckHeaders.requireUnmasked(CheckJson.readStored(masked)));
   }
 
   @Test

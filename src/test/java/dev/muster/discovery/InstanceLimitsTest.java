@@ -53,7 +53,7 @@ class InstanceLimitsTest extends LeaseWorld {
   void waitsUntilEveryMemberCanReadTheInstance(InstanceKey key, Instance instance) {
     assertInstanceOf(InvalidInstanceException.class, failure(key, instance));
     assertThrows(
-        InvalidInstanceException.class, () -> Discovery.admit(key, instance, store.local()));
+        InvalidInstanceException.class, () -> Admission.admit(key, instance, store.local()));
     done(new Command.EnableFeature(Feature.EXTENDED_CATALOG));
     register(key, instance);
     assertEquals(instance, StoredInstance.decode(store.local().tree().find(key.path()).data()));

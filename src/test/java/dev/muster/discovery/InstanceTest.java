@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.CheckTerms;
-import dev.muster.discovery.health.check.StoredChecks;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.LimitExceededException;
 import java.util.List;
@@ -176,26 +176,23 @@ class InstanceTest {
   void checksAreStoredAndNotListed() {
     List<CheckSpec> checks = List.of(CheckSpec.Http.get(CheckTerms.of("web"), "/health"));
     Instance instance = with(3, tags("a"), new TreeMap<>());
-    Bytes plain =
-        StoredInstance.encode(new Registration(instance, new Presence.Lease(9_000, 3_000L)));
-    Bytes stored =
-        StoredInstance.encode(
-            new Registration(instance, checks, new Presence.Lease(9_000, 3_000L)));
-    assertEquals(checks, StoredChecks.read(stored));
+    Bytes plain = new Registration(instance, new Presence.Lease(9_000, 3_000L)).encode();
+    Bytes stored = new Registration(instance, checks, new Presence.Lease(9_000, 3_000L)).encode();
+
+    assertEquals(checks, CheckJson.readStored(stored));
     assertEquals(instance, StoredInstance.decode(stored));
     assertEquals(plain, StoredInstance.asListed(stored));
     assertEquals(plain, StoredInstance.asListed(plain));
     Bytes heavier = StoredInstance.withWeight(stored, 7);
     assertEquals(instance.withWeight(7), StoredInstance.decode(heavier));
-    assertEquals(checks, StoredChecks.read(heavier));
+    assertEquals(checks, CheckJson.readStored(heavier));
     assertEquals(OptionalLong.of(3_000), StoredInstance.graceMillis(heavier));
   }
 
   @Test
   void theGraceIsStoredIfItWasSaid() {
     Instance plain = Instance.of("host", 1);
-    Bytes told =
-        StoredInstance.encode(new Registration(plain, new Presence.Lease(15_000, 60_000L)));
+    Bytes told = new Registration(plain, new Presence.Lease(15_000, 60_000L)).encode();
     assertEquals(OptionalLong.of(60_000), StoredInstance.graceMillis(told));
     assertEquals(OptionalLong.empty(), StoredInstance.graceMillis(encode(plain)));
     assertEquals(plain, StoredInstance.decode(told));
@@ -250,7 +247,7 @@ class InstanceTest {
   }
 
   private static Bytes encode(Instance instance) {
-    return StoredInstance.encode(new Registration(instance, Presence.Lease.DEFAULT));
+    return new Registration(instance, Presence.Lease.DEFAULT).encode();
   }
 
   private static void assertLimit(String limit, org.junit.jupiter.api.function.Executable act) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.discovery.health.check.CheckJson;
-import dev.muster.discovery.health.check.StoredChecks;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import java.io.IOException;
@@ -38,7 +37,7 @@ class StoredFormatTest {
     Bytes bytes = Bytes.utf8(input);
     try {
       return switch (shape) {
-        case "instance" -> StoredInstance.replace(bytes, StoredInstance.decode(bytes)).utf8();
+        case "instance" -> Registration.replaceInstance(bytes, StoredInstance.decode(bytes)).utf8();
         case "fields" ->
             String.join(
                 " ",
@@ -46,14 +45,11 @@ class StoredFormatTest {
                 StoredInstance.zone(bytes),
                 StoredInstance.graceMillis(bytes).toString(),
                 StoredInstance.original(bytes),
-                String.valueOf(StoredChecks.read(bytes).size()),
+                String.valueOf(CheckJson.readStored(bytes).size()),
                 StoredInstance.withWeight(StoredInstance.asListed(bytes), 9).utf8());
         case "checks" ->
-            StoredInstance.encode(
-                    Registration.of("host", 1).with(CheckJson.read(JSON.readTree(input))), null)
-                .utf8();
-        case "status", "history" ->
-            InstanceStatus.of(Map.of(shape, input)).attributes().toString();
+            Registration.of("host", 1).with(CheckJson.read(JSON.readTree(input))).encode().utf8();
+        case "status", "history" -> InstanceStatus.of(Map.of(shape, input)).attributes().toString();
         case "settings" -> ServiceSettings.decode(bytes).encode().utf8();
         case "protection" -> Protection.decode(bytes).encode().utf8();
         case "override" -> InstanceOverrides.encode(InstanceOverrides.decode(bytes)).utf8();

@@ -90,7 +90,7 @@ class VerdictsTest {
   @Test
   void registeringAsSomethingElseKeepsWhatIsKnownAndTakesBackWhatWasSaid() throws Exception {
     long created = created(KEY);
-    String silence = LeaseVerdicts.LAPSED + "15 s";
+    String silence = StatusWording.LEASE_EXPIRED + "15 s";
     get(verdicts.report(new Finding(KEY, created, InstanceStatus.LEASE, Health.CRITICAL, silence)));
     get(verdicts.report(finding(InstanceStatus.HEARTBEAT, Health.WARNING)));
     get(discovery.register(KEY, Registration.of("10.0.0.2", 8080)));

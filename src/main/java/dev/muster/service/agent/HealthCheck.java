@@ -56,7 +56,7 @@ public record HealthCheck(
         label.hasTtl()
             ? "ttl"
             : activeTypes.getOrDefault(component.replace(InstanceStatus.CHECK, ""), "");
-    if (label.hasTtl() && status.health(InstanceStatus.LEASE) == Health.CRITICAL) {
+    if (label.hasTtl() && status.isLeaseExpired()) {
       return status.kept() == null
           ? of(label, type, Health.CRITICAL, "TTL expired")
           : of(

@@ -164,7 +164,7 @@ public final class NodeCheckPropagation implements LeaderTask {
   }
 
   private static Change change(ServiceEntry entry, Node stored, String stamp, long nowMillis) {
-    InstanceStatus status = entry.status();
+    InstanceStatus status = InstanceStatus.of(stored);
     Set<String> recovered = new TreeSet<>(status.components().keySet());
     recovered.removeIf(name -> !name.startsWith(NodeRecords.COMPONENT_PREFIX));
     for (HealthCheck check :

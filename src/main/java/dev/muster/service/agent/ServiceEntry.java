@@ -9,13 +9,11 @@ import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Selection;
-import dev.muster.format.selector.Selector;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.store.core.Stat;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  * protocol is on a node named after its address.
  */
 public final class ServiceEntry {
-  private static final Selection ALL =
-      new Selection(null, Collections.emptySortedSet(), Selector.all(), null, null, 0, 0, "");
 
   private final ServiceView service;
   private final InstanceView view;
@@ -57,7 +53,7 @@ public final class ServiceEntry {
   /** Returns a service's instances by node and ID, with weight rules applied. */
   public static Stream<ServiceEntry> all(ServiceView service) {
     return service
-        .select(ALL)
+        .select(Selection.ALL)
         .map(view -> new ServiceEntry(service, view))
         .sorted(Comparator.comparing(ServiceEntry::node).thenComparing(ServiceEntry::id));
   }

@@ -2,6 +2,7 @@ package dev.muster.service.discovery;
 
 import dev.muster.access.Address;
 import dev.muster.discovery.Hosts;
+import dev.muster.discovery.Hosts.MaintenanceChanged;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -37,8 +38,6 @@ public class HostService {
 
   public record HostPage(List<Host> hosts, @Nullable String next) {}
 
-  public record MaintenanceChanged(String address, int instances, long revision) {}
-
   public Uni<Versioned<HostPage>> list(Call call, Cursor cursor, ReadOptions options) {
     StateQuery<HostPage> query =
         state -> {
@@ -68,8 +67,7 @@ public class HostService {
         address, node.data().utf8(), Instant.ofEpochMilli(node.stat().createdMillis()).toString());
   }
 
-  private static Versioned<MaintenanceChanged> changed(Hosts.Told done) {
-    return Versioned.at(
-        done.revision(), new MaintenanceChanged(done.address(), done.instances(), done.revision()));
+  private static Versioned<MaintenanceChanged> changed(MaintenanceChanged done) {
+    return Versioned.at(done.revision(), done);
   }
 }

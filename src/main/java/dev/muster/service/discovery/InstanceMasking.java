@@ -3,8 +3,8 @@ package dev.muster.service.discovery;
 import dev.muster.access.TreeAddresses;
 import dev.muster.access.Verb;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.StoredInstance;
 import dev.muster.discovery.health.check.CheckHeaders;
-import dev.muster.discovery.health.check.StoredChecks;
 import dev.muster.service.Call;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
@@ -19,7 +19,7 @@ public final class InstanceMasking {
    * with such data must not be cached.
    */
   public static boolean applies(Path path, Node node) {
-    return InstanceKey.isInstance(path) && StoredChecks.mayHave(node.data());
+    return InstanceKey.isInstance(path) && StoredInstance.mayHaveChecks(node.data());
   }
 
   /** Returns a node's data as the caller may see it. Nodes other than instances are unchanged. */

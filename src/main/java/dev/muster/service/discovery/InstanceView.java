@@ -5,8 +5,9 @@ import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Selection.Picked;
 import dev.muster.discovery.ServiceSettings;
+import dev.muster.discovery.StatusWording;
 import dev.muster.discovery.StoredInstance;
-import dev.muster.discovery.health.check.StoredChecks;
+import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
@@ -124,12 +125,12 @@ public final class InstanceView {
   /** Returns the type of each active check, such as {@code http}, by its id. */
   public SortedMap<String, String> checkTypes() {
     SortedMap<String, String> types = new TreeMap<>();
-    StoredChecks.read(node.data()).forEach(check -> types.put(check.id(), check.type()));
+    CheckJson.readStored(node.data()).forEach(check -> types.put(check.id(), check.type()));
     return types;
   }
 
   /** Decodes the full status, including its history. */
   public InstanceStatus status() {
-    return InstanceStatus.of(node);
+    return StatusWording.forDisplay(InstanceStatus.of(node));
   }
 }

@@ -6,6 +6,7 @@ import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InstanceLimits;
 import dev.muster.discovery.InstanceOverrides;
 import dev.muster.discovery.Presence;
+import dev.muster.discovery.Registered;
 import dev.muster.discovery.Registration;
 import dev.muster.discovery.StoredInstance;
 import dev.muster.error.ErrorCode;
@@ -88,8 +89,7 @@ public class OverrideService {
    * Registers an instance, and does so again if its override turns out to have changed. An edit
    * that commits after the registration updates the instance itself.
    */
-  CompletableFuture<Discovery.Registered> store(
-      InstanceKey key, Overridable instance, Presence presence) {
+  CompletableFuture<Registered> store(InstanceKey key, Overridable instance, Presence presence) {
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
         () -> new MusterException(ErrorCode.CONTENTION, "The instance keeps changing. Try again."),

@@ -1,10 +1,9 @@
 package dev.muster.service.discovery;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.muster.access.Address;
-import dev.muster.discovery.Protection;
 import dev.muster.discovery.Protections;
 import dev.muster.discovery.Zones;
+import dev.muster.discovery.Zones.Zone;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -34,13 +33,6 @@ public class ProtectionService {
     this.protections = protections;
     this.queries = queries;
   }
-
-  public record Zone(
-      String zone,
-      int instances,
-      int serving,
-      int kept,
-      @JsonProperty("protected") @Nullable Protection protection) {}
 
   public record ZonePage(List<Zone> zones, @Nullable String next) {}
 
@@ -72,12 +64,8 @@ public class ProtectionService {
   }
 
   private Versioned<ZonePage> page(State state, Cursor cursor) {
-    NavigableMap<String, Zones.Zone> all = new TreeMap<>();
-    zones.list(state).forEach(zone -> all.put(zone.name(), zone));
-    return Versioned.at(state.revision(), cursor.page(all, ProtectionService::zone, ZonePage::new));
-  }
-
-  private static Zone zone(String name, Zones.Zone zone) {
-    return new Zone(name, zone.instances(), zone.serving(), zone.kept(), zone.protection());
+    NavigableMap<String, Zone> all = new TreeMap<>();
+    zones.list(state).forEach(zone -> all.put(zone.zone(), zone));
+    return Versioned.at(state.revision(), cursor.page(all, (name, zone) -> zone, ZonePage::new));
   }
 }

@@ -6,6 +6,7 @@ import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceEdits;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.LeaseReports;
+import dev.muster.discovery.Registered;
 import dev.muster.discovery.Registration;
 import dev.muster.discovery.health.check.CheckHeaders;
 import dev.muster.error.MusterException;
@@ -178,7 +179,7 @@ public class RegistrationService {
     return discovery.register(key, registration).thenApply(RegistrationService::registered);
   }
 
-  private static Versioned<InstanceRegistered> registered(Discovery.Registered done) {
+  private static Versioned<InstanceRegistered> registered(Registered done) {
     var value =
         new InstanceRegistered(
             done.key().id(),

@@ -62,9 +62,7 @@ final class CuratorInstances {
         "instance.json", data == null ? 0 : data.length, ZnodeLimits.INSTANCE_BYTES_MAX, "bytes");
     String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
     Instance instance = instance(parse(text));
-    return new Parsed(
-        instance,
-        StoredInstance.encode(new Registration(instance, new Presence.Persistent()), text));
+    return new Parsed(instance, new Registration(instance, new Presence.Persistent()).encode(text));
   }
 
   private static ObjectNode parse(String text) {

@@ -1,6 +1,6 @@
 package dev.muster.service.znode;
 
-import dev.muster.discovery.Discovery;
+import dev.muster.discovery.Admission;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
@@ -68,9 +68,9 @@ final class Registrations {
    * error.
    */
   private PSortedMap<String, String> admit(Path path, String id, Instance instance) {
-    Discovery.Admission admission =
-        Discovery.admit(new InstanceKey(path.segment(1), path.segment(2), id), instance, state);
-    command.require(admission.standing(), KeeperCode.OPERATION_TIMEOUT);
+    Admission admission =
+        Admission.admit(new InstanceKey(path.segment(1), path.segment(2), id), instance, state);
+    command.require(admission.guard(), KeeperCode.OPERATION_TIMEOUT);
     return admission.attributes();
   }
 

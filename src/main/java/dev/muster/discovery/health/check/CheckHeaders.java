@@ -1,36 +1,31 @@
 package dev.muster.discovery.health.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.StoredInstance;
+import dev.muster.discovery.StoredJson;
 import dev.muster.store.core.Bytes;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /** Masks the header values of HTTP checks, which often hold credentials. */
 public final class CheckHeaders {
   private static final String MASK = "<redacted>";
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final StoredJson<JsonNode> JSON = new StoredJson<>(JsonNode.class);
 
   private CheckHeaders() {}
 
   /** Returns a stored instance with every header value and request body masked. */
   public static Bytes mask(Bytes stored) {
-    try {
-      JsonNode instance = JSON.readTree(stored.array());
-      for (JsonNode check : instance.path(StoredChecks.FIELD)) {
-        check.path("headers").properties().forEach(header -> header.setValue(new TextNode(MASK)));
-        if (check instanceof ObjectNode fields && fields.has("body")) {
-          fields.put("body", MASK);
-        }
+    JsonNode instance = JSON.read(stored);
+    for (JsonNode check : instance.path(StoredInstance.CHECKS)) {
+      check.path("headers").properties().forEach(header -> header.setValue(new TextNode(MASK)));
+      if (check instanceof ObjectNode fields && fields.has("body")) {
+        fields.put("body", MASK);
       }
-      return Bytes.wrap(JSON.writeValueAsBytes(instance));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
+    return JSON.toBytes(instance);
   }
 
   /**

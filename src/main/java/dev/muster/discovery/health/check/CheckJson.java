@@ -1,98 +1,148 @@
 package dev.muster.discovery.health.check;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.CoercionAction;
+import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InvalidInstanceException;
-import java.io.IOException;
+import dev.muster.discovery.StoredInstance;
+import dev.muster.store.core.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How checks are written, in registrations and in the nodes of instances. What has a default is
- * always written: equal checks are equal bytes, and another version's defaults change none that is
- * stored.
+ * Converts checks to and from the JSON in registration requests and stored instances. Defaults are
+ * always written, so equal checks have equal bytes, and a new default does not change stored
+ * checks.
  */
 public final class CheckJson {
+  private static final JsonMapper STRICT =
+      JsonMapper.builder()
+          .withCoercionConfigDefaults(
+              config -> {
+                config.setAcceptBlankAsEmpty(false);
+                for (CoercionInputShape shape : CoercionInputShape.values()) {
+                  config.setCoercion(shape, CoercionAction.Fail);
+                }
+              })
+          .build();
+
+  private static final Set<String> COMMON_FIELDS =
+      Set.of(
+          "id",
+          "type",
+          "address",
+          "port",
+          "intervalSeconds",
+          "timeoutMillis",
+          "healthyThreshold",
+          "unhealthyThreshold",
+          "initial",
+          "secondOpinion");
+  private static final Map<String, Set<String>> FIELDS_BY_TYPE =
+      Map.of(
+          "http",
+              Set.of(
+                  "scheme",
+                  "path",
+                  "method",
+                  "headers",
+                  "expectedStatus",
+                  "bodyContains",
+                  "body",
+                  "followRedirects",
+                  "tls"),
+          "tcp", Set.of(),
+          "grpc", Set.of("service", "tls"));
+
+  /** The fields of all check types, in stored order. The port is a number or a name. */
+  public record CheckDocument(
+      @Nullable String id,
+      String type,
+      @Nullable String address,
+      @Nullable Object port,
+      @Nullable Long intervalSeconds,
+      @Nullable Long timeoutMillis,
+      @Nullable Long healthyThreshold,
+      @Nullable Long unhealthyThreshold,
+      @Nullable String initial,
+      @Nullable Boolean secondOpinion,
+      @Nullable String scheme,
+      @Nullable String path,
+      @Nullable String method,
+      @Nullable Map<String, ?> headers,
+      @Nullable String expectedStatus,
+      @Nullable String bodyContains,
+      @Nullable String body,
+      @Nullable Boolean followRedirects,
+      @Nullable String service,
+      @Nullable TlsDocument tls) {}
+
+  public record TlsDocument(
+      @Nullable Boolean verify, @Nullable String serverName, @Nullable String ca) {}
+
   private CheckJson() {}
 
-  /** Writes an array. */
-  public static void write(JsonGenerator json, List<CheckSpec> checks) throws IOException {
-    json.writeStartArray();
-    for (CheckSpec check : checks) {
-      write(json, check);
-    }
-    json.writeEndArray();
-  }
-
-  private static void write(JsonGenerator json, CheckSpec check) throws IOException {
+  public static CheckDocument toDocument(CheckSpec check) {
     CheckTerms terms = check.terms();
-    json.writeStartObject();
-    json.writeStringField("id", terms.id());
-    json.writeStringField("type", check.type());
-    if (terms.port() instanceof TargetPort.Numbered number) {
-      json.writeNumberField("port", number.port());
-    } else if (terms.port() instanceof TargetPort.Remote remote) {
-      json.writeStringField("address", remote.host());
-      json.writeNumberField("port", remote.port());
-    } else if (terms.port() instanceof TargetPort.Named named) {
-      json.writeStringField("port", named.name());
-    }
-    json.writeNumberField("intervalSeconds", terms.intervalMillis() / 1_000);
-    json.writeNumberField("timeoutMillis", terms.timeoutMillis());
-    json.writeNumberField("healthyThreshold", terms.healthyThreshold());
-    json.writeNumberField("unhealthyThreshold", terms.unhealthyThreshold());
-    json.writeStringField("initial", terms.initial().text());
-    json.writeBooleanField("secondOpinion", terms.secondOpinion());
-    if (check instanceof CheckSpec.Http http) {
-      writeHttp(json, http);
-    } else if (check instanceof CheckSpec.Grpc grpc) {
-      json.writeStringField("service", grpc.service());
-    }
+    CheckSpec.Http http = check instanceof CheckSpec.Http spec ? spec : null;
     TlsTerms tls = check.tls();
-    if (tls != null) {
-      json.writeObjectFieldStart("tls");
-      json.writeBooleanField("verify", tls.verify());
-      writeIfTold(json, "serverName", tls.serverName());
-      writeIfTold(json, "ca", tls.ca());
-      json.writeEndObject();
-    }
-    json.writeEndObject();
+    return new CheckDocument(
+        terms.id(),
+        check.type(),
+        terms.port() instanceof TargetPort.Remote remote ? remote.host() : null,
+        portValue(terms.port()),
+        terms.intervalMillis() / 1_000,
+        terms.timeoutMillis(),
+        (long) terms.healthyThreshold(),
+        (long) terms.unhealthyThreshold(),
+        terms.initial().text(),
+        terms.secondOpinion(),
+        http == null ? null : tls == null ? "http" : "https",
+        http == null ? null : http.path(),
+        http == null ? null : http.method(),
+        http == null ? null : http.headers(),
+        http == null ? null : http.expectedStatus().toString(),
+        http == null ? null : http.bodyContains(),
+        http == null ? null : http.body(),
+        http != null && http.followRedirects() ? true : null,
+        check instanceof CheckSpec.Grpc grpc ? grpc.service() : null,
+        tls == null ? null : new TlsDocument(tls.verify(), tls.serverName(), tls.ca()));
   }
 
-  private static void writeHttp(JsonGenerator json, CheckSpec.Http http) throws IOException {
-    json.writeStringField("scheme", http.tls() == null ? "http" : "https");
-    json.writeStringField("path", http.path());
-    json.writeStringField("method", http.method());
-    json.writeObjectFieldStart("headers");
-    for (Map.Entry<String, String> header : http.headers().entrySet()) {
-      json.writeStringField(header.getKey(), header.getValue());
+  private static @Nullable Object portValue(TargetPort port) {
+    if (port instanceof TargetPort.Named named) {
+      return named.name();
     }
-    json.writeEndObject();
-    json.writeStringField("expectedStatus", http.expectedStatus().toString());
-    writeIfTold(json, "bodyContains", http.bodyContains());
-    writeIfTold(json, "body", http.body());
-    if (http.followRedirects()) {
-      json.writeBooleanField("followRedirects", true);
-    }
-  }
-
-  private static void writeIfTold(JsonGenerator json, String field, @Nullable String value)
-      throws IOException {
-    if (value != null) {
-      json.writeStringField(field, value);
-    }
+    return port instanceof TargetPort.First ? null : port.of(0, Map.of());
   }
 
   /**
-   * Reads an array; an absent or null one is empty.
+   * Returns the checks of a stored instance.
    *
-   * @throws InvalidInstanceException naming the field that is wrong, such as {@code
-   *     checks[1].path}, or that is none
+   * @throws InvalidInstanceException if another release stored a check that this one cannot run
+   */
+  public static List<CheckSpec> readStored(Bytes instance) {
+    return read(StoredInstance.checks(instance));
+  }
+
+  /**
+   * Reads an array of checks. A missing or null array is empty.
+   *
+   * @throws InvalidInstanceException naming an invalid or unknown field, such as {@code
+   *     checks[1].path}
    */
   public static List<CheckSpec> read(@Nullable JsonNode json) {
     if (json == null || json.isMissingNode() || json.isNull()) {
@@ -105,145 +155,164 @@ public final class CheckJson {
     List<CheckSpec> checks = new ArrayList<>();
     for (JsonNode check : json) {
       try {
-        checks.add(readOne(check));
-      } catch (InvalidInstanceException invalid) {
-        throw invalid.within("checks[" + checks.size() + "]");
+        checks.add(toCheck(bind(check)));
+      } catch (InvalidInstanceException e) {
+        throw e.within("checks[" + checks.size() + "]");
       }
     }
     return checks;
   }
 
-  private static CheckSpec readOne(JsonNode json) {
-    JsonFields fields = JsonFields.of("", json);
-    String type = fields.text("type");
-    if (type == null) {
-      throw fields.missing("type", "http, tcp or grpc");
+  private static CheckDocument bind(JsonNode json) {
+    if (!json.isObject()) {
+      throw new InvalidInstanceException("check", "must be an object");
     }
-    CheckTerms terms = terms(fields);
-    CheckSpec check =
-        switch (type) {
-          case "http" -> http(fields, terms);
-          case "tcp" -> new CheckSpec.Tcp(terms);
-          case "grpc" -> {
-            String service = fields.text("service");
-            yield new CheckSpec.Grpc(terms, service == null ? "" : service, tls(fields));
-          }
-          default -> throw new InvalidInstanceException("type", "must be http, tcp or grpc");
-        };
-    fields.refuseOthers();
-    return check;
+    if (!json.hasNonNull("type")) {
+      throw new InvalidInstanceException("type", "is missing: http, tcp or grpc");
+    }
+    Set<String> typeFields = FIELDS_BY_TYPE.get(json.get("type").asText());
+    if (typeFields == null) {
+      throw new InvalidInstanceException(
+          "type", json.get("type").isTextual() ? "must be http, tcp or grpc" : "must be a string");
+    }
+    for (Map.Entry<String, JsonNode> field : json.properties()) {
+      if (!COMMON_FIELDS.contains(field.getKey()) && !typeFields.contains(field.getKey())) {
+        throw unknownField(field.getKey());
+      }
+    }
+    try {
+      return STRICT.treeToValue(json, CheckDocument.class);
+    } catch (UnrecognizedPropertyException e) {
+      throw unknownField(fieldOf(e));
+    } catch (JsonProcessingException e) {
+      throw wrongType(e instanceof JsonMappingException mapping ? fieldOf(mapping) : "check");
+    }
   }
 
-  private static CheckTerms terms(JsonFields fields) {
-    String id = fields.text("id");
-    if (id == null) {
-      throw fields.missing("id", "a name that is unique within the instance");
+  private static String fieldOf(JsonMappingException e) {
+    return e.getPath().stream()
+        .map(JsonMappingException.Reference::getFieldName)
+        .collect(Collectors.joining("."));
+  }
+
+  private static InvalidInstanceException unknownField(String field) {
+    return new InvalidInstanceException(field, "is not a field of this check type");
+  }
+
+  private static InvalidInstanceException wrongType(String field) {
+    return new InvalidInstanceException(
+        field,
+        switch (field) {
+          case "intervalSeconds", "timeoutMillis", "healthyThreshold", "unhealthyThreshold" ->
+              "must be an integer";
+          case "secondOpinion", "followRedirects", "tls.verify" -> "must be true or false";
+          case "port" -> "must be a port number or a port name";
+          case "headers" -> "must be an object with string values";
+          case "check", "tls" -> "must be an object";
+          default -> "must be a string";
+        });
+  }
+
+  private static CheckSpec toCheck(CheckDocument json) {
+    CheckTerms terms = toTerms(json);
+    return switch (json.type) {
+      case "http" -> toHttp(json, terms);
+      case "grpc" ->
+          new CheckSpec.Grpc(terms, requireNonNullElse(json.service, ""), toTls(json.tls));
+      default -> new CheckSpec.Tcp(terms);
+    };
+  }
+
+  private static CheckTerms toTerms(CheckDocument json) {
+    if (json.id == null) {
+      throw new InvalidInstanceException(
+          "id", "is missing: a name that is unique within the instance");
     }
-    long intervalSeconds =
-        fields.number("intervalSeconds", CheckLimits.INTERVAL_MILLIS_DEFAULT / 1_000);
+    long seconds =
+        requireNonNullElse(json.intervalSeconds, CheckLimits.INTERVAL_MILLIS_DEFAULT / 1_000);
     Fields.between(
         "intervalSeconds",
-        intervalSeconds,
+        seconds,
         CheckLimits.INTERVAL_MILLIS_MIN / 1_000,
         CheckLimits.INTERVAL_MILLIS_MAX / 1_000,
         "s");
-    long intervalMillis = intervalSeconds * 1_000;
-    String initial = fields.text("initial");
-    Health health = initial == null ? Health.CRITICAL : Health.find(initial);
-    if (health == null) {
+    Health initial = json.initial == null ? Health.CRITICAL : Health.find(json.initial);
+    if (initial == null) {
       throw new InvalidInstanceException("initial", "must be passing, warning or critical");
     }
     return new CheckTerms(
-        id,
-        target(fields),
-        intervalMillis,
-        fields.number(
-            "timeoutMillis", Math.min(intervalMillis, CheckLimits.TIMEOUT_MILLIS_DEFAULT)),
-        fields.small("healthyThreshold", CheckLimits.HEALTHY_THRESHOLD_DEFAULT),
-        fields.small("unhealthyThreshold", CheckLimits.UNHEALTHY_THRESHOLD_DEFAULT),
-        health,
-        fields.flag("secondOpinion", false));
+        json.id,
+        toTarget(json.address, json.port),
+        seconds * 1_000,
+        requireNonNullElse(
+            json.timeoutMillis, Math.min(seconds * 1_000, CheckLimits.TIMEOUT_MILLIS_DEFAULT)),
+        clampToInt(json.healthyThreshold, CheckLimits.HEALTHY_THRESHOLD_DEFAULT),
+        clampToInt(json.unhealthyThreshold, CheckLimits.UNHEALTHY_THRESHOLD_DEFAULT),
+        initial,
+        requireNonNullElse(json.secondOpinion, false));
   }
 
-  private static TargetPort target(JsonFields fields) {
-    TargetPort port = port(fields.take("port"));
-    String address = fields.text("address");
-    if (address == null) {
-      return port;
-    }
-    if (port instanceof TargetPort.Numbered number) {
-      return new TargetPort.Remote(address, number.port());
-    }
-    throw new InvalidInstanceException("address", "requires a port number");
+  private static int clampToInt(@Nullable Long value, int defaultValue) {
+    return value == null
+        ? defaultValue
+        : (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, value));
   }
 
-  private static TargetPort port(@Nullable JsonNode json) {
-    if (json == null) {
-      return new TargetPort.First();
+  private static TargetPort toTarget(@Nullable String address, @Nullable Object port) {
+    if (port instanceof Integer number) {
+      return address == null
+          ? new TargetPort.Numbered(number)
+          : new TargetPort.Remote(address, number);
     }
-    if (json.isTextual()) {
-      return new TargetPort.Named(json.asText());
+    if (port != null && !(port instanceof String)) {
+      throw wrongType("port");
     }
-    if (json.isIntegralNumber() && json.canConvertToInt()) {
-      return new TargetPort.Numbered(json.asInt());
+    if (address != null) {
+      throw new InvalidInstanceException("address", "requires a port number");
     }
-    throw new InvalidInstanceException("port", "must be a port number or a port name");
+    return port instanceof String name ? new TargetPort.Named(name) : new TargetPort.First();
   }
 
-  private static CheckSpec.Http http(JsonFields fields, CheckTerms terms) {
-    String scheme = fields.text("scheme");
-    String path = fields.text("path");
-    String method = fields.text("method");
-    String status = fields.text("expectedStatus");
-    TlsTerms tls = tls(fields);
-    boolean https = "https".equals(scheme);
-    if (scheme != null && !https && !scheme.equals("http")) {
+  private static CheckSpec.Http toHttp(CheckDocument json, CheckTerms terms) {
+    TlsTerms tls = toTls(json.tls);
+    boolean https = "https".equals(json.scheme);
+    if (json.scheme != null && !https && !json.scheme.equals("http")) {
       throw new InvalidInstanceException("scheme", "must be http or https");
     }
     if (!https && tls != null) {
       throw new InvalidInstanceException(
           "tls",
           "requires https, but the scheme is http"
-              + (scheme == null ? " by default" : "")
+              + (json.scheme == null ? " by default" : "")
               + ": add \"scheme\":\"https\" or remove tls");
+    }
+    SortedMap<String, String> headers = new TreeMap<>();
+    if (json.headers != null) {
+      json.headers.forEach(
+          (name, value) -> {
+            if (!(value instanceof String text)) {
+              throw wrongType("headers." + name);
+            }
+            headers.put(name, text);
+          });
     }
     return new CheckSpec.Http(
         terms,
-        path == null ? "/" : path,
-        method == null ? "GET" : method,
-        headers(fields.take("headers")),
-        status == null ? StatusRanges.SUCCESS : StatusRanges.parse(status),
-        fields.text("bodyContains"),
+        requireNonNullElse(json.path, "/"),
+        requireNonNullElse(json.method, "GET"),
+        headers,
+        json.expectedStatus == null
+            ? StatusRanges.SUCCESS
+            : StatusRanges.parse(json.expectedStatus),
+        json.bodyContains,
         https && tls == null ? TlsTerms.DEFAULT : tls,
-        fields.text("body"),
-        fields.flag("followRedirects", false));
+        json.body,
+        requireNonNullElse(json.followRedirects, false));
   }
 
-  private static SortedMap<String, String> headers(@Nullable JsonNode json) {
-    SortedMap<String, String> headers = new TreeMap<>();
-    if (json == null) {
-      return headers;
-    }
-    if (!json.isObject()) {
-      throw new InvalidInstanceException("headers", "must be an object with string values");
-    }
-    for (Map.Entry<String, JsonNode> header : json.properties()) {
-      if (!header.getValue().isTextual()) {
-        throw new InvalidInstanceException("headers." + header.getKey(), "must be a string");
-      }
-      headers.put(header.getKey(), header.getValue().asText());
-    }
-    return headers;
-  }
-
-  private static @Nullable TlsTerms tls(JsonFields fields) {
-    JsonNode json = fields.take("tls");
-    if (json == null) {
-      return null;
-    }
-    JsonFields tls = JsonFields.of("tls.", json);
-    TlsTerms terms = new TlsTerms(tls.flag("verify", true), tls.text("serverName"), tls.text("ca"));
-    tls.refuseOthers();
-    return terms;
+  private static @Nullable TlsTerms toTls(@Nullable TlsDocument json) {
+    return json == null
+        ? null
+        : new TlsTerms(requireNonNullElse(json.verify, true), json.serverName, json.ca);
   }
 }

@@ -20,14 +20,14 @@ record CheckedInstance(InstanceKey key, long createdRevision, Bytes stored, List
 
   static CheckedInstance of(InstanceKey key, long createdRevision, Bytes stored) {
     List<Long> hashes = new ArrayList<>();
-    for (CheckSpec check : StoredChecks.read(stored)) {
+    for (CheckSpec check : CheckJson.readStored(stored)) {
       hashes.add(Placement.hash(key, check.id()));
     }
     return new CheckedInstance(key, createdRevision, stored, List.copyOf(hashes));
   }
 
   List<CheckSpec> checks() {
-    return StoredChecks.read(stored);
+    return CheckJson.readStored(stored);
   }
 
   /** Where a check goes to. */

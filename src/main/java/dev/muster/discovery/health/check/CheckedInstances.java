@@ -2,6 +2,7 @@ package dev.muster.discovery.health.check;
 
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.StoredInstance;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -107,7 +108,7 @@ final class CheckedInstances implements AutoCloseable {
         for (var service : namespace.getValue().children().entrySet()) {
           for (var instance : InstanceKey.instances(service.getValue()).entrySet()) {
             // Validating a key costs more than this test, and most instances have no checks.
-            if (StoredChecks.mayHave(instance.getValue().data())) {
+            if (StoredInstance.mayHaveChecks(instance.getValue().data())) {
               var key = new InstanceKey(namespace.getKey(), service.getKey(), instance.getKey());
               set(key, instance.getValue());
               gone.remove(key);
@@ -140,7 +141,7 @@ final class CheckedInstances implements AutoCloseable {
   }
 
   private static @Nullable CheckedInstance read(InstanceKey key, Node node) {
-    if (!StoredChecks.mayHave(node.data())) {
+    if (!StoredInstance.mayHaveChecks(node.data())) {
       return null;
     }
     try {

@@ -1,8 +1,7 @@
 package dev.muster.discovery.health.check;
 
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.store.core.PlainText;
-import java.nio.charset.StandardCharsets;
+import dev.muster.discovery.Texts;
 
 /** What is asked of the fields of a check. */
 final class Fields {
@@ -24,16 +23,12 @@ final class Fields {
 
   /** Plain, and bounded in UTF-8. */
   static void plainAtMost(String field, String text, int min, int max) {
-    PlainText.firstFault(text)
-        .ifPresent(
-            fault -> {
-              throw new InvalidInstanceException(field, PlainText.describe(text, fault));
-            });
+    Texts.checkPlain(field, text);
     utf8AtMost(field, text, min, max);
   }
 
   static void utf8AtMost(String field, String text, int min, int max) {
-    int length = text.getBytes(StandardCharsets.UTF_8).length;
+    int length = Texts.utf8Length(text);
     if (length < min || length > max) {
       throw new InvalidInstanceException(
           field, "has " + length + " bytes; the allowed range is " + min + " to " + max);

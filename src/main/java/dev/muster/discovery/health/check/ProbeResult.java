@@ -1,8 +1,7 @@
 package dev.muster.discovery.health.check;
 
 import dev.muster.discovery.Health;
-import dev.muster.store.core.PlainText;
-import java.nio.charset.StandardCharsets;
+import dev.muster.discovery.Texts;
 
 /** What came of a probe. */
 public sealed interface ProbeResult {
@@ -14,7 +13,7 @@ public sealed interface ProbeResult {
    */
   record Found(Health health, String output) implements ProbeResult {
     public Found {
-      output = plain(output);
+      output = Texts.sanitize(output, CheckLimits.OUTPUT_BYTES_MAX, "");
     }
   }
 
@@ -27,21 +26,5 @@ public sealed interface ProbeResult {
 
   static Found critical(String output) {
     return new Found(Health.CRITICAL, output);
-  }
-
-  private static String plain(String output) {
-    StringBuilder plain = new StringBuilder();
-    int bytes = 0;
-    for (int i = 0; i < output.length(); ) {
-      String point = Character.toString(output.codePointAt(i));
-      i += point.length();
-      String shown = PlainText.firstFault(point).isPresent() ? " " : point;
-      bytes += shown.getBytes(StandardCharsets.UTF_8).length;
-      if (bytes > CheckLimits.OUTPUT_BYTES_MAX) {
-        break;
-      }
-      plain.append(shown);
-    }
-    return plain.toString();
   }
 }

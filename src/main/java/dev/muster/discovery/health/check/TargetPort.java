@@ -2,6 +2,7 @@ package dev.muster.discovery.health.check;
 
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.Port;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -32,9 +33,7 @@ public sealed interface TargetPort {
 
   /** One of the instance's ports, by its name. */
   record Named(String name) implements TargetPort {
-    // As ports are named, see RFC 6335, section 5.1.
-    private static final Pattern NAME =
-        Pattern.compile("(?=.{1,15}$)(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*");
+    private static final Pattern NAME = Pattern.compile(Port.NAME_PATTERN);
 
     public Named {
       if (!NAME.matcher(name).matches()) {

@@ -3,6 +3,7 @@ package dev.muster.discovery.health.probe;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
+import dev.muster.discovery.StatusWording;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.ProbeResult;
 import dev.muster.discovery.health.check.TlsTerms;
@@ -98,7 +99,7 @@ final class GrpcProbe {
 
   private void told(Buffer message) {
     if (answer != null) {
-      attempt.finish(ProbeResult.critical("more than one message came, maybe without end"));
+      attempt.finish(ProbeResult.critical(StatusWording.GRPC_EXTRA_MESSAGE));
     }
     answer = message.getBytes();
   }

@@ -3,6 +3,7 @@ package dev.muster.protocol.rest.discovery;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.Hosts.MaintenanceChanged;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
@@ -10,7 +11,6 @@ import dev.muster.service.Action;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.HostService;
 import dev.muster.service.discovery.HostService.HostPage;
-import dev.muster.service.discovery.HostService.MaintenanceChanged;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;

@@ -3,12 +3,12 @@ package dev.muster.discovery.health.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.discovery.Health;
+import dev.muster.discovery.Instance;
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.StoredInstance;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -27,13 +27,14 @@ class CheckJsonTest {
   }
 
   private static String write(List<CheckSpec> checks) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = MAPPER.createGenerator(text)) {
-      CheckJson.write(json, checks);
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
-    return text.toString().replace('"', '\'');
+    return String.valueOf(
+            StoredInstance.checks(
+                StoredInstance.encode(
+                    Instance.of("host", 1),
+                    null,
+                    checks.stream().map(CheckJson::toDocument).toList(),
+                    null)))
+        .replace('"', '\'');
   }
 
   @Test

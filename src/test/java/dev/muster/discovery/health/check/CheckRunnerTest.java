@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.discovery.Health;
+import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InstanceStatus;
+import dev.muster.discovery.StoredInstance;
 import dev.muster.discovery.Verdicts;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -20,8 +20,6 @@ import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException;
-import java.io.IOException;
-import java.io.StringWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +29,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -142,19 +141,12 @@ class CheckRunnerTest {
   }
 
   private void register(String id, String address, CheckSpec... checks) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = new ObjectMapper().createGenerator(text)) {
-      json.writeStartObject();
-      json.writeStringField("address", address);
-      json.writeNumberField("port", 80);
-      if (checks.length > 0) {
-        json.writeFieldName(StoredChecks.FIELD);
-        CheckJson.write(json, List.of(checks));
-      }
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
+    Bytes stored =
+        StoredInstance.encode(
+            Instance.of(address, 80),
+            null,
+            Stream.of(checks).map(CheckJson::toDocument).toList(),
+            null);
     InstanceKey key = key(id);
     Reply reply =
         log.submitElsewhere(
@@ -162,8 +154,7 @@ class CheckRunnerTest {
                 List.of(),
                 List.of(
                     new Change.Ensure(key.servicePath(), Life.persistent()),
-                    new Change.Put(
-                        key.path(), Bytes.utf8(text.toString()), Change.attributes(Map.of())))));
+                    new Change.Put(key.path(), stored, Change.attributes(Map.of())))));
     assertTrue(reply instanceof Reply.Done, reply.toString());
   }
 

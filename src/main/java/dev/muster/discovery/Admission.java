@@ -1,0 +1,60 @@
+package dev.muster.discovery;
+
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import org.pcollections.PSortedMap;
+
+/**
+ * Admits an instance for a protocol adapter that writes it in a transaction of its own.
+ *
+ * @param guard holds as long as the attributes are up to date
+ * @param attributes the attributes to store with the instance
+ */
+public record Admission(Guard guard, PSortedMap<String, String> attributes) {
+  /**
+   * Lets an instance into the catalog, as far as this state can tell.
+   *
+   * @throws MusterException if its namespace has as many as it may
+   * @throws dev.muster.store.core.LimitExceededException if that has as many services as it may
+   */
+  public static Admission admit(InstanceKey key, Instance instance, State state) {
+    InstanceLimits.requireReadable(key, instance, state);
+    Node node = state.tree().find(key.path());
+    if (node == null) {
+      checkQuota(key, state);
+    }
+    String maintenance = Hosts.maintenance(state, instance.address());
+    Guard standing = Hosts.asSeen(state, instance.address());
+    if (node == null) {
+      return new Admission(
+          standing, InstanceStatus.none().withMaintenance(maintenance).attributes());
+    }
+    InstanceStatus status = // without what checks said that it has no more
+        new Registration(instance, new Presence.Persistent())
+            .initialIn(InstanceStatus.of(node), state.timeMillis())
+            .withMaintenance(maintenance);
+    return new Admission(standing, status.in(node.attributes()));
+  }
+
+  /** What registers at the same moment may pass it by a few. */
+  static void checkQuota(InstanceKey key, State state) {
+    String namespace = key.namespace();
+    Node node = NamespaceNodes.find(state, namespace);
+    long max =
+        node == null ? NamespaceNodes.INSTANCES_MAX_DEFAULT : NamespaceNodes.instancesMax(node);
+    Node services = state.tree().find(InstanceKey.namespacePath(namespace));
+    if (services != null && services.child(key.service()) == null) {
+      DiscoveryLimits.demandRoomForService(services);
+    }
+    // All nodes are at least as many as the instances: counting these is seldom needed.
+    if (services != null && services.subtreeNodes() > max) {
+      long actual = services.children().values().stream().mapToLong(InstanceKey::count).sum();
+      if (actual >= max) {
+        throw DiscoveryErrors.tooManyInstances(namespace, actual, max);
+      }
+    }
+  }
+}

@@ -1,0 +1,222 @@
+package dev.muster.discovery;
+
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.Heartbeats;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.RetryLoop;
+import dev.muster.store.session.Sessions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Makes one attempt to store a registration, and opens and closes the instance's own lease. */
+final class RegistrationWriter {
+  private final ReplicatedStore store;
+  private final Sessions sessions;
+  private final Heartbeats heartbeats;
+  private final InstanceLimits limits;
+  private final LongSupplier clockMillis;
+
+  RegistrationWriter(
+      ReplicatedStore store,
+      Sessions sessions,
+      Heartbeats heartbeats,
+      InstanceLimits limits,
+      LongSupplier clockMillis) {
+    this.store = store;
+    this.sessions = sessions;
+    this.heartbeats = heartbeats;
+    this.limits = limits;
+    this.clockMillis = clockMillis;
+  }
+
+  /** One attempt; no answer if a guard did not hold. */
+  CompletableFuture<@Nullable Registered> write(
+      InstanceKey key, Registration registration, @Nullable Session bound, State state) {
+    if (!NamespaceNodes.exists(state, key.namespace())) {
+      return RetryLoop.retryIfFound(
+          store,
+          fresh -> NamespaceNodes.exists(fresh, key.namespace()),
+          DiscoveryErrors.unknownNamespace(key.namespace()));
+    }
+    limits.check(key, registration.instance(), state);
+    Node node = state.tree().find(key.path());
+    Session kept = Lifetime.sessionOf(node, state);
+    if (node != null && keepsLifetime(node, kept, registration.presence())) {
+      return change(key, node, state, kept, registration);
+    }
+    if (node == null) {
+      Admission.checkQuota(key, state);
+    }
+    Start start = new Start(key, node, state, registration, clockMillis.getAsLong());
+    return registration.presence() instanceof Presence.Lease lease
+        ? createWithLease(start, lease)
+        : create(start, bound);
+  }
+
+  /**
+   * The first registration of a process.
+   *
+   * @param before the instance that it takes the place of; absent for none
+   */
+  private record Start(
+      InstanceKey key,
+      @Nullable Node before,
+      State state,
+      Registration registration,
+      long nowMillis) {
+
+    List<Guard> guards() {
+      List<Guard> guards = new ArrayList<>();
+      guards.add(new Guard.Exists(NamespaceNodes.path(key.namespace())));
+      guards.add(
+          before == null
+              ? new Guard.Absent(key.path())
+              : new Guard.Created(key.path(), before.stat().createdRevision()));
+      guards.addAll(registration.guards(key, before, state));
+      return guards;
+    }
+
+    List<Change> changes(Lifetime lifetime) {
+      List<Change> changes = new ArrayList<>();
+      changes.add(new Change.Ensure(key.servicePath(), Life.container()));
+      if (before != null) {
+        changes.add(new Change.Delete(key.path()));
+      }
+      changes.add(
+          new Change.Create(
+              key.path(),
+              registration.encode(),
+              registration.attributes(before, lifetime.attributes(), state, nowMillis),
+              lifetime.life(),
+              false));
+      return changes;
+    }
+  }
+
+  private static boolean keepsLifetime(Node node, @Nullable Session session, Presence wanted) {
+    if (wanted instanceof Presence.Lease lease) {
+      return session != null && Lifetime.isOwn(node) && session.ttlMillis() == lease.ttlMillis();
+    }
+    if (wanted instanceof Presence.Bound bound) {
+      return session != null && !Lifetime.isOwn(node) && session.id() == bound.session();
+    }
+    return !node.stat().life().isEphemeral();
+  }
+
+  /** The instance stays the same one and keeps its session; only what it says may change. */
+  private CompletableFuture<@Nullable Registered> change(
+      InstanceKey key,
+      Node node,
+      State state,
+      @Nullable Session session,
+      Registration registration) {
+    Bytes data = registration.encode();
+    var attributes =
+        registration.attributes(node, node.attributes(), state, clockMillis.getAsLong());
+    boolean sameAttributes = attributes.equals(node.attributes());
+    // The lease is renewed before the write, so that a failed renewal means that nothing was done.
+    CompletableFuture<State> renewal =
+        session != null && registration.presence() instanceof Presence.Lease
+            ? heartbeats.renew(session).thenApply(recorded -> store.local())
+            : null;
+    if (node.data().equals(data) && (!registration.setsStatus() || sameAttributes)) {
+      return (renewal == null ? store.confirmed() : renewal)
+          .thenApply(current -> ifUnchanged(key, node, session, current));
+    }
+    List<Guard> guards = new ArrayList<>();
+    guards.add(new Guard.Created(key.path(), node.stat().createdRevision()));
+    if (session != null) {
+      guards.add(new Guard.SessionAlive(session.id()));
+    }
+    guards.addAll(registration.guards(key, node, state));
+    guards.add(new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
+    Change change =
+        sameAttributes
+            ? new Change.SetData(key.path(), data)
+            : new Change.Put(key.path(), data, attributes);
+    return (renewal == null ? CompletableFuture.completedFuture(state) : renewal)
+        .thenCompose(renewed -> GuardedWrites.commit(store, guards, List.of(change)))
+        .thenApply(
+            revision ->
+                revision == null ? null : Registered.of(key, false, session, revision, revision));
+  }
+
+  /**
+   * Completes an identical registration without writing to the Raft log. Yields null if a
+   * linearizable read shows that the instance has changed or expired, because this node may lag.
+   */
+  private static @Nullable Registered ifUnchanged(
+      InstanceKey key, Node node, @Nullable Session session, State linearizable) {
+    long modified = node.stat().modifiedRevision();
+    Node current = linearizable.tree().find(key.path());
+    return current != null && current.stat().modifiedRevision() == modified
+        ? Registered.of(key, false, session, modified, linearizable.revision())
+        : null;
+  }
+
+  /** Both commands are under way at once: a registration costs one round of the log. */
+  private CompletableFuture<@Nullable Registered> createWithLease(
+      Start start, Presence.Lease lease) {
+    Command.OpenSession open = sessions.newSession(lease.ttlMillis(), Lifetime.owner(start.key));
+    Command.Transact transact =
+        new Command.Transact(start.guards(), start.changes(Lifetime.own(open.id())));
+    CompletableFuture<Reply> opening = store.submit(open);
+    CompletableFuture<Reply> creating = store.submit(transact);
+    return opening.thenCombine(
+        creating,
+        (opened, created) -> {
+          if (opened instanceof Reply.Refused refused) {
+            DiscoveryErrors.throwUnlessConflict(refused);
+            return null;
+          }
+          if (created instanceof Reply.Refused refused) {
+            endQuietly(open.id());
+            DiscoveryErrors.throwUnlessConflict(refused);
+            return null;
+          }
+          endOwnSession(start.before, start.state);
+          long revision = ((Reply.Done) created).revision();
+          return new Registered(
+              start.key, start.before == null, open.id(), open.ttlMillis(), revision, revision);
+        });
+  }
+
+  private CompletableFuture<@Nullable Registered> create(Start start, @Nullable Session bound) {
+    Lifetime lifetime = bound == null ? Lifetime.persistent() : Lifetime.boundTo(bound.id());
+    return GuardedWrites.commit(store, start.guards(), start.changes(lifetime))
+        .thenApply(
+            revision -> {
+              if (revision == null) {
+                return null;
+              }
+              endOwnSession(start.before, start.state);
+              return Registered.of(start.key, start.before == null, bound, revision, revision);
+            });
+  }
+
+  /** Ends the lease of an instance that was replaced or removed. */
+  void endOwnSession(@Nullable Node node, State state) {
+    Session session = Lifetime.sessionOf(node, state);
+    if (session != null && node != null && Lifetime.isOwn(node)) {
+      endQuietly(session.id());
+    }
+  }
+
+  /** Nobody waits: a session that owns nothing harms nobody, and silence ends it as well. */
+  @SuppressWarnings("FutureReturnValueIgnored")
+  private void endQuietly(long session) {
+    store.submit(new Command.CloseSessions(List.of(), List.of(session)));
+  }
+}
