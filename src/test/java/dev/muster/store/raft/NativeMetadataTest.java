@@ -141,6 +141,7 @@ class NativeMetadataTest {
 
   private static boolean isReflectedOn(JavaClass type) {
     return type.getPackageName().equals("dev.muster.cli")
+        || (type.isRecord() && type.getPackageName().startsWith("dev.muster.discovery"))
         || type.isAnnotatedWith(jakarta.ws.rs.Path.class)
         || (type.isRecord()
             && (isApi(type)
