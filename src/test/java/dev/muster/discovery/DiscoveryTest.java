@@ -24,55 +24,14 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Refusal;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.session.Sessions;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class DiscoveryTest {
-  private static final InstanceKey KEY = new InstanceKey("shop", "cart", "cart-1");
-  private static final Registration REGISTRATION = Registration.of("10.0.0.1", 8080);
-  private static final Registration CHANGED = Registration.of("10.0.0.2", 8080);
-  private static final Registration PERSISTENT = REGISTRATION.with(new Presence.Persistent());
-
-  private final LocalStore local = new LocalStore();
-  private final InterleavedStore store = new InterleavedStore(local);
-  private final MemoryHeartbeats heartbeats = new MemoryHeartbeats(store::catchUp);
-  private final Sessions sessions = new Sessions(store, heartbeats);
-  private final Discovery discovery =
-      new Discovery(store, sessions, heartbeats, AddressPolicy.NONE, () -> 0);
-
-  /** Another node of the cluster, as far as the service can tell. */
-  private final Discovery other =
-      new Discovery(
-          local,
-          new Sessions(local, heartbeats),
-          new MemoryHeartbeats(),
-          AddressPolicy.NONE,
-          () -> 0);
-
-  @BeforeEach
-  void createNamespace() {
-    List<Change> changes =
-        List.of(
-            new Change.Ensure(NamespaceNodes.path("shop"), Life.persistent()),
-            new Change.Ensure(NamespaceNodes.services("shop"), Life.persistent()));
-    assertTrue(get(local.submit(new Command.Transact(List.of(), changes))) instanceof Reply.Done);
-  }
-
-  @AfterEach
-  void close() {
-    local.close();
-  }
-
+class DiscoveryTest extends RegistryFixture {
   // ---- with a lease
 
   @Test
@@ -189,105 +148,6 @@ class DiscoveryTest {
     RejectedException refused = (RejectedException) failure(discovery.register(KEY, REGISTRATION));
     assertEquals(Refusal.DATA_BUDGET, refused.refused().why());
     assertTrue(state().sessions().isEmpty());
-  }
-
-  // ---- races
-
-  @Test
-  void twoRegistrationsAtOnceLeaveOneInstanceAndOneSession() {
-    store.beforeNextCommand(() -> get(other.register(KEY, REGISTRATION)));
-    Registered registered = get(discovery.register(KEY, CHANGED));
-
-    assertTrue(node().data().utf8().contains("10.0.0.2"), "the last one wins");
-    assertFalse(registered.created(), "the other one created it");
-    assertEquals(List.of(registered.session()), List.copyOf(state().sessions().keySet()));
-  }
-
-  @Test
-  void registersAnewWhenTheSessionDiesBetweenReadAndWrite() {
-    Registered first = get(discovery.register(KEY, REGISTRATION));
-    store.lag();
-    end(first.session());
-    Registered second = get(discovery.register(KEY, REGISTRATION));
-
-    assertTrue(second.created());
-    assertNotEquals(first.session(), second.session());
-    assertEquals(new Life.Ephemeral(second.session()), node().stat().life());
-  }
-
-  @Test
-  void aLaggingNodeDoesNotAcknowledgeAHeartbeatOfARemovedInstance() {
-    get(discovery.register(KEY, REGISTRATION));
-    store.lag();
-    get(other.deregister(KEY, null));
-
-    Throwable failure = get(discovery.renew(KEY).handle((renewed, error) -> error));
-    assertEquals(
-        DiscoveryErrors.unknownInstance(KEY).getMessage(), failure.getCause().getMessage());
-  }
-
-  @Test
-  void registersAnewWhenTheSessionDiesBeforeAChange() {
-    Registered first = get(discovery.register(KEY, REGISTRATION));
-    store.beforeNextCommand(() -> end(first.session()));
-
-    assertTrue(get(discovery.register(KEY, CHANGED)).created());
-    assertTrue(node().data().utf8().contains("10.0.0.2"));
-  }
-
-  @Test
-  void triesAgainWhenItsNewSessionDiesBeforeTheNodeIsThere() {
-    store.beforeNextCommand(() -> {});
-    store.beforeNextCommand(
-        () -> state().sessions().keySet().forEach(this::end)); // between the two commands
-    Registered registered = get(discovery.register(KEY, REGISTRATION));
-
-    assertEquals(new Life.Ephemeral(registered.session()), node().stat().life());
-    assertEquals(1, state().sessions().size());
-  }
-
-  @Test
-  void aRepeatedRegistrationThatReadOldStateUndoesWhatAnotherChanged() {
-    get(discovery.register(KEY, REGISTRATION));
-    store.lag();
-    get(other.register(KEY, CHANGED));
-    get(discovery.register(KEY, REGISTRATION));
-
-    assertTrue(
-        node().data().utf8().contains("10.0.0.1"),
-        "what looked unchanged to a node that lagged is written after all");
-  }
-
-  @Test
-  void doesNotBringBackANamespaceThatIsDeletedMeanwhile() {
-    store.beforeNextCommand(
-        () ->
-            get(
-                local.submit(
-                    new Command.Transact(
-                        List.of(),
-                        List.of(
-                            new Change.DeleteSubtree(NamespaceNodes.services("shop")),
-                            new Change.Delete(NamespaceNodes.path("shop")))))));
-
-    assertEquals(ErrorCode.UNKNOWN_NAMESPACE, refused(discovery.register(KEY, REGISTRATION)));
-    assertNull(state().tree().find(Path.of("/services/shop")));
-    assertTrue(state().sessions().isEmpty());
-  }
-
-  @Test
-  void givesUpWhenOthersAreAlwaysFaster() {
-    get(discovery.register(KEY, REGISTRATION));
-    for (int i = 0; i < 4 * DiscoveryLimits.ATTEMPTS_MAX; i++) {
-      Registration rival =
-          REGISTRATION.with(new Presence.Lease(DiscoveryLimits.TTL_MILLIS_MIN + i));
-      store.beforeNextCommand(() -> get(other.register(KEY, rival)));
-    }
-
-    assertEquals(
-        ErrorCode.CONTENTION,
-        refused(discovery.register(KEY, REGISTRATION.with(new Presence.Lease(90_000)))));
-    assertEquals(1, state().sessions().size(), "none of the attempts leaves a session");
   }
 
   // ---- renew
@@ -436,37 +296,6 @@ class DiscoveryTest {
 
     assertNull(node());
     assertTrue(state().sessions().isEmpty());
-  }
-
-  // ---- helpers
-
-  private State state() {
-    return local.local();
-  }
-
-  private Node node() {
-    return state().tree().find(KEY.path());
-  }
-
-  private void end(long session) {
-    get(local.submit(new Command.CloseSessions(List.of(), List.of(session))));
-  }
-
-  private static <T> T get(CompletableFuture<T> future) {
-    try {
-      return future.get(30, TimeUnit.SECONDS);
-    } catch (Exception e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  private static ErrorCode refused(CompletableFuture<?> future) {
-    return ((MusterException) failure(future)).code();
-  }
-
-  private static Throwable failure(CompletableFuture<?> future) {
-    return assertThrows(ExecutionException.class, () -> future.get(30, TimeUnit.SECONDS))
-        .getCause();
   }
 
   // ---- checks

@@ -10,8 +10,10 @@ import org.junit.jupiter.api.Test;
 class StatusWordingTest extends LeaseWorld {
   @Test
   void rewordsExpiredLeaseOnOutputOnly() {
-    register(1);
-    pass(16_000);
+    register(1, 1, "600");
+    lead();
+    die(1, 1);
+    run(TTL + 3_000);
     assertTrue(node(1).attributes().get("status").contains("not heard of for 15 s"));
     assertTrue(node(1).attributes().get("history").contains("not heard of for 15 s"));
 

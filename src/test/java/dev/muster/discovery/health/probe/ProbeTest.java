@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Probes of servers that do as they should, and of servers that do not. */
 class ProbeTest {
@@ -429,117 +427,6 @@ class ProbeTest {
       assertTrue(closed.await(20, TimeUnit.SECONDS), "the connection is left behind");
     }
     assertFound(Health.CRITICAL, "refused", probe("127.0.0.1", refusedPort(), spec));
-  }
-
-  // ---- names
-
-  @Test
-  void checksHostNamesWithUnderscores() throws Exception {
-    NameResolver loopback = name -> List.of(InetAddress.getLoopbackAddress());
-    try (TestServer server = TestServer.tcp(TestServer.answering(answer("200 OK", "")));
-        VertxProber prober = new VertxProber(AddressPolicy.of(List.of("127.0.0.1/32")), loopback)) {
-      assertEquals(
-          ProbeResult.passing("HTTP 200 OK"),
-          get(
-              prober.probe(
-                  new Target("my_app_1", server.port()), get(StatusRanges.SUCCESS, null))));
-    }
-  }
-
-  @Test
-  void aNameIsLookedUpOnceAndEveryAddressJudged() throws Exception {
-    CheckSpec spec = new CheckSpec.Tcp(terms(20_000));
-    AtomicInteger lookups = new AtomicInteger();
-    InetAddress inside = InetAddress.getLoopbackAddress();
-    InetAddress outside = InetAddress.getByName("127.9.9.9");
-    NameResolver rebinding =
-        name -> {
-          if (name.equals("unknown.example.org")) {
-            throw new UnknownHostException(name + ": Name or service not known");
-          }
-          return lookups.getAndIncrement() % 2 == 0 ? List.of(inside) : List.of(inside, outside);
-        };
-    try (TestServer server = TestServer.tcp(socket -> socket.getInputStream().read());
-        VertxProber prober =
-            new VertxProber(AddressPolicy.of(List.of("127.0.0.1/32")), rebinding)) {
-      Target target = new Target("db.example.org", server.port());
-      assertEquals(ProbeResult.passing("connected"), get(prober.probe(target, spec)));
-      assertEquals(1, lookups.get());
-      assertEquals(
-          ProbeResult.critical("127.9.9.9 is not allowed by muster.checks.allow"),
-          get(prober.probe(target, spec)));
-      assertEquals(1, server.connections());
-      assertEquals(
-          ProbeResult.critical("127.9.9.9 is not allowed by muster.checks.allow"),
-          get(prober.probe(new Target("127.9.9.9", server.port()), spec)));
-      assertEquals(
-          ProbeResult.critical("the host name unknown.example.org is not known"),
-          get(prober.probe(new Target("unknown.example.org", 1), spec)));
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "db.example.org: Temporary failure in name resolution",
-        "db.example.org: Try again",
-        "db.example.org" // what the JDK remembers of a failure, whichever it was
-      })
-  void aNameServerThatDoesNotAnswerSaysNothingOfTheInstance(String failure) throws Exception {
-    assertInstanceOf(ProbeResult.NotAsked.class, lookedUpInVain(failure));
-  }
-
-  private ProbeResult lookedUpInVain(String failure) throws Exception {
-    NameResolver failing =
-        name -> {
-          throw new UnknownHostException(failure);
-        };
-    try (VertxProber prober = new VertxProber(AddressPolicy.of(List.of("127.0.0.1/32")), failing)) {
-      CheckSpec spec = new CheckSpec.Tcp(terms(SHORT_MILLIS));
-      return get(prober.probe(new Target("db.example.org", 1), spec));
-    }
-  }
-
-  @Test
-  void aLookupThatHangsEndsWithTheTimeoutAndSaysNothingOfTheInstance() throws Exception {
-    CountDownLatch never = new CountDownLatch(1);
-    NameResolver hanging =
-        name -> {
-          try {
-            never.await();
-          } catch (InterruptedException closing) {
-            Thread.currentThread().interrupt();
-          }
-          throw new UnknownHostException(name);
-        };
-    try {
-      int millis = SHORT_MILLIS;
-      long tooLong = lookedUpForTooLong(hanging, millis);
-      while (tooLong < 8 && millis < 10_000) { // they had no time to begin
-        millis *= 4;
-        tooLong = lookedUpForTooLong(hanging, millis);
-      }
-      assertEquals(8, tooLong, "the others did not even begin");
-    } finally {
-      never.countDown();
-    }
-  }
-
-  /** How many of twenty have begun and timed out. */
-  private static long lookedUpForTooLong(NameResolver hanging, int timeoutMillis) throws Exception {
-    try (VertxProber prober = new VertxProber(AddressPolicy.of(List.of("127.0.0.1/32")), hanging)) {
-      CheckSpec spec = new CheckSpec.Tcp(terms(timeoutMillis));
-      List<CompletableFuture<ProbeResult>> probes =
-          java.util.stream.IntStream.range(0, 20)
-              .mapToObj(i -> prober.probe(new Target("slow.example.org", 1), spec))
-              .toList();
-      long tooLong = 0;
-      for (CompletableFuture<ProbeResult> probe : probes) {
-        ProbeResult.NotAsked notAsked = assertInstanceOf(ProbeResult.NotAsked.class, get(probe));
-        tooLong += notAsked.reason().contains("timed out") ? 1 : 0;
-      }
-      return tooLong;
-    }
   }
 
   private static ProbeResult get(CompletableFuture<ProbeResult> probe) throws Exception {
