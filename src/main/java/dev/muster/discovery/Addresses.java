@@ -5,7 +5,7 @@ import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Where an instance can be reached: an IPv4 or IPv6 address or a host name, never looked up. */
+/** Validates instance addresses: IPv4, IPv6 or a host name. Never does a DNS lookup. */
 final class Addresses {
   private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
   private static final Pattern IPV4 =
@@ -22,9 +22,7 @@ final class Addresses {
 
   private Addresses() {}
 
-  /**
-   * @throws InvalidInstanceException saying what an address looks like
-   */
+  /** Returns the address, or throws {@link InvalidInstanceException} if it is invalid. */
   static String check(String address) {
     if (address.isEmpty() || address.length() > DiscoveryLimits.ADDRESS_LENGTH_MAX) {
       throw invalid(
@@ -40,7 +38,9 @@ final class Addresses {
     return NUMERIC.matcher(address).matches() ? checkIpv4(address) : checkHostName(address);
   }
 
-  /** One spelling of each address: IPv6 as {@link InetAddress} writes it, names in lower case. */
+  /**
+   * Returns the canonical form: IPv6 as {@link InetAddress} prints it, host names in lower case.
+   */
   static String canonical(String address) {
     if (address.indexOf(':') < 0) {
       return address.toLowerCase(Locale.ROOT);
@@ -69,8 +69,8 @@ final class Addresses {
   }
 
   private static String checkIpv6(String address) {
-    // The check of the characters comes first: it keeps brackets and zones out, and with them every
-    // text that InetAddress would look up by name.
+    // The characters are checked first. That excludes brackets, zones and any text that InetAddress
+    // would look up as a name.
     if (IPV6_CHARACTERS.matcher(address).matches()) {
       try {
         if (InetAddress.getByName(address).isAnyLocalAddress()) {

@@ -15,10 +15,10 @@ import org.pcollections.PSortedMap;
  */
 public record Admission(Guard guard, PSortedMap<String, String> attributes) {
   /**
-   * Lets an instance into the catalog, as far as this state can tell.
+   * Checks that the instance may be registered in this state, and computes its attributes.
    *
-   * @throws MusterException if its namespace has as many as it may
-   * @throws dev.muster.store.core.LimitExceededException if that has as many services as it may
+   * @throws MusterException if the namespace has reached its instance quota
+   * @throws dev.muster.store.core.LimitExceededException if it has reached its service limit
    */
   public static Admission admit(InstanceKey key, Instance instance, State state) {
     InstanceLimits.requireReadable(key, instance, state);
@@ -32,14 +32,14 @@ public record Admission(Guard guard, PSortedMap<String, String> attributes) {
       return new Admission(
           standing, InstanceStatus.none().withMaintenance(maintenance).attributes());
     }
-    InstanceStatus status = // without what checks said that it has no more
+    InstanceStatus status = // Drops the results of earlier checks.
         new Registration(instance, new Presence.Persistent())
             .initialIn(InstanceStatus.of(node), state.timeMillis())
             .withMaintenance(maintenance);
     return new Admission(standing, status.in(node.attributes()));
   }
 
-  /** What registers at the same moment may pass it by a few. */
+  /** Checks the namespace's quotas. Concurrent registrations may exceed them slightly. */
   static void checkQuota(InstanceKey key, State state) {
     String namespace = key.namespace();
     Node node = NamespaceNodes.find(state, namespace);
@@ -49,7 +49,7 @@ public record Admission(Guard guard, PSortedMap<String, String> attributes) {
     if (services != null && services.child(key.service()) == null) {
       DiscoveryLimits.demandRoomForService(services);
     }
-    // All nodes are at least as many as the instances: counting these is seldom needed.
+    // The node count is an upper bound of the instance count, so counting is rarely needed.
     if (services != null && services.subtreeNodes() > max) {
       long actual = services.children().values().stream().mapToLong(InstanceKey::count).sum();
       if (actual >= max) {

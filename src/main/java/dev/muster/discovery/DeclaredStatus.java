@@ -15,8 +15,7 @@ public record DeclaredStatus(Health health, String reason, boolean draining) {
                 draining
                     ? Objects.requireNonNullElse(status.drainingSinceMillis(), nowMillis)
                     : null);
-    // Mass-failure protection is for instances that are silent, not for those that report a
-    // failure.
+    // Mass-failure protection covers missed heartbeats, not reported failures.
     return health == Health.CRITICAL ? changed.withKept(null) : changed;
   }
 }

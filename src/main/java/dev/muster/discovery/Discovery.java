@@ -23,14 +23,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers instances, renews their leases, deregisters them. Methods return at once, from any
- * thread; futures end as {@link ReplicatedStore}'s do, and with {@link MusterException}, {@link
- * dev.muster.error.MusterException} or {@link dev.muster.store.replicated.RefusedException} where
- * the answer is no.
- *
- * <p>Each write reads this node's state, decides, and submits a transaction that is guarded by what
- * it has read. When a guard no longer holds, it reads again: the refusal came through this node's
- * own log, so the state then shows what was in the way.
+ * Registers instances, renews their leases and deregisters them. Thread-safe and non-blocking.
+ * Futures fail like those of {@link ReplicatedStore}, or with a {@link MusterException}.
  */
 public final class Discovery {
   private final ReplicatedStore store;
@@ -50,8 +44,10 @@ public final class Discovery {
   }
 
   /**
-   * @param policy says which addresses may be checked
-   * @param clockMillis the clock that entries are stamped with, for people to read
+   * Creates a registry.
+   *
+   * @param policy decides which addresses active checks may probe
+   * @param clockMillis the wall clock for timestamps in the status
    */
   public Discovery(
       ReplicatedStore store,
@@ -67,17 +63,16 @@ public final class Discovery {
     this.writer = new RegistrationWriter(store, sessions, heartbeats, limits, clockMillis);
   }
 
-  /** A lease that has just been renewed for {@code ttlMillis} from now. */
+  /** A renewed lease, valid for {@code ttlMillis} from now. */
   public record Renewed(InstanceKey key, long session, long ttlMillis, long modifiedRevision) {}
 
-  /** An instance that is gone. */
   public record Deregistered(InstanceKey key, long revision) {}
 
   /**
-   * Registers an instance or changes its registration; repeating it is a sign of life and changes
-   * nothing.
+   * Registers an instance or updates its registration. An identical registration only renews the
+   * lease.
    *
-   * @throws InvalidInstanceException if it asks for checks that may not be made
+   * @throws InvalidInstanceException if the address policy does not allow its checks
    */
   public CompletableFuture<Registered> register(InstanceKey key, Registration registration) {
     policy.checkRegistration(registration.instance().address(), registration.checks());
@@ -139,16 +134,16 @@ public final class Discovery {
   }
 
   /**
-   * Removes an instance and ends the lease that it had.
+   * Removes an instance and closes its lease.
    *
-   * @param modifiedRevision demanded, for compare-and-delete; absent where any is right
+   * @param modifiedRevision the expected revision for compare-and-delete, or null for any
    */
   public CompletableFuture<Deregistered> deregister(
       InstanceKey key, @Nullable Long modifiedRevision) {
     return GuardedWrites.retry(key, () -> deregisterOnce(key, modifiedRevision));
   }
 
-  /** To register again helps only where there is a namespace to register in. */
+  /** Reports a missing namespace as such, because registering again would not help the client. */
   private static MusterException missing(InstanceKey key, State state) {
     return NamespaceNodes.exists(state, key.namespace())
         ? DiscoveryErrors.unknownInstance(key)

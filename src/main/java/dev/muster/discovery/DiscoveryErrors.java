@@ -72,9 +72,7 @@ public final class DiscoveryErrors {
     return conflict("instance '" + key.id() + "'", demanded, actual);
   }
 
-  /**
-   * @param actual the revision that was the last to change it; 0 if it is not there
-   */
+  /** Returns a revision conflict. An actual revision of 0 means that the target does not exist. */
   static MusterException conflict(String what, long demanded, long actual) {
     return new MusterException(
             ErrorCode.REVISION_CONFLICT,

@@ -4,7 +4,7 @@ import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import java.util.regex.Pattern;
 
-/** The fixed limits of services and instances. {@link InstanceLimits} has the configurable ones. */
+/** The fixed limits of services and instances. {@code InstanceLimits} has the configurable ones. */
 public final class DiscoveryLimits {
   public static final int NAME_LENGTH_MAX = 1_024;
   public static final int ADDRESS_LENGTH_MAX = 253;
@@ -16,13 +16,13 @@ public final class DiscoveryLimits {
   public static final int PLACE_LENGTH_MAX = 63;
   public static final int VERSION_BYTES_MAX = 128;
 
-  /** Why a host gets no traffic. */
+  /** The reason for a host's maintenance. */
   public static final int MAINTENANCE_BYTES_MAX = 128;
 
-  /** Registrations, renewals and deregistrations of one request. */
+  /** Registrations, renewals and deregistrations in one request. */
   public static final int BULK_MAX = 500;
 
-  /** Services of a namespace: configured ones, and those that have instances. */
+  /** Services per namespace, counting those with settings and those with instances. */
   public static final int SERVICES_MAX = 50_000;
 
   public static final int OWNER_BYTES_MAX = 256;
@@ -35,7 +35,7 @@ public final class DiscoveryLimits {
   public static final int TAGS_MAX = 64;
   public static final int TAG_BYTES_MAX = 128;
 
-  /** The most that {@link InstanceLimits} can allow. Such an instance still fits in a tree node. */
+  /** The most that an operator can allow. Such an instance still fits in a tree node. */
   public static final int INSTANCE_METADATA_MAX = 8_192;
 
   public static final int INSTANCE_METADATA_BYTES_MAX = 256 << 10;
@@ -51,33 +51,34 @@ public final class DiscoveryLimits {
   public static final long TTL_MILLIS_DEFAULT = 15_000;
   public static final long GRACE_MILLIS_MAX = 24L * 60 * 60 * 1_000;
 
-  /** A service with fewer serving instances is never protected: any loss is most of it. */
+  /**
+   * A service with fewer serving instances is never protected, because any failure is a large part.
+   */
   public static final int PROTECTED_INSTANCES_MIN = 3;
 
-  /** A zone is protected when more than this share of what served there falls silent at once. */
+  /** A zone is protected when more than this fraction of its serving instances expire together. */
   public static final double ZONE_THRESHOLD = 0.8;
 
   /** A zone with fewer serving instances is never protected. */
   public static final int ZONE_INSTANCES_MIN = 5;
 
-  /** One service that fails in a zone is not the zone. */
+  /** The failure of a single service does not count as the failure of its zone. */
   public static final int ZONE_SERVICES_MIN = 2;
 
-  /** A zone is protected for so long at most: the others carry its traffic meanwhile. */
+  /** The longest protection of a zone. It is short, because other zones can take the traffic. */
   public static final long ZONE_PROTECTION_MILLIS = 15L * 60 * 1_000;
 
-  /** What a heartbeat or a check has to tell, in UTF-8; what is longer is cut off. */
+  /** The stored output of a heartbeat or check, in UTF-8. Longer output is truncated. */
   public static final int OUTPUT_BYTES_MAX = 200;
 
-  /** How many changes of its health are told of an instance: the last ones. */
+  /** The number of most recent health changes that are stored per instance. */
   public static final int HISTORY_MAX = 10;
 
-  /** Why one of them was, and why an instance in a list does not pass, in UTF-8; cut off, too. */
+  /** The reason in a health change or an instance list, in UTF-8. A longer one is truncated. */
   public static final int REASON_BYTES_MAX = 100;
 
   /**
-   * How often a registration is tried when others change the same instance meanwhile. Each try that
-   * fails means that another one got through.
+   * The attempts of a write that conflicts with others. Each failure means that another succeeded.
    */
   public static final int ATTEMPTS_MAX = 8;
 
@@ -98,19 +99,19 @@ public final class DiscoveryLimits {
   }
 
   /**
-   * What begins at the same moment may pass the limit by a few.
+   * Checks that a namespace can have another service. Concurrent writes may exceed the limit
+   * slightly.
    *
-   * @param services the node of a namespace's services
-   * @throws dev.muster.store.core.LimitExceededException if it has no room for another one
+   * @param services the parent node of the namespace's services
+   * @throws dev.muster.store.core.LimitExceededException if the limit is reached
    */
   public static void demandRoomForService(Node services) {
     Limits.atMost("namespace.services", services.children().size() + 1, SERVICES_MAX, "services");
   }
 
   /**
-   * Checks the name of a service or the id of an instance.
-   *
-   * @throws InvalidInstanceException saying what a name looks like
+   * Returns a service name or instance id, or throws {@link InvalidInstanceException} if it is
+   * invalid.
    */
   static String checkName(String field, String name) {
     if (!NAME.matcher(name).matches()) {

@@ -9,17 +9,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes single instances out of traffic, while they go on to live, and puts them back. Methods
- * return at once, from any thread; futures end as {@link Discovery}'s do.
+ * Takes running instances out of traffic and puts them back. Thread-safe and non-blocking. Futures
+ * fail like those of {@link Discovery}.
  */
 public final class Draining {
   private final ReplicatedStore store;
   private final Verdicts verdicts;
   private final LongSupplier clockMillis;
 
-  /**
-   * @param clockMillis the clock that entries are stamped with, for people to read
-   */
   public Draining(ReplicatedStore store, Verdicts verdicts, LongSupplier clockMillis) {
     this.store = store;
     this.verdicts = verdicts;
@@ -27,15 +24,17 @@ public final class Draining {
   }
 
   /**
-   * How an instance stands.
+   * An instance's drain status.
    *
-   * @param sinceMillis since when it gets no new traffic; absent if it may
-   * @param createdRevision since which it is registered
-   * @param revision from which on lists have it so, or a later one
+   * @param sinceMillis when the drain began, or null if the instance is not draining
+   * @param createdRevision identifies the registration
+   * @param revision a revision at which lists show this status
    */
   public record Drain(
       InstanceKey key, @Nullable Long sinceMillis, long createdRevision, long revision) {
-    /** Whether, in a later state, this very instance is still taken out by it. */
+    /**
+     * Returns whether the same drain of the same registration is still in effect in a later state.
+     */
     public boolean stands(State state) {
       Drain now = find(state, key);
       return now != null
@@ -45,19 +44,19 @@ public final class Draining {
     }
   }
 
-  /** Takes an instance out; one that is out stays out, since when it was. */
+  /** Starts a drain. A drain that is in progress keeps its start time. */
   public CompletableFuture<Drain> begin(InstanceKey key) {
     long now = clockMillis.getAsLong();
     return update(
         key, status -> status.drainingSinceMillis() == null ? status.withDraining(now) : status);
   }
 
-  /** Puts an instance back. */
+  /** Cancels a drain. */
   public CompletableFuture<Drain> end(InstanceKey key) {
     return update(key, status -> status.withDraining(null));
   }
 
-  /** How an instance stands, in a state; absent if it is not registered. */
+  /** Returns an instance's drain status, or null if it is not registered. */
   public static @Nullable Drain find(State state, InstanceKey key) {
     Node node = state.tree().find(key.path());
     return node == null

@@ -7,55 +7,52 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.List;
 
-/** What can fail as a whole, so that what it lost is served on. */
+/**
+ * A group of instances that can fail together, and that mass-failure protection covers as a unit.
+ */
 sealed interface FailureDomain {
-  /** Where its protection stands. */
+  /** Returns the path of the node that stores the domain's protection. */
   Path guard();
 
-  /** When it is protected. */
   Terms terms(State state);
 
-  /** What it has now. */
+  /** Counts the domain's instances in a state. */
   Tally tally(State state, ZoneCensus census);
 
-  /** What its instances are marked with that are served on. */
+  /** Returns the mark for the instances that this domain's protection keeps in traffic. */
   InstanceStatus.Kept kept();
 
-  /** Writes the protection, and what is above it. */
+  /** Returns the changes that store the protection and create its parent node. */
   List<Change> protect(Protection protection);
 
   /**
-   * When a domain is protected.
+   * The conditions under which a domain is protected.
    *
-   * @param instancesMin how many must have served before
-   * @param servicesMin of how many services those that fell silent must be
-   * @param threshold more than this share of those that served must have fallen silent at once
-   * @param millisMax how long they are served on at the most
+   * @param instancesMin the minimum number of serving instances before the failure
+   * @param servicesMin the minimum number of services with expired instances
+   * @param threshold the fraction of the serving instances that the expired ones must exceed
+   * @param millisMax the maximum duration of the protection
    */
   record Terms(int instancesMin, int servicesMin, double threshold, long millisMax) {
     boolean areMet(int lost, int services, int of) {
       return of >= instancesMin && services >= servicesMin && lost > threshold * of;
     }
 
-    /** Whether it can be that they are, however many there are. */
+    /** Returns whether any total could meet the conditions. If not, counting is unnecessary. */
     boolean mayBeMet(int lost, int services) {
       return areMet(lost, services, Math.max(lost, instancesMin));
     }
   }
 
   /**
-   * The instances of a domain.
+   * Instance counts of a domain.
    *
-   * @param serving those that traffic goes to
-   * @param kept those of them that are silent
+   * @param serving the instances that receive traffic
+   * @param kept those among them that receive it only because of a protection
    */
   record Tally(int serving, int kept) {}
 
-  /**
-   * A service: all of its instances.
-   *
-   * @param path its node, which is there as long as the service is
-   */
+  /** All instances of the service at a path. */
   record Service(Path path) implements FailureDomain {
     @Override
     public Path guard() {
@@ -104,7 +101,7 @@ sealed interface FailureDomain {
     }
   }
 
-  /** A zone: the instances of all services that say that they are there. */
+  /** All instances in a zone, across services. */
   record Zone(String name) implements FailureDomain {
     private static final Terms TERMS =
         new Terms(

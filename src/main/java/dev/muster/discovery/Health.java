@@ -4,29 +4,30 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** How fit for traffic an instance, or one thing that was looked at, is. From good to bad. */
+/** The health of an instance or of one of its components, ordered from best to worst. */
 public enum Health {
-  /** Fit. */
   PASSING,
-  /** Works, but somebody should look at it; takes traffic where nothing better is asked for. */
+  /**
+   * Degraded. The instance receives traffic unless the consumer asks for passing instances only.
+   */
   WARNING,
-  /** Unfit: takes no traffic. */
+  /** The instance receives no traffic. */
   CRITICAL;
 
   private final String text = name().toLowerCase(Locale.ROOT);
 
-  /** As it is written in answers, queries and nodes: {@code passing}. */
+  /** Returns the name used in responses, queries and stored data, such as {@code passing}. */
   @JsonValue
   public String text() {
     return text;
   }
 
-  /** The worse of the two. */
+  /** Returns the worse of the two. */
   public Health or(Health other) {
     return compareTo(other) >= 0 ? this : other;
   }
 
-  /** Answers the health of this text; nothing if it is none. */
+  /** Returns the health with this name, or null if there is none. */
   public static @Nullable Health find(String text) {
     for (Health health : values()) {
       if (health.text.equals(text)) {

@@ -20,16 +20,16 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Takes whole hosts out of traffic: all instances at an address, of all namespaces, those that
- * register there later as well. That a host is maintained is written first; then each instance is
- * told, and whatever registers meanwhile sees it by itself. Futures end as {@link
- * ReplicatedStore}'s do.
+ * Puts hosts into maintenance, which takes all current and future instances at an address out of
+ * traffic, in all namespaces.
+ *
+ * <p>The host's record is written first, and then each instance is updated. A registration in
+ * between reads the record itself. Futures fail like those of {@link ReplicatedStore}.
  */
 public final class Hosts {
-  /** What holds a node for each host that is maintained; its data is why. */
+  /** Has a child for each host in maintenance, whose data is the reason. */
   public static final Path ALL = Path.of("/muster/hosts");
 
-  /** Instances that are told at a time. */
   private static final int TOLD_AT_ONCE_MAX = 500;
 
   private final ReplicatedStore store;
@@ -37,7 +37,7 @@ public final class Hosts {
   private final Executor workers;
 
   /**
-   * @param workers for looking through all instances, which takes a second for a million
+   * Creates the service. The workers scan all instances, which takes about a second per million.
    */
   public Hosts(ReplicatedStore store, Verdicts verdicts, Executor workers) {
     this.store = store;
@@ -46,18 +46,19 @@ public final class Hosts {
   }
 
   /**
-   * A maintenance that has begun or ended.
+   * The result of beginning or ending a maintenance.
    *
-   * @param address in its one spelling
-   * @param instances how many are at the address
-   * @param revision after all of them were told
+   * @param address the host's canonical address
+   * @param instances the number of affected instances
+   * @param revision a revision at which all of them are updated
    */
   public record MaintenanceChanged(String address, int instances, long revision) {}
 
   /**
-   * Begins a maintenance, or gives it another reason; repeating it tells those that were missed.
+   * Begins a maintenance or changes its reason. Repeating it updates any instances that were
+   * missed.
    *
-   * @throws InvalidInstanceException if the address is none, or nobody could read the reason
+   * @throws InvalidInstanceException if the address or the reason is invalid
    */
   public CompletableFuture<MaintenanceChanged> begin(String address, String reason) {
     Path path = path(address);
@@ -81,10 +82,7 @@ public final class Hosts {
             });
   }
 
-  /**
-   * Ends a maintenance. Where an earlier end did not get to all instances, it tells those that it
-   * missed.
-   */
+  /** Ends a maintenance. Repeating it updates any instances that an interrupted call missed. */
   public CompletableFuture<MaintenanceChanged> end(String address) {
     Path path = path(address);
     return GuardedWrites.commit(store, List.of(), List.of(new Change.Delete(path)))
@@ -102,10 +100,10 @@ public final class Hosts {
   }
 
   /**
-   * Tells the instances of a host, a portion after the other.
+   * Updates the host's instances in batches.
    *
-   * @param why nothing to bring them back: only those that are out are told
-   * @param standing holds as long as nobody has begun or ended a maintenance since
+   * @param why the reason, or null to end the maintenance of the instances that are in one
+   * @param standing fails once another call has begun or ended the maintenance
    */
   private CompletableFuture<MaintenanceChanged> tell(
       String host, @Nullable String why, Guard standing) {
@@ -170,15 +168,13 @@ public final class Hosts {
     return found;
   }
 
-  // ---- what registrations look at
-
-  /** Why the host of an address gets no traffic; nothing if it does. */
+  /** Returns the reason why the host is in maintenance, or null if it is not. */
   public static @Nullable String maintenance(State state, String address) {
     Node node = state.tree().find(path(address));
     return node == null ? null : node.data().utf8();
   }
 
-  /** Holds as long as the host is maintained, or is not, as it was in the state. */
+  /** Returns a guard that holds while the host's maintenance is unchanged since the state. */
   static Guard asSeen(State state, String address) {
     Path path = path(address);
     return GuardedWrites.unchanged(path, state.tree().find(path));

@@ -13,16 +13,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an instance says of itself. Checked when made: there is no invalid one.
+ * The data that an instance registers. The constructor validates it.
  *
  * @param address an IPv4 or IPv6 address, or a host name
- * @param port where it takes traffic, if nothing is said of which port; 0 if it listens on none
- * @param ports further ports, or the same ones, by name; in the order told
- * @param weight its share of the traffic relative to the others; 0 takes none
- * @param zone where it is, such as a rack, a data center or a cloud's availability zone
- * @param region what zones are parts of; zones of one region are nearer than those of others
- * @param version of the software that it runs
- * @param tags a set: sorted, so that another order is no change
+ * @param port the main port, or 0 if the instance listens on none
+ * @param ports named ports in registration order, which may include the main port
+ * @param weight the relative amount of traffic; 0 receives none
+ * @param zone a rack, data center or availability zone
+ * @param region a group of zones that are close to each other
+ * @param version the version of the instance's software
+ * @param tags sorted, so that a different order is not a change
  */
 public record Instance(
     String address,
@@ -34,12 +34,14 @@ public record Instance(
     @Nullable String version,
     SortedSet<String> tags,
     SortedMap<String, String> metadata) {
-  // As the labels of a DNS name, since zones can be asked for by DNS.
+  // Zones can be queried through DNS, so they have the syntax of a DNS label.
   private static final Pattern PLACE =
       Pattern.compile("[A-Za-z0-9]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?");
 
   /**
-   * @throws InvalidInstanceException naming the field that nobody could use
+   * Validates the instance.
+   *
+   * @throws InvalidInstanceException naming the invalid field
    * @throws LimitExceededException naming the limit
    */
   public Instance {
@@ -93,7 +95,7 @@ public record Instance(
         && PlainText.firstFault(text).isEmpty();
   }
 
-  /** With the default weight and nothing else said. */
+  /** Returns an instance with the default weight and no labels. */
   public static Instance of(String address, int port) {
     return new Instance(
         address,
@@ -111,7 +113,7 @@ public record Instance(
     return new Instance(address, port, ports, other, zone, region, version, tags, metadata);
   }
 
-  /** The number of the port of this name; nothing if it has none. */
+  /** Returns the number of the named port, or null if there is none. */
   public @Nullable Integer port(String name) {
     for (Port named : ports) {
       if (named.name().equals(name)) {
@@ -132,9 +134,7 @@ public record Instance(
     return List.copyOf(ports);
   }
 
-  /**
-   * @throws InvalidInstanceException saying what the name of a place looks like
-   */
+  /** Returns a zone or region name, or throws {@link InvalidInstanceException} if it is invalid. */
   static String checkPlace(String field, String place) {
     if (!PLACE.matcher(place).matches()) {
       throw new InvalidInstanceException(

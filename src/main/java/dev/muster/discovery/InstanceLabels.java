@@ -4,9 +4,9 @@ import dev.muster.format.selector.Labels;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance as selectors see it: {@code id}, {@code address}, {@code zone}, {@code region} and
- * {@code version} by these names, each tag as {@code tag.NAME}, and the metadata by their own. A
- * field that the instance does not tell may stand in its metadata.
+ * The labels that selectors match: {@code id}, {@code address}, {@code zone}, {@code region},
+ * {@code version}, {@code tag.NAME} for each tag, and the metadata keys. An unset field falls back
+ * to the metadata entry of the same name.
  */
 public record InstanceLabels(String id, Instance instance) implements Labels {
   private static final String TAG = "tag.";

@@ -9,8 +9,8 @@ import dev.muster.store.core.State;
  * The configurable limits of a registration. They apply to writes only, so lowering one never makes
  * a stored instance unreadable.
  *
- * @param nameLength of a service name or an instance id
- * @param metadataBytes of all keys and values
+ * @param nameLength the length of a service name or an instance id
+ * @param metadataBytes the total size of all keys and values
  */
 public record InstanceLimits(int nameLength, int metadataEntries, int metadataBytes) {
   public static final int METADATA_ENTRIES_DEFAULT = 1_024;

@@ -13,17 +13,16 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * What Muster knows of an instance, beside what that says of itself. It is kept in the attributes
- * of the instance's node, so that registering again leaves it alone, and a new process under the
- * same id starts without it. Immutable.
+ * The immutable status that the server maintains for an instance. It is stored in the attributes of
+ * the instance's node, so updating the registration keeps it, and a new registration starts without
+ * it.
  *
- * @param components each thing that is looked at: {@link #LEASE}, {@link #HEARTBEAT}, and {@link
- *     #CHECK} with the id of each active check. One that was never looked at, or always passed, may
- *     be missing.
- * @param history the last changes of the verdict, the newest last
- * @param drainingSinceMillis since when it gets no new traffic on somebody's wish
- * @param maintenance why its host gets no traffic
- * @param kept whether it is served though it is critical: it is one of too many that failed at once
+ * @param components the sources of health: {@link #LEASE}, {@link #HEARTBEAT}, and {@link #CHECK}
+ *     plus the id of each active check. A component that has always passed may be missing.
+ * @param history the most recent changes of the overall health, oldest first
+ * @param drainingSinceMillis when the drain began, or null if there is none
+ * @param maintenance the reason why the host is in maintenance, or null if it is not
+ * @param kept the mass-failure protection that keeps this critical instance in traffic, if any
  */
 public record InstanceStatus(
     SortedMap<String, Component> components,
@@ -31,16 +30,16 @@ public record InstanceStatus(
     @Nullable Long drainingSinceMillis,
     @Nullable String maintenance,
     @Nullable Kept kept) {
-  /** The component that is critical while the instance is not heard of. */
+  /** The component that is critical while the instance's lease is expired. */
   public static final String LEASE = "lease";
 
-  /** The component of what the instance says of itself with its heartbeats. */
+  /** The component for the health that the instance reports in its heartbeats. */
   public static final String HEARTBEAT = "heartbeat";
 
-  /** Before the id of a check, in the name of its component. */
+  /** The prefix of an active check's component. The check's id follows. */
   public static final String CHECK = "check:";
 
-  /** What a check says until a probe has found out something. */
+  /** The output of a check that has no result yet. */
   public static final String NOT_CHECKED = "has not been checked yet";
 
   static final String HEALTH_ATTRIBUTE = "health";
@@ -59,18 +58,18 @@ public record InstanceStatus(
     history = List.copyOf(history);
   }
 
-  /** What was found out about one thing. */
+  /** The current health of one component. */
   public record Component(Health health, long sinceMillis, String output) {}
 
   /**
-   * A change of the verdict.
+   * A change of the overall health.
    *
-   * @param component what changed it
-   * @param reason for people: what that had to tell
+   * @param component the component that caused the change
+   * @param reason that component's output
    */
   public record HealthChange(long atMillis, Health health, String component, String reason) {}
 
-  /** What failed as a whole, so that its last known good instances are served on. */
+  /** The kind of failure domain whose protection keeps an instance in traffic. */
   public enum Kept {
     SERVICE("service"),
     ZONE("zone");
@@ -86,7 +85,7 @@ public record InstanceStatus(
     }
   }
 
-  /** Of an instance that nobody has anything to say about. */
+  /** Returns the empty status, which is passing. */
   public static InstanceStatus none() {
     return NONE;
   }
@@ -112,9 +111,7 @@ public record InstanceStatus(
         kept(kept));
   }
 
-  // ---- what lists need, without reading the rest
-
-  /** The verdict about the instance of a node. */
+  /** Returns the overall health without decoding the status. */
   public static Health health(Node node) {
     String health = node.attributes().get(HEALTH_ATTRIBUTE);
     Health found = health == null ? null : Health.find(health);
@@ -122,8 +119,8 @@ public record InstanceStatus(
   }
 
   /**
-   * Why the instance of a node does not pass: what the first of its worst components told, cut as
-   * in histories. Nothing if it passes, or if nothing was told.
+   * Returns the first output among the least healthy components, worded for clients and truncated.
+   * Returns null if the instance is passing or there is no such output.
    */
   public static @Nullable String reason(Node node) {
     Health verdict = health(node);
@@ -142,9 +139,7 @@ public record InstanceStatus(
     return null;
   }
 
-  /**
-   * What keeps the instance of a node in traffic though it is critical; nothing if nothing does.
-   */
+  /** Returns the protection that keeps a critical instance in traffic, if any. */
   public static @Nullable Kept kept(Node node) {
     return kept(node.attributes().get(KEPT_ATTRIBUTE));
   }
@@ -157,27 +152,26 @@ public record InstanceStatus(
     return node.attributes().containsKey(KEPT_ATTRIBUTE);
   }
 
-  /** Whether the host of the instance of a node is maintained. */
   static boolean isMaintained(Node node) {
     return node.attributes().containsKey(MAINTENANCE_ATTRIBUTE);
   }
 
-  /** Whether somebody has taken the instance of a node out of traffic, as well as it may be. */
+  /**
+   * Returns whether the instance is draining or its host is in maintenance, whatever its health.
+   */
   public static boolean isOut(Node node) {
     return node.attributes().containsKey(DRAINING_ATTRIBUTE) || isMaintained(node);
   }
 
   /**
-   * Whether the instance of a node belongs to those that new traffic goes to: not taken out, and
-   * not worse than {@code worst}, or kept in spite of it.
+   * Returns whether the instance receives new traffic: it is not drained, and it is either
+   * protected or at least as healthy as {@code worst}.
    */
   public static boolean isServed(Node node, Health worst) {
     return !isOut(node) && (health(node).compareTo(worst) <= 0 || isKept(node));
   }
 
-  // ---- verdicts
-
-  /** The worst of all components. */
+  /** Returns the worst health of all components. */
   public Health health() {
     Health worst = Health.PASSING;
     for (Component component : components.values()) {
@@ -186,15 +180,15 @@ public record InstanceStatus(
     return worst;
   }
 
-  /** What is known of one thing; passing for ever where nothing was said. */
+  /** Returns a component's health. A missing component is passing. */
   public Health health(String component) {
     Component known = components.get(component);
     return known == null ? Health.PASSING : known.health();
   }
 
   /**
-   * One thing was found to be in this health. Nothing changes if it was before, but that the first
-   * thing that is found out takes the place of {@link #NOT_CHECKED}.
+   * Records a component's health. If the health is the same, the status stays unchanged, except
+   * that the first result replaces {@link #NOT_CHECKED}.
    */
   public InstanceStatus with(String component, Health health, String output, long nowMillis) {
     if (health(component) == health && (!isUnchecked(component) || output.equals(NOT_CHECKED))) {
@@ -206,13 +200,13 @@ public record InstanceStatus(
     return following(others, component, told, nowMillis);
   }
 
-  /** Whether nobody has found out anything about one thing yet. */
+  /** Returns whether the component still waits for its first result. */
   public boolean isUnchecked(String component) {
     Component known = components.get(component);
     return known != null && known.output().equals(NOT_CHECKED);
   }
 
-  /** Without the components that a test refuses: checks that exist no more. */
+  /** Removes the components that fail the test, such as those of removed checks. */
   InstanceStatus retaining(Predicate<String> component, long nowMillis) {
     SortedMap<String, Component> others = new TreeMap<>(components);
     return others.keySet().removeIf(name -> !component.test(name))
@@ -256,7 +250,7 @@ public record InstanceStatus(
     return new InstanceStatus(components, history, drainingSinceMillis, maintenance, by);
   }
 
-  /** All of a node's attributes with this status instead of the one in them. */
+  /** Returns a node's attributes with this status in place of the stored one. */
   public PSortedMap<String, String> in(PSortedMap<String, String> attributes) {
     PSortedMap<String, String> all = attributes;
     Health verdict = health();

@@ -4,7 +4,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import java.util.Set;
 
-/** A registration that nobody could use; the message says what is wrong and what would be right. */
+/** An invalid registration. The message names the field and the rule that it breaks. */
 public final class InvalidInstanceException extends MusterException {
   private static final long serialVersionUID = 1L;
 
@@ -20,13 +20,16 @@ public final class InvalidInstanceException extends MusterException {
     this.field = field;
   }
 
-  /** The same of a part of what is registered: {@code checks[1]} and {@code path}. */
+  /**
+   * Returns this error with a prefix before its field, such as {@code checks[1]} before {@code
+   * path}.
+   */
   public InvalidInstanceException within(String part) {
     String message = String.valueOf(getMessage()).substring(field.length() + 2);
     return new InvalidInstanceException(part + "." + field, message);
   }
 
-  /** The part of the registration that is wrong, such as {@code address} or {@code tags[2]}. */
+  /** Returns the invalid field, such as {@code address} or {@code tags[2]}. */
   public String field() {
     return field;
   }

@@ -11,18 +11,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session that owns instances, and has been silent for longer than its time to live. Only for the
- * leader, which alone knows who is silent; guarded by {@link Leases}.
+ * A session that owns instances and has missed its heartbeats for longer than its TTL. It exists
+ * only on the leader, which tracks heartbeats. Guarded by the lock of {@link Leases}.
  */
 final class Lapse {
   private static final long FOREVER_MILLIS = Long.MAX_VALUE / 4;
 
   /**
-   * One of the instances.
+   * An instance that the session owns.
    *
-   * @param served whether it got traffic when it fell silent
-   * @param kept what kept it in traffic by then, as it was silent before; nothing if it was not
-   * @param domains what it counts for, the narrowest first
+   * @param served whether it received traffic when the session expired
+   * @param kept the protection that already covered it then, if any
+   * @param domains its failure domains, narrowest first
    */
   record Instance(
       Path path,
@@ -39,27 +39,29 @@ final class Lapse {
   final long ttlMillis;
   final long graceMillis;
 
-  /** Whether the session is an instance's own lease: that becomes critical before it is removed. */
+  /**
+   * Whether the session is an instance's own lease. Such an instance turns critical before removal.
+   */
   final boolean own;
 
   final List<Instance> instances;
 
-  /** When it was seen, by the tenure's clock. */
+  /** When the expiry was detected, by the clock of the leader term. */
   final long atMillis;
 
-  /** What is to be done was found out. */
+  /** Whether mass-failure protection has evaluated this expiry. */
   boolean decided;
 
   /**
-   * Those of its instances that are served on, each with the narrowest of its domains that failed
-   * as a whole. While there are any, it does not end.
+   * The narrowest protected domain of each protected instance. The session stays open while any
+   * exist.
    */
   final Map<Path, FailureDomain> keptBy = new HashMap<>();
 
-  /** It has ended. */
+  /** Whether the session has been closed. */
   boolean gone;
 
-  /** How long it was silent when its grace began. */
+  /** The time since the last heartbeat when the grace period began, or negative if it has not. */
   private long graceFromMillis;
 
   private Lapse(
@@ -74,10 +76,8 @@ final class Lapse {
   }
 
   /**
-   * Looks at what a session owns.
-   *
-   * @return nothing for one that owns no instances, or something else as well: others wait for a
-   *     lock, and must not wait for longer because the lock's owner is an instance, too
+   * Describes an expired session. Returns null unless it owns instances and nothing else, because a
+   * grace period must not delay clients that wait for a lock of the same session.
    */
   static @Nullable Lapse of(Session session, State state, long nowMillis) {
     List<Instance> instances = new ArrayList<>();
@@ -118,7 +118,7 @@ final class Lapse {
         : List.of(itself, new FailureDomain.Zone(zone));
   }
 
-  /** The node, if it is still that of this registration. */
+  /** Returns the instance's node, or null if it has been removed or replaced. */
   static @Nullable Node nodeOf(Instance instance, State state) {
     Node node = state.tree().find(instance.path());
     return node != null && node.stat().createdRevision() == instance.createdRevision()
@@ -126,7 +126,7 @@ final class Lapse {
         : null;
   }
 
-  /** What an instance of it is to be marked with; nothing if it is not served on. */
+  /** Returns the protection mark for an instance, or null if it is not protected. */
   InstanceStatus.@Nullable Kept mark(Instance instance) {
     FailureDomain domain = keptBy.get(instance.path());
     return domain == null ? null : domain.kept();
@@ -136,12 +136,12 @@ final class Lapse {
     return !keptBy.isEmpty();
   }
 
-  /** Its protection is over; its grace begins when it is asked for next. */
+  /** Ends the protection. The grace period starts at the next call of {@link #graceLeftMillis}. */
   void release() {
     graceFromMillis = -1;
   }
 
-  /** For how long more it is to be kept, once that is decided. */
+  /** Returns the remaining grace period, given the time since the last heartbeat. */
   long graceLeftMillis(long silentMillis) {
     if (graceFromMillis < 0) {
       graceFromMillis = silentMillis;

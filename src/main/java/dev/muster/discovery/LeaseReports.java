@@ -9,9 +9,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What instances tell of themselves with their heartbeats. Methods return at once, from any thread;
- * futures end as {@link ReplicatedStore}'s do, and with {@link MusterException} where the answer is
- * no.
+ * Records the health that instances report in their heartbeats. Thread-safe and non-blocking.
+ * Futures fail like those of {@link ReplicatedStore}, or with a {@link MusterException}.
  */
 public final class LeaseReports {
   private final ReplicatedStore store;
@@ -24,13 +23,13 @@ public final class LeaseReports {
     this.clockMillis = clockMillis;
   }
 
-  /** What an instance says of its own health. Checked when made. */
+  /** The health that an instance reports. */
   public record Told(Health health, String output) {
     /**
-     * Reads what was sent. However much an instance has to say of its trouble, it is alive: what is
-     * too long is cut where it is kept.
+     * Parses a report. Long output is truncated later rather than rejected, so that it cannot make
+     * a heartbeat fail.
      *
-     * @throws InvalidInstanceException naming the field that is wrong
+     * @throws InvalidInstanceException if the status is unknown
      */
     public static Told of(@Nullable String status, @Nullable String output) {
       return new Told(health(status), output == null ? "" : output);
@@ -47,15 +46,15 @@ public final class LeaseReports {
   }
 
   /**
-   * What became of what an instance said.
+   * The effect of a report.
    *
-   * @param isNews whether it said something else before
-   * @param heldBackMillis for how much longer that it is better is not believed; see {@link
-   *     FlapDamping}. It should say so again then.
+   * @param isNews whether the report changed the status
+   * @param heldBackMillis how much longer {@link FlapDamping} delays the recovery. The instance
+   *     must report it again after that time.
    */
   public record Heard(boolean isNews, long heldBackMillis) {}
 
-  /** An instance says how it does. What it said before is nothing new, and writes nothing. */
+  /** Records a report. A report that does not change the health writes nothing. */
   public CompletableFuture<Heard> tell(InstanceKey key, Told told) {
     AtomicLong heldBackMillis = new AtomicLong();
     return tellOnce(key, told, heldBackMillis)
@@ -63,7 +62,7 @@ public final class LeaseReports {
             outcome ->
                 outcome == Verdicts.Outcome.WRITTEN
                     ? CompletableFuture.completedFuture(outcome)
-                    // What it told another node a moment ago may not be here yet.
+                    // The local state may lack a report that another node just wrote.
                     : store
                         .linearizable()
                         .thenCompose(fresh -> tellOnce(key, told, heldBackMillis)))
@@ -77,7 +76,7 @@ public final class LeaseReports {
   }
 
   /**
-   * @param heldBackMillis takes what was decided last
+   * Applies the report to the local state, and sets {@code heldBackMillis} to the resulting delay.
    */
   private CompletableFuture<Verdicts.Outcome> tellOnce(
       InstanceKey key, Told told, AtomicLong heldBackMillis) {
@@ -90,7 +89,9 @@ public final class LeaseReports {
             status -> told(status, told, Safeguards.of(node), heldBackMillis));
   }
 
-  /** That it says anything ends its silence, unless it comes and goes. */
+  /**
+   * Returns the status after a report, which also restores the lease. Flap damping may ignore it.
+   */
   private InstanceStatus told(
       InstanceStatus status, Told told, Safeguards safeguards, AtomicLong heldBackMillis) {
     long now = clockMillis.getAsLong();

@@ -23,20 +23,19 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes what was found out about leases: who has lapsed, and who is heard of again. In batches,
- * one batch at a time, so that other writes flow in between. Guarded by {@link Leases}.
+ * Writes lease expiries and recoveries to the status of instances. Only one batch is in flight at a
+ * time, so that other writes are not starved. Guarded by the lock of {@link Leases}.
  */
 final class LeaseVerdicts {
-  /** Verdicts that are under way at a time: a transaction or a few, beside which others' flow. */
+  /** The status updates in one batch, which takes a few transactions. */
   static final int WRITTEN_AT_ONCE_MAX = 120;
 
-  /** Times that so many are written between two ticks, however many wait. */
   static final int WRITTEN_PER_TICK_MAX = 8;
 
-  /** Sessions that are looked at for a batch. */
+  /** The recovered sessions that are examined for one batch. */
   static final int LOOKED_AT_MAX = 20_000;
 
-  /** What nobody has confirmed for so long does not come through any more. */
+  /** A write with an unknown outcome is assumed not to commit after this long. */
   static final long DOUBT_MILLIS = 60_000;
 
   private final ReplicatedStore store;
@@ -48,10 +47,11 @@ final class LeaseVerdicts {
   private final Set<Lapse> toMark = new LinkedHashSet<>();
   private final Set<Long> heard = new LinkedHashSet<>();
 
-  /** Since when those are heard of again that came and went too often to be believed at once. */
   private final Map<Long, Long> damped = new HashMap<>();
 
-  /** Until when it is looked whether a verdict on a session has come through late. */
+  /**
+   * For each session whose expiry was written with an unknown outcome, until when that may commit.
+   */
   private final Map<Long, Long> doubtful = new HashMap<>();
 
   private LeaderTerm leaderTerm = new LeaderTerm(0);
@@ -60,9 +60,8 @@ final class LeaseVerdicts {
   private int writesLeft;
 
   /**
-   * @param clockMillis the clock that entries are stamped with
-   * @param guarded runs what it is given under the lock that guards this: answers come on other
-   *     threads
+   * Creates a writer. {@code guarded} runs a task under the lock, because writes complete on other
+   * threads.
    */
   LeaseVerdicts(
       ReplicatedStore store,
@@ -91,14 +90,12 @@ final class LeaseVerdicts {
     writing = false;
   }
 
-  // ---- what is told
-
-  /** It was decided what becomes of one that has lapsed, or decided anew. */
+  /** Queues an expired lease whose protection has been decided or has changed. */
   void mark(Lapse lapse) {
     toMark.add(lapse);
   }
 
-  /** It has not lapsed any more. */
+  /** Removes a lease that is no longer expired from the queue. */
   void unmark(Lapse lapse) {
     toMark.remove(lapse);
   }
@@ -116,7 +113,7 @@ final class LeaseVerdicts {
     heard.remove(session);
   }
 
-  /** The domains of which what was decided is not all in the tree yet. */
+  /** Returns the domains that have status updates still to be written. */
   Set<FailureDomain> pending() {
     Set<FailureDomain> domains = new HashSet<>();
     for (Lapse lapse : toMark) {
@@ -126,10 +123,10 @@ final class LeaseVerdicts {
   }
 
   /**
-   * Has those looked at again of whom it is not known yet: a verdict that nobody has confirmed may
-   * still come through, after its instance was heard of again.
+   * Queues the sessions whose recovery must be checked again. Those are the damped ones, and those
+   * whose expiry may still commit after their heartbeats resumed.
    *
-   * @param isSilent whether a session is
+   * @param isSilent tests whether a session is currently expired
    */
   void look(LongPredicate isSilent) {
     doubtful.values().removeIf(until -> nowMillis > until);
@@ -137,9 +134,7 @@ final class LeaseVerdicts {
     heard.addAll(damped.keySet());
   }
 
-  // ---- writing
-
-  /** Writes some of what was decided; what is in the tree already is done with. */
+  /** Writes queued updates, and drops those that the tree already shows. */
   void write(long tenureMillis) {
     nowMillis = tenureMillis;
     writesLeft = WRITTEN_PER_TICK_MAX;
@@ -153,7 +148,7 @@ final class LeaseVerdicts {
     State state = store.local();
     List<CompletableFuture<Integer>> parts = new ArrayList<>();
     Set<Long> sessions = new HashSet<>();
-    // However many fall silent, who is heard of again does not wait for all of them.
+    // Recoveries get half of the batch, so that they do not wait behind a mass expiry.
     int heardMax = toMark.isEmpty() ? WRITTEN_AT_ONCE_MAX : WRITTEN_AT_ONCE_MAX / 2;
     int count = writeHeard(state, heardMax, parts);
     writeLapses(state, WRITTEN_AT_ONCE_MAX - count, parts, sessions);
@@ -181,7 +176,7 @@ final class LeaseVerdicts {
     return parts.stream().mapToInt(CompletableFuture::join).sum();
   }
 
-  /** Goes on at once if that got through; else the next tick does. */
+  /** Starts the next batch if this one changed something. Otherwise the next tick retries. */
   private void written(LeaderTerm writtenIn, int changes, Set<Long> unconfirmed) {
     if (!writtenIn.equals(leaderTerm)) {
       return;
@@ -228,7 +223,7 @@ final class LeaseVerdicts {
         lapsed.remove();
       }
     }
-    // In the first transaction with what they are kept by, unless that stands already.
+    // A protection that is not stored yet commits with the first instances that it covers.
     List<Change> first = guard.unwritten(domains, state, nowMillis);
     for (Map.Entry<InstanceStatus.Kept, List<Verdicts.Finding>> each : kept.entrySet()) {
       parts.add(report(first, each.getValue(), each.getKey()));
@@ -286,7 +281,7 @@ final class LeaseVerdicts {
     }
   }
 
-  /** Whether an instance that is heard of again must be so for longer to be believed. */
+  /** Returns whether flap damping still delays the recovery of an instance. */
   private boolean isDamped(long session, Path path, State state) {
     Node node = InstanceKey.isInstance(path) ? state.tree().find(path) : null;
     if (node == null || InstanceStatus.health(node) == Health.PASSING) {

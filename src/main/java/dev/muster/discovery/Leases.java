@@ -15,21 +15,19 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of instances that are not heard of. One whose lease has lapsed becomes critical,
- * once; it passes again when it is heard of, and is removed when its grace is over. Where too many
- * fall silent at once, {@link MassFailureGuard} has them served on, and no session of theirs ends.
+ * A leader task that handles instances that miss their heartbeats. An instance with an expired
+ * lease turns critical, passes again on a heartbeat, and is removed after its grace period. If too
+ * many expire together, {@link MassFailureGuard} keeps them in traffic and their sessions open.
  *
- * <p>A decision holds from the moment it is made; {@link LeaseVerdicts} writes it when there is
- * room for it.
+ * <p>A decision takes effect in memory immediately. {@link LeaseVerdicts} writes it in batches.
  */
 public final class Leases implements LeaderTask, Reprieve {
-  /** Lapses that are decided about at a time. */
   static final int DECIDED_AT_ONCE_MAX = 2_048;
 
-  /** For so long a session is kept until it is decided what becomes of it. */
+  /** How long an expired session is extended while it waits to be evaluated. */
   static final long DECISION_MILLIS = 250;
 
-  /** A protected session is asked about so often. */
+  /** How long a protected session is extended each time. */
   static final long KEPT_MILLIS = 2_000;
 
   static final long LOOK_MILLIS = 1_000;
@@ -38,15 +36,12 @@ public final class Leases implements LeaderTask, Reprieve {
   private final MassFailureGuard guard;
   private final LeaseVerdicts verdicts;
 
-  // All guarded by this: signs of life and answers come on other threads.
+  // Guarded by this, because heartbeats and write results arrive on other threads.
   private final Map<Long, Lapse> lapses = new HashMap<>();
   private final Set<Lapse> undecided = new LinkedHashSet<>();
   private long nowMillis;
   private long lookedMillis;
 
-  /**
-   * @param clockMillis the clock that entries are stamped with
-   */
   public Leases(ReplicatedStore store, Verdicts verdicts, LongSupplier clockMillis) {
     this.store = store;
     this.guard = new MassFailureGuard(store, clockMillis);
@@ -77,8 +72,6 @@ public final class Leases implements LeaderTask, Reprieve {
     lapses.clear();
     undecided.clear();
   }
-
-  // ---- what the expiry of sessions asks and tells
 
   @Override
   public synchronized long keepMillis(Session session, long silentMillis) {
@@ -125,8 +118,6 @@ public final class Leases implements LeaderTask, Reprieve {
     return lapse;
   }
 
-  // ---- the duty
-
   @Override
   public synchronized void tick(long tenureMillis) {
     nowMillis = tenureMillis;
@@ -140,7 +131,7 @@ public final class Leases implements LeaderTask, Reprieve {
     verdicts.write(nowMillis);
   }
 
-  /** Decides about some of those that have lapsed. */
+  /** Evaluates a batch of expired leases for protection, and queues their status updates. */
   private void decide(State state) {
     List<Lapse> some = undecided.stream().limit(DECIDED_AT_ONCE_MAX).toList();
     guard.lost(some, state, nowMillis).forEach(verdicts::mark);
@@ -148,17 +139,17 @@ public final class Leases implements LeaderTask, Reprieve {
       undecided.remove(lapse);
       lapse.decided = true;
       if (lapse.own && lapse.graceMillis > 0) {
-        verdicts.mark(lapse); // one without a grace is removed at once
+        verdicts.mark(lapse); // Without a grace period, the instance is removed instead.
       }
     }
   }
 
-  /** How many services are protected; 0 unless this node leads. */
+  /** Returns the number of protected services, or 0 if this node is not the leader. */
   public synchronized int protectedServices() {
     return guard.protectedDomains(FailureDomain.Service.class);
   }
 
-  /** How many zones are protected; 0 unless this node leads. */
+  /** Returns the number of protected zones, or 0 if this node is not the leader. */
   public synchronized int protectedZones() {
     return guard.protectedDomains(FailureDomain.Zone.class);
   }

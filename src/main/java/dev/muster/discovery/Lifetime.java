@@ -11,8 +11,8 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * How long an instance's node lives, and whose session that is: an attribute tells the session that
- * discovery opened for the instance from one that a client opened and that must outlive it.
+ * The lifetime of an instance's node. An attribute distinguishes a lease, which is a session opened
+ * for this instance alone, from a client's session, which must outlive the instance.
  */
 record Lifetime(Life life, PSortedMap<String, String> attributes) {
   private static final String LEASE = "lease";
@@ -30,12 +30,12 @@ record Lifetime(Life life, PSortedMap<String, String> attributes) {
     return new Lifetime(Life.persistent(), TreePMap.empty());
   }
 
-  /** Whether the node's session is its own, opened with it and ended with it. */
+  /** Returns whether the node's session is a lease that is opened and closed with the instance. */
   static boolean isOwn(Node node) {
     return OWN.equals(node.attributes().get(LEASE));
   }
 
-  /** Tells people whose session it is; cut off where it would pass the limit of an owner. */
+  /** Returns the owner text for an instance's lease, truncated to the limit. */
   static String owner(InstanceKey key) {
     String owner = "instance " + key.service() + "/" + key.id();
     return owner.length() <= Limits.SESSION_OWNER_BYTES_MAX

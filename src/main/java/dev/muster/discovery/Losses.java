@@ -11,57 +11,61 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link FailureDomain} has lost lately: the instances of it that served and fell silent,
- * each for one time to live of its own, or for as long as something has it served on. Those that
- * fail together are not found out together, for their last signs of life were up to a third of that
- * apart. For one leader's tenure, and its one thread.
+ * Tracks the recently expired instances of a {@link FailureDomain}, and its protection. Valid for
+ * one leader term, and not thread-safe.
+ *
+ * <p>An instance counts for one TTL after its expiry, or for as long as it is protected. Instances
+ * that fail together expire at different times, because their last heartbeats were up to a third of
+ * the TTL apart.
  */
 final class Losses {
-  /** For so long what was counted is good enough to see that it is not worth while again. */
+  /** How long a count of the domain's instances is reused to rule out a protection. */
   static final long COUNTED_MILLIS = 1_000;
 
   private final Map<Path, Lapse> recent = new LinkedHashMap<>();
 
-  /** Those that the protection keeps. */
+  /** The leases that the protection covers. */
   private final Set<Lapse> kept = new LinkedHashSet<>();
 
-  /** Since the domain is protected; absent while it is not. */
+  /** Null while the domain is not protected. */
   private @Nullable Protection protection;
 
-  /** Whether the protection was seen in the tree: when it is there no more, somebody ended it. */
+  /**
+   * Whether the protection has appeared in the tree. If it then disappears, an operator ended it.
+   */
   private boolean stood;
 
-  /** When it ends at the latest, by the tenure's clock: others may be set. */
+  /** The protection's deadline by the clock of the leader term, because the wall clock can jump. */
   private long endsMillis;
 
-  /** Until when what was written of it may still come through. */
+  /** Until when a write of the protection may still commit. */
   private long doubtUntilMillis = Long.MIN_VALUE;
 
-  /** How many there were when they were counted last, and when that was. */
+  /** The result of the last count of the domain's instances. */
   private int countedOf;
 
   private long countedMillis = Long.MIN_VALUE / 2;
 
-  /** Since when no more are lost than may be lost unprotected; negative while more are. */
+  /** Since when the failures have been within the threshold, or negative if they exceed it. */
   private long calmSinceMillis = -1;
 
-  /** An instance that served has fallen silent. */
+  /** Records the expiry of an instance that was serving. */
   void add(Path instance, Lapse lapse) {
     recent.put(instance, lapse);
   }
 
-  /** One was heard of again. */
+  /** Forgets an instance whose heartbeats resumed. */
   void remove(Path instance, Lapse lapse) {
     recent.remove(instance, lapse);
     kept.remove(lapse);
   }
 
-  /** One is no more, and was lost nevertheless. */
+  /** Stops protecting a closed session. Its instances still count as recent failures. */
   void gone(Lapse lapse) {
     kept.remove(lapse);
   }
 
-  /** Forgets what is no longer lately. */
+  /** Forgets unprotected failures that are older than their TTL. */
   void prune(long nowMillis) {
     Iterator<Lapse> lapses = recent.values().iterator();
     while (lapses.hasNext()) {
@@ -72,10 +76,7 @@ final class Losses {
     }
   }
 
-  /**
-   * Whether it is worth while to count the domain: not when that was done a moment ago, and what is
-   * lost would have been too little then.
-   */
+  /** Returns false if a recent count already shows that the failures are within the threshold. */
   boolean isWorthCounting(FailureDomain.Terms terms, long nowMillis) {
     return nowMillis - COUNTED_MILLIS > countedMillis
         || recent.size() > terms.threshold() * countedOf;
@@ -86,12 +87,12 @@ final class Losses {
     countedMillis = nowMillis;
   }
 
-  /** Of how many services they are, if that is not more than asked for. */
+  /** Returns the number of services with recent failures, up to a maximum. */
   int services(int max) {
     return (int) recent.keySet().stream().map(Path::parent).distinct().limit(max).count();
   }
 
-  /** Who has registered again is not lost. */
+  /** Forgets the instances that have registered again with another session. */
   void forgetReplaced(State state) {
     recent
         .entrySet()
@@ -106,7 +107,7 @@ final class Losses {
     return recent.keySet();
   }
 
-  /** Whether nothing is to be known of the domain any more. */
+  /** Returns whether this tracker can be discarded. */
   boolean isIdle(long nowMillis) {
     return recent.isEmpty() && protection == null && nowMillis > doubtUntilMillis;
   }
@@ -116,9 +117,9 @@ final class Losses {
   }
 
   /**
-   * The protection stands in the tree; it was decided by another leader.
+   * Takes over a protection that an earlier leader stored.
    *
-   * @param leftMillis how long it may last yet
+   * @param leftMillis its remaining duration
    */
   void goOn(Protection by, long leftMillis, long nowMillis) {
     protection = by;
@@ -126,7 +127,7 @@ final class Losses {
     endsMillis = nowMillis + leftMillis;
   }
 
-  /** Protects the domain, and with it all that it has lost lately; answers those. */
+  /** Starts a protection, and returns the recently expired leases, which it covers. */
   Set<Lapse> protect(Protection by, long nowMillis) {
     protection = by;
     stood = false;
@@ -136,27 +137,23 @@ final class Losses {
     return Set.copyOf(kept);
   }
 
-  /** More are lost by now. */
+  /** Replaces the protection with one that has newer counts. */
   void grow(Protection grown) {
     protection = grown;
   }
 
-  /** Something about the protection is written. */
+  /** Records that a write of the protection was submitted. */
   void written(long nowMillis) {
     doubtUntilMillis = nowMillis + LeaseVerdicts.DOUBT_MILLIS;
   }
 
-  /**
-   * Whether the protection is in the tree, or was.
-   *
-   * @param stands whether it is now
-   */
+  /** Returns whether the protection has ever been in the tree, given whether it is now. */
   boolean hasStood(boolean stands) {
     stood |= stands;
     return stood;
   }
 
-  /** Whether somebody has ended the protection. */
+  /** Returns whether an operator has deleted the protection from the tree. */
   boolean wasEnded(boolean stands) {
     return hasStood(stands) && !stands;
   }
@@ -165,14 +162,14 @@ final class Losses {
     return nowMillis > endsMillis;
   }
 
-  /** One more is kept by the protection that stands. */
+  /** Adds a lease to the active protection. */
   void keep(Lapse lapse) {
     kept.add(lapse);
   }
 
   /**
-   * Whether no more were lost than may be for long enough: who can be heard of again is not heard
-   * of at once, but within a time to live.
+   * Returns whether the failures have stayed within the threshold for the longest TTL. After an
+   * outage, the remaining instances need that long to send a heartbeat.
    */
   boolean isCalm(boolean now, long nowMillis) {
     if (!now) {
@@ -186,7 +183,7 @@ final class Losses {
     return nowMillis - calmSinceMillis >= longest;
   }
 
-  /** Ends the protection; answers those that it kept. */
+  /** Ends the protection, and returns the leases that it covered. */
   Set<Lapse> release() {
     protection = null;
     recent.clear();

@@ -21,10 +21,12 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what failed as a whole: when too many instances of a service or of a zone fall silent
- * at once, it is more likely that the hearing fails than that all of them did. Such a domain is
- * protected: what it lost lately is served on, and so is what it loses from then on. A new leader
- * goes on with the protections that stand in the tree. Guarded by {@link Leases}.
+ * Detects mass failures. If too many instances of a service or zone expire together, a network
+ * fault is more likely than the failure of them all. The domain is then protected: instances that
+ * expired recently, or expire later, stay in traffic.
+ *
+ * <p>A new leader resumes the protections stored in the tree. Guarded by the lock of {@link
+ * Leases}.
  */
 final class MassFailureGuard {
   private static final Logger LOG = Logger.getLogger(Leases.class);
@@ -35,9 +37,6 @@ final class MassFailureGuard {
   private final Map<FailureDomain, Losses> domains = new HashMap<>();
   private LeaderTerm leaderTerm = new LeaderTerm(0);
 
-  /**
-   * @param clockMillis the clock that entries are stamped with
-   */
   MassFailureGuard(ReplicatedStore store, LongSupplier clockMillis) {
     this.store = store;
     this.clockMillis = clockMillis;
@@ -85,18 +84,16 @@ final class MassFailureGuard {
     return domains.computeIfAbsent(domain, unknown -> new Losses());
   }
 
-  /** What the tree says of a domain. */
+  /** Returns the domain's protection as stored in the tree, if any. */
   private static @Nullable Protection standing(FailureDomain domain, State state) {
     Node guard = state.tree().find(domain.guard());
     return guard == null ? null : Protection.decode(guard.data());
   }
 
-  // ---- what is told
-
   /**
-   * Some have fallen silent.
+   * Records expired leases, and starts the protections that they trigger.
    *
-   * @return those that are kept from now on, among them some that fell silent before
+   * @return the leases that are now protected, including some that expired earlier
    */
   Set<Lapse> lost(List<Lapse> some, State state, long nowMillis) {
     Set<FailureDomain> touched = new LinkedHashSet<>();
@@ -125,8 +122,8 @@ final class MassFailureGuard {
   }
 
   /**
-   * Whether it served until it fell silent. Of one that an earlier leader has found silent, that
-   * holds for as long as the protection that it was kept by.
+   * Returns whether the expiry counts as a failure, which requires that the instance was serving.
+   * One that an earlier leader marked as protected counts only while that protection lasts.
    */
   private boolean isLost(Lapse.Instance instance) {
     return instance.served()
@@ -140,12 +137,10 @@ final class MassFailureGuard {
     return losses != null && losses.protection() != null;
   }
 
-  /** One was heard of again. */
   void heard(Lapse lapse) {
     forEachLosses(lapse, (instance, losses) -> losses.remove(instance, lapse));
   }
 
-  /** One is no more. */
   void gone(Lapse lapse) {
     lapse.gone = true;
     forEachLosses(lapse, (instance, losses) -> losses.gone(lapse));
@@ -166,7 +161,7 @@ final class MassFailureGuard {
     }
   }
 
-  /** Has it kept by every domain of it that is protected; answers whether one is. */
+  /** Adds the lease to each of its protected domains, and returns whether there is one. */
   private boolean keep(Lapse lapse) {
     lapse.keptBy.clear();
     for (Lapse.Instance instance : lapse.instances) {
@@ -183,8 +178,6 @@ final class MassFailureGuard {
     }
     return lapse.isKept();
   }
-
-  // ---- protections that begin
 
   private @Nullable Protection due(
       FailureDomain domain, Losses losses, State state, long nowMillis) {
@@ -209,7 +202,7 @@ final class MassFailureGuard {
     return new Protection(now, lost, of, terms.threshold(), now + terms.millisMax());
   }
 
-  /** Those of the lost that lists show as such already, or no more. */
+  /** Counts the failed instances that the tree no longer shows as serving. */
   private static int notServing(Losses losses, State state) {
     int count = 0;
     for (Path lost : losses.recent()) {
@@ -219,14 +212,11 @@ final class MassFailureGuard {
     return count;
   }
 
-  // ---- protections that stand
-
   /**
-   * Ends those that are over, and those that nobody needs any more; writes what has not got
-   * through.
+   * Ends the protections that are over, and retries the writes that did not commit.
    *
-   * @param pending domains of which what was decided is not all in the tree yet
-   * @return those that were kept by them
+   * @param pending the domains that have status updates still to be written
+   * @return the leases that the ended protections covered
    */
   Set<Lapse> look(State state, Set<FailureDomain> pending, long nowMillis) {
     Set<Lapse> released = new LinkedHashSet<>();
@@ -264,9 +254,9 @@ final class MassFailureGuard {
   }
 
   /**
-   * Why a protection is over; nothing if it is not.
+   * Returns the reason to end a protection, or null if it continues.
    *
-   * @param tally what the tree shows of the domain; absent while that is not all that was decided
+   * @param tally the domain's counts, or null while status updates are pending
    */
   private static @Nullable String whyOver(
       Losses losses,
@@ -287,7 +277,7 @@ final class MassFailureGuard {
     return losses.isCalm(isCalm, nowMillis) ? "enough instances resumed their heartbeats" : null;
   }
 
-  /** Writes what the tree does not show of a protection, or not any more. */
+  /** Writes the protection if the stored one is missing or has outdated counts. */
   private void correct(
       FailureDomain domain,
       Losses losses,
@@ -305,7 +295,7 @@ final class MassFailureGuard {
     }
   }
 
-  /** Nobody waits: what did not get through is tried again by the next look. */
+  /** Submits without waiting. The next review retries a failure. */
   private void submit(List<Change> changes, Losses losses, long nowMillis) {
     Path parent = changes.get(0).path().parent();
     List<Guard> guards = List.of(leaderTerm.fence(), new Guard.Exists(parent));
@@ -313,10 +303,7 @@ final class MassFailureGuard {
     var unused = store.submit(new Command.Transact(guards, changes));
   }
 
-  /**
-   * What writes the protections of the domains of some that are kept; nothing of one that stands
-   * already, or did.
-   */
+  /** Returns the changes that store those of the domains' protections that were never stored. */
   List<Change> unwritten(Collection<FailureDomain> some, State state, long nowMillis) {
     List<Change> changes = new ArrayList<>();
     for (FailureDomain domain : some) {
@@ -332,7 +319,6 @@ final class MassFailureGuard {
     return changes;
   }
 
-  /** How many services, or zones, are protected. */
   int protectedDomains(Class<? extends FailureDomain> kind) {
     return (int)
         domains.entrySet().stream()

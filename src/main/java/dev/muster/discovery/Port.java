@@ -5,26 +5,26 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the ports of an instance.
+ * A named port of an instance.
  *
- * @param name unique within the instance; as RFC 6335, section 5.1, names services, so that it can
- *     be asked for by DNS: {@code grpc}
- * @param protocol what is spoken there, such as {@code http}, {@code grpc}, {@code tcp}; absent if
- *     that is not said
+ * @param name unique within the instance. It has the syntax of RFC 6335, section 5.1, so that DNS
+ *     can query it.
+ * @param protocol such as {@code http}, {@code grpc} or {@code tcp}, or null if unspecified
  */
 public record Port(String name, int number, @Nullable String protocol) {
-  /** What a name looks like, whole; a regular expression of Java's and of JSON Schema's. */
+  /** Valid both as a Java regular expression and in JSON Schema, like {@link #PROTOCOL_PATTERN}. */
   public static final String NAME_PATTERN = "^(?=.{1,15}$)(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*$";
 
-  /** What a protocol looks like, likewise. */
   public static final String PROTOCOL_PATTERN = "^[a-z][a-z0-9+.-]{0,31}$";
 
   private static final Pattern NAME = Pattern.compile(NAME_PATTERN);
   private static final Pattern PROTOCOL = Pattern.compile(PROTOCOL_PATTERN);
 
   /**
-   * @throws InvalidInstanceException naming what is wrong within the ports of an instance
-   * @throws dev.muster.store.core.LimitExceededException if it is no number of a port
+   * Validates the port.
+   *
+   * @throws InvalidInstanceException if the name or protocol is invalid
+   * @throws dev.muster.store.core.LimitExceededException if the number is out of range
    */
   public Port {
     if (!NAME.matcher(name).matches()) {

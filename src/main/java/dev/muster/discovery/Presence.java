@@ -3,14 +3,14 @@ package dev.muster.discovery;
 import dev.muster.store.core.Limits;
 import org.jspecify.annotations.Nullable;
 
-/** What an instance's registration lasts as long as. */
+/** Determines how long a registration lasts. */
 public sealed interface Presence {
 
   /**
-   * As long as its own lease is renewed.
+   * The instance stays while it renews its own lease.
    *
-   * @param ttlMillis without a sign of life for this long it is unfit for traffic
-   * @param graceMillis after which it is removed then; absent for as long as the ttl
+   * @param ttlMillis the time without a heartbeat after which it turns critical
+   * @param graceMillis the further time after which it is removed; null means the TTL
    */
   record Lease(long ttlMillis, @Nullable Long graceMillis) implements Presence {
     public static final Lease DEFAULT = new Lease(DiscoveryLimits.TTL_MILLIS_DEFAULT);
@@ -32,15 +32,15 @@ public sealed interface Presence {
     }
   }
 
-  /** As long as a session that the caller has opened and knows the secret of. */
+  /** The instance stays as long as a session that the caller opened. */
   record Bound(long session, String secret) implements Presence {
-    /** Never shows the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
       return "Bound[" + Long.toHexString(session) + "]";
     }
   }
 
-  /** Until it is deregistered. */
+  /** The instance stays until it is deregistered. */
   record Persistent() implements Presence {}
 }

@@ -8,28 +8,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service, or a zone, of which too many instances fell silent at once: they are served on, as the
- * last known good set. It stands in a node for as long as it holds; that of a service is a child of
- * the service's, which makes it part of the service's lists.
+ * An active mass-failure protection, which keeps the expired instances of a service or zone in
+ * traffic. It is stored in a node while it lasts. A service's protection is a child of the service,
+ * so watchers of the service see it.
  *
- * @param sinceMillis when it began
- * @param lost how many serving instances are silent
- * @param of how many served before
- * @param threshold the share of them that may be lost unprotected
- * @param untilMillis when it ends at the latest: what may be a lie must be bounded
+ * @param lost the number of serving instances that expired
+ * @param of the number of instances that were serving before
+ * @param threshold the fraction of failures above which the protection began
+ * @param untilMillis the deadline, which limits how long dead instances can receive traffic
  */
 public record Protection(long sinceMillis, int lost, int of, double threshold, long untilMillis) {
-  /** The child of a service that this is written into. */
+  /** The child of a service that stores its protection. */
   static final String NODE = ".guard";
 
   private static final StoredJson<Protection> JSON = new StoredJson<>(Protection.class);
 
-  /** Where the protection of a service stands. */
   static Path pathOf(Path service) {
     return service.child(NODE);
   }
 
-  /** The protection of a service as it is stored, JSON; nothing if it has none. */
+  /** Returns a service's protection as stored JSON, or null if it has none. */
   public static @Nullable Bytes stored(Node service) {
     Node node = service.child(NODE);
     return node == null ? null : node.data();
@@ -52,7 +50,7 @@ public record Protection(long sinceMillis, int lost, int of, double threshold, l
             json.untilMillis);
   }
 
-  /** Writes it to where it stands. */
+  /** Returns the change that stores this protection at a path. */
   Change at(Path guard) {
     return new Change.Put(guard, encode(), Change.attributes(Map.of()));
   }

@@ -7,16 +7,14 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Ends what the guard of mass failures protects, for operators who know better: those that are
- * silent have their grace from then on. Methods return at once, from any thread; futures end as
- * {@link ReplicatedStore}'s do, and with {@link MusterException} or {@link RejectedException} where
- * the answer is no.
+ * Lets operators end a mass-failure protection, which starts the grace period of the expired
+ * instances. Thread-safe and non-blocking. Futures fail like those of {@link ReplicatedStore}, or
+ * with a {@link MusterException}.
  */
 public final class Protections {
   private final ReplicatedStore store;
@@ -25,11 +23,7 @@ public final class Protections {
     this.store = store;
   }
 
-  /**
-   * Ends the protection of a service.
-   *
-   * @return the revision; also where there was none
-   */
+  /** Ends a service's protection, if it has one, and yields the resulting revision. */
   public CompletableFuture<Long> endOfService(String namespace, String service) {
     Path path = Protection.pathOf(InstanceKey.servicePath(namespace, service));
     return store
@@ -42,10 +36,9 @@ public final class Protections {
   }
 
   /**
-   * Ends the protection of a zone.
+   * Ends a zone's protection, if it has one, and yields the resulting revision.
    *
-   * @return the revision; also where there was none
-   * @throws InvalidInstanceException if that can be no zone's name
+   * @throws InvalidInstanceException if the zone name is invalid
    */
   public CompletableFuture<Long> endOfZone(String zone) {
     Path path = new FailureDomain.Zone(Instance.checkPlace("zone", zone)).guard();

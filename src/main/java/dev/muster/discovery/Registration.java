@@ -18,10 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * What is asked for when an instance registers.
+ * A request to register an instance.
  *
- * @param checks that the cluster shall make of it
- * @param presence what it lasts as long as
+ * @param checks the active health checks that the cluster runs
  * @param agent null for an instance that registers itself
  * @param declared null if the status follows only from heartbeats, checks and drains
  */
@@ -33,8 +32,10 @@ public record Registration(
     @Nullable DeclaredStatus declared,
     Safeguards safeguards) {
   /**
-   * @throws InvalidInstanceException if a check goes to a port that the instance does not have, or
-   *     two are of one id, or nobody could ask for one of the tags
+   * Validates the registration.
+   *
+   * @throws InvalidInstanceException if a check refers to an unknown port, two checks have the same
+   *     id, or a tag contains a comma
    */
   public Registration {
     for (String tag : instance.tags()) {
@@ -57,12 +58,12 @@ public record Registration(
     this(instance, checks, presence, null);
   }
 
-  /** Without active checks. */
+  /** Creates a registration without active checks. */
   public Registration(Instance instance, Presence presence) {
     this(instance, List.of(), presence);
   }
 
-  /** With the default weight, no tags, no metadata, and a lease of the default time. */
+  /** Returns a registration with the default weight and lease, and no labels. */
   public static Registration of(String address, int port) {
     return new Registration(Instance.of(address, port), Presence.Lease.DEFAULT);
   }
@@ -196,7 +197,7 @@ public record Registration(
             AgentOptions.removeAfterMillisOf(node)));
   }
 
-  /** The components that checks speak for, and what is to be assumed until they do. */
+  /** Gives new checks their initial health, and drops the components of removed checks. */
   InstanceStatus initialIn(InstanceStatus before, long nowMillis) {
     InstanceStatus status = before;
     for (CheckSpec check : checks) {

@@ -41,7 +41,7 @@ final class RegistrationWriter {
     this.clockMillis = clockMillis;
   }
 
-  /** One attempt; no answer if a guard did not hold. */
+  /** Stores the registration. Yields null on a conflict, so that the caller can retry. */
   CompletableFuture<@Nullable Registered> write(
       InstanceKey key, Registration registration, @Nullable Session bound, State state) {
     if (!NamespaceNodes.exists(state, key.namespace())) {
@@ -66,9 +66,9 @@ final class RegistrationWriter {
   }
 
   /**
-   * The first registration of a process.
+   * A registration that creates a new node.
    *
-   * @param before the instance that it takes the place of; absent for none
+   * @param before the node that it replaces, if any
    */
   private record Start(
       InstanceKey key,
@@ -115,7 +115,7 @@ final class RegistrationWriter {
     return !node.stat().life().isEphemeral();
   }
 
-  /** The instance stays the same one and keeps its session; only what it says may change. */
+  /** Updates the instance in place. It keeps its node and its session. */
   private CompletableFuture<@Nullable Registered> change(
       InstanceKey key,
       Node node,
@@ -166,7 +166,9 @@ final class RegistrationWriter {
         : null;
   }
 
-  /** Both commands are under way at once: a registration costs one round of the log. */
+  /**
+   * Submits the session and the node together, so that a registration takes one Raft round trip.
+   */
   private CompletableFuture<@Nullable Registered> createWithLease(
       Start start, Presence.Lease lease) {
     Command.OpenSession open = sessions.newSession(lease.ttlMillis(), Lifetime.owner(start.key));
@@ -214,7 +216,7 @@ final class RegistrationWriter {
     }
   }
 
-  /** Nobody waits: a session that owns nothing harms nobody, and silence ends it as well. */
+  /** Closes a session without waiting. If that fails, the session owns nothing and expires. */
   @SuppressWarnings("FutureReturnValueIgnored")
   private void endQuietly(long session) {
     store.submit(new Command.CloseSessions(List.of(), List.of(session)));

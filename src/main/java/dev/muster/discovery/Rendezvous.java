@@ -3,10 +3,11 @@ package dev.muster.discovery;
 import dev.muster.store.core.Bytes;
 
 /**
- * Rendezvous hashing (highest random weight; Thaler and Ravishankar, "Using name-based mappings to
- * increase hit rates", 1998): each pair of a chooser and a candidate has a score, and the chooser
- * takes the highest. Who comes or goes moves its own share and nothing else. All of it is the same
- * on every node and in every version.
+ * Rendezvous hashing (Thaler and Ravishankar, "Using name-based mappings to increase hit rates",
+ * 1998). Each pair of a key and a candidate has a score, and the key picks the highest. Adding or
+ * removing a candidate moves only that candidate's keys.
+ *
+ * <p>The results must be the same on every node and in every release.
  */
 public final class Rendezvous {
   private static final long FNV_OFFSET = 0xcbf29ce484222325L;
@@ -15,10 +16,8 @@ public final class Rendezvous {
   private Rendezvous() {}
 
   /**
-   * The score of a candidate: above 0, the more often high the more it weighs (Schindelhauer and
-   * Schomaker, "Weighted distributed hash tables", 2005).
-   *
-   * @param weight 0 for one that is to be taken last
+   * Returns a score that tends to grow with the weight (Schindelhauer and Schomaker, "Weighted
+   * distributed hash tables", 2005). A candidate of weight 0 scores 0 and ranks last.
    */
   static double score(String chooser, String candidate, int weight) {
     // 53 bits, as many as a double holds, strictly between 0 and 1.
@@ -26,17 +25,17 @@ public final class Rendezvous {
     return weight == 0 ? 0 : weight / -StrictMath.log(unit);
   }
 
-  /** The score of a pair of which both have been hashed before. */
+  /** Returns the unweighted score of two hashes. */
   public static long pair(long chooser, long candidate) {
     return finish(chooser ^ candidate);
   }
 
-  /** FNV-1a of 64 bits, finished so that similar names differ in all bits. */
+  /** Returns the 64-bit FNV-1a hash, mixed so that similar names differ in all bits. */
   public static long hash(String... names) {
     long hash = FNV_OFFSET;
     for (int i = 0; i < names.length; i++) {
       if (i > 0) {
-        hash = (hash ^ 0xff) * FNV_PRIME; // UTF-8 has no such byte: none reads as others
+        hash = (hash ^ 0xff) * FNV_PRIME; // A separator that never occurs in UTF-8.
       }
       for (byte b : Bytes.utf8(names[i]).array()) {
         hash = (hash ^ (b & 0xff)) * FNV_PRIME;
@@ -45,7 +44,7 @@ public final class Rendezvous {
     return finish(hash);
   }
 
-  /** The last step of MurmurHash3. */
+  /** Applies the finalizer of MurmurHash3. */
   private static long finish(long value) {
     long hash = value;
     hash = (hash ^ (hash >>> 33)) * 0xff51afd7ed558ccdL;

@@ -11,19 +11,17 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which instances of a service a consumer asks for, and in which order: the nearest first, those of
- * one distance by id, so that the same state always has the same answer. Immutable.
+ * An immutable query for a service's instances. Results are ordered by distance and then by id, so
+ * the same state always gives the same response.
  *
- * @param worst those that new traffic may go to, and no worse than this; absent for all, with those
- *     that are taken out of traffic
- * @param tags that they all must have
- * @param port the name of a port that they must have; absent for any
- * @param near where the consumer is; absent if that does not matter
- * @param spillBelow what is farther is left out as long as the nearer are at least this many; 0 to
- *     leave out nothing
- * @param subset how many at most, always the same ones for a consumer as long as they are there; 0
- *     for all
- * @param client the consumer's name, which its subset depends on
+ * @param worst the worst health to include, among instances that are not drained; null includes all
+ *     instances
+ * @param tags the tags that an instance must all have
+ * @param port a named port that an instance must have, or null
+ * @param near the consumer's location, or null to ignore distance
+ * @param spillBelow omits more distant instances if this many nearer ones exist; 0 omits none
+ * @param subset the size of a stable subset for the consumer; 0 selects all
+ * @param client the consumer's name, which determines its subset
  */
 public record Selection(
     @Nullable Health worst,
@@ -38,11 +36,7 @@ public record Selection(
   public static final Selection ALL =
       new Selection(null, Collections.emptySortedSet(), Selector.all(), null, null, 0, 0, "");
 
-  /**
-   * Where a consumer is.
-   *
-   * @param region absent if it is not known: then no other zone is nearer than the rest
-   */
+  /** A consumer's location. Without a region, all other zones are equally distant. */
   public record Place(@Nullable String zone, @Nullable String region) {
     int distance(Instance instance) {
       if (zone != null && zone.equals(instance.zone()) && isNoOther(instance.region())) {
@@ -51,27 +45,27 @@ public record Selection(
       return region != null && region.equals(instance.region()) ? 1 : 2;
     }
 
-    /** Zones of different regions may have the same name. */
+    /** Returns false only if both regions are known and differ. Regions may reuse zone names. */
     private boolean isNoOther(@Nullable String other) {
       return region == null || other == null || region.equals(other);
     }
   }
 
   /**
-   * An instance that was picked.
+   * A selected instance.
    *
-   * @param instance what it says of itself
-   * @param weight that counts: what is set for the service overrules what it says
-   * @param distance 0 in the same zone, 1 in the same region, else 2; 0 if nobody asked
+   * @param weight the effective weight, after the service's weight rules
+   * @param distance 0 in the same zone, 1 in the same region, otherwise 2; always 0 without a
+   *     location
    */
   public record Picked(String id, Node node, Instance instance, int weight, int distance) {}
 
-  /** Whether the nodes alone, unread, tell who is picked, in the order of their ids. */
+  /** Returns whether instances can be selected without decoding or sorting them. */
   public boolean isPlain() {
     return tags.isEmpty() && where.isAll() && port == null && near == null && subset == 0;
   }
 
-  /** Whether an instance fits, whatever others there are. */
+  /** Returns whether an instance passes the filters, ignoring distance and subsetting. */
   public boolean fits(String id, Node node) {
     return isServed(node) && (isPlain() || fits(id, StoredInstance.decode(node.data())));
   }
@@ -86,11 +80,7 @@ public record Selection(
         && where.matches(new InstanceLabels(id, instance));
   }
 
-  /**
-   * Picks from a service.
-   *
-   * @param service absent for one that has no instances
-   */
+  /** Selects from a service's node, which is null if the service does not exist. */
   public List<Picked> from(@Nullable Node service) {
     List<Picked> picked = new ArrayList<>();
     if (service == null) {
@@ -109,13 +99,14 @@ public record Selection(
       }
     }
     if (near != null) {
-      picked.sort(Comparator.comparingInt(Picked::distance)); // stable: ids stay in order
+      picked.sort(
+          Comparator.comparingInt(Picked::distance)); // The sort is stable, so ids stay in order.
       picked = withoutFarther(picked);
     }
     return subset == 0 ? picked : subset(picked);
   }
 
-  /** Whole distances only: those of one distance share the load. */
+  /** Cuts the list only between distances, so that equally distant instances share the load. */
   private List<Picked> withoutFarther(List<Picked> nearestFirst) {
     if (spillBelow == 0) {
       return nearestFirst;
@@ -133,8 +124,8 @@ public record Selection(
   }
 
   /**
-   * The best by rendezvous hashing (Thaler and Ravishankar, 1996), nearest first: consumers spread
-   * over all instances, and who comes or goes changes one place in the subsets it belongs to.
+   * Picks the nearest instances, and among those the best by rendezvous hashing. Consumers spread
+   * over all instances, and adding or removing one changes at most one entry of each subset.
    */
   private List<Picked> subset(List<Picked> all) {
     if (all.size() <= subset) {

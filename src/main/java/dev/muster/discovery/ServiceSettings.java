@@ -15,14 +15,13 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is set for a service as a whole. Checked when made.
+ * The settings of a service. The constructor validates them.
  *
- * @param owner who to ask, such as a team; empty if nobody said
- * @param description for people
- * @param protectionThreshold share of the instances, above 0 and up to 1, whose failing at once is
- *     taken for a fault of the network: 1 for never
- * @param protectionMaxMillis how long those are served on at the most
- * @param weights overrule the weights that instances ask for; the first that fits counts
+ * @param owner a contact, such as a team; empty if unset
+ * @param protectionThreshold the fraction of instances, above 0 and at most 1, that may expire
+ *     together before mass-failure protection begins; 1 disables it
+ * @param protectionMaxMillis the maximum duration of a protection
+ * @param weights override the weights that instances register; the first matching rule applies
  */
 public record ServiceSettings(
     String owner,
@@ -31,10 +30,9 @@ public record ServiceSettings(
     double protectionThreshold,
     long protectionMaxMillis,
     List<WeightRule> weights) {
-  /** The child of a service's node that holds this. */
+  /** The child of a service's node that stores the settings. */
   public static final String NODE = ".service";
 
-  /** What holds where nothing is set. */
   public static final ServiceSettings DEFAULT =
       new ServiceSettings(
           "",
@@ -57,7 +55,9 @@ public record ServiceSettings(
           .build();
 
   /**
-   * @throws InvalidInstanceException naming the field that is wrong
+   * Validates the settings.
+   *
+   * @throws InvalidInstanceException naming the invalid field
    * @throws dev.muster.store.core.LimitExceededException naming the limit
    */
   public ServiceSettings {
@@ -85,22 +85,18 @@ public record ServiceSettings(
     weights = List.copyOf(weights);
   }
 
-  /**
-   * The weight of the instances that a selector picks, whatever they ask for.
-   *
-   * @param where over the labels of {@link InstanceLabels}
-   */
+  /** Sets the weight of the instances whose {@link InstanceLabels} match a selector. */
   public record WeightRule(Selector where, int weight) {
     public WeightRule {
       Limits.between("service.weight", weight, 0, DiscoveryLimits.WEIGHT_MAX, "");
     }
   }
 
-  /** What lists tell of a service; each is empty if nobody said. */
+  /** The settings that service lists show. An unset value is empty. */
   public record Summary(String owner, String description) {
     private static final Summary NONE = new Summary("", "");
 
-    /** Of the node of a service, without reading the rest of what is set. */
+    /** Reads the summary from a service's node without decoding the other settings. */
     public static Summary of(Node service) {
       Node node = service.child(NODE);
       return node == null ? NONE : decode(node.data());
@@ -118,18 +114,18 @@ public record ServiceSettings(
         owner, description, metadata, protectionThreshold, protectionMaxMillis, rules);
   }
 
-  /** Of the node of a service; the defaults where nothing is set. */
+  /** Returns the settings of a service's node, or the defaults if it has none. */
   public static ServiceSettings of(@Nullable Node service) {
     Node node = service == null ? null : service.child(NODE);
     return node == null ? DEFAULT : PARSED.get(node, stored -> decode(stored.data()));
   }
 
-  /** The node that holds the settings of a service; nothing where nothing is set. */
+  /** Returns the node that stores a service's settings, or null if it has none. */
   public static @Nullable Node node(@Nullable Node service) {
     return service == null ? null : service.child(NODE);
   }
 
-  /** The weight that an instance has under these settings. */
+  /** Returns an instance's effective weight. */
   public int weight(String id, Instance instance) {
     if (!weights.isEmpty()) {
       InstanceLabels labels = new InstanceLabels(id, instance);

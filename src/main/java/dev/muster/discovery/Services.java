@@ -17,10 +17,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets what holds for services as a whole. A service exists as long as something is set for it or
- * it has instances. Methods return at once, from any thread; futures end as {@link
- * ReplicatedStore}'s do, and with {@link MusterException} or {@link
- * dev.muster.store.replicated.RefusedException} where the answer is no.
+ * Writes the settings of services. A service exists while it has settings or instances. Thread-safe
+ * and non-blocking. Futures fail like those of {@link ReplicatedStore}, or with a {@link
+ * MusterException}.
  */
 public final class Services {
   private final ReplicatedStore store;
@@ -29,27 +28,27 @@ public final class Services {
     this.store = store;
   }
 
-  /** The same by way of another ledger, one with fences for example. */
+  /** Returns a copy that writes through another store, such as a fenced one. */
   public Services over(ReplicatedStore other) {
     return new Services(other);
   }
 
   /**
-   * What is set for a service now.
+   * The result of a write.
    *
-   * @param created whether nothing was before
-   * @param modifiedRevision the newest revision that changed it
-   * @param revision the state's, after the change
+   * @param created whether the service had no settings before
+   * @param modifiedRevision the revision that last changed the settings
+   * @param revision the store's revision after the write
    */
   public record Written(
       ServiceSettings settings, boolean created, long modifiedRevision, long revision) {}
 
   /**
-   * Changes what is set for a service.
+   * Updates a service's settings.
    *
-   * @param demanded the revision that must have been the last to change it; 0 if nothing must be
-   *     set; absent for whatever there is
-   * @param change of what is set, or of the defaults; may be called several times
+   * @param demanded the expected modification revision; 0 requires that no settings exist, and null
+   *     accepts any
+   * @param change receives the current settings or the defaults; may run several times
    */
   public CompletableFuture<Written> change(
       String namespace,
@@ -63,11 +62,7 @@ public final class Services {
         () -> changeOnce(namespace, path, demanded, change));
   }
 
-  /**
-   * Sets a service back to the defaults.
-   *
-   * @return the revision after it
-   */
+  /** Deletes a service's settings, and yields the resulting revision. */
   public CompletableFuture<Long> reset(String namespace, String service, @Nullable Long demanded) {
     Path path = InstanceKey.servicePath(namespace, service);
     return RetryLoop.run(

@@ -11,12 +11,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What texts in the registry have in common: plain, and bounded in UTF-8. */
+/** Validates the text in registrations and settings: printable characters and UTF-8 size limits. */
 public final class Texts {
   private Texts() {}
 
   /**
-   * @throws InvalidInstanceException naming the field, if people could not read the text
+   * Returns the text, or throws {@link InvalidInstanceException} if it has unprintable characters.
    */
   public static String checkPlain(String field, String text) {
     PlainText.firstFault(text)
@@ -31,7 +31,7 @@ public final class Texts {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  /** A set, so that another order is no change. */
+  /** Validates tags and sorts them, so that a different order is not a change. */
   static SortedSet<String> checkTags(Collection<String> tags) {
     Limits.between("instance.tags", tags.size(), 0, DiscoveryLimits.TAGS_MAX, "tags");
     int index = 0;

@@ -17,46 +17,40 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes what was found out about instances. Whoever looks after instances (the leader after their
- * leases, every node after the active checks that it runs) tells it here; only what changes
- * something is written. Methods return at once, from any thread; futures end as {@link
- * ReplicatedStore}'s do.
+ * Writes health results to the status of instances, and skips those that change nothing. The leader
+ * reports lease expiries, and each node reports its own active checks. Thread-safe and
+ * non-blocking. Futures fail like those of {@link ReplicatedStore}.
  *
- * <p>Each write is guarded by the very registration that was looked at, and by the status that was
- * read: of two that are told at once, the second is worked out again.
+ * <p>Each write is guarded by the registration and the status that were read. Of two concurrent
+ * updates, the second is recomputed.
  */
 public final class Verdicts {
   private final ReplicatedStore store;
   private final LongSupplier clockMillis;
 
-  /**
-   * @param clockMillis the clock that entries are stamped with, for people to read
-   */
   public Verdicts(ReplicatedStore store, LongSupplier clockMillis) {
     this.store = store;
     this.clockMillis = clockMillis;
   }
 
-  /** What became of a verdict. */
+  /** The outcome of a status update. */
   public enum Outcome {
     WRITTEN,
-    /** It was so before. */
     UNCHANGED,
-    /** The registration that was looked at is over. */
+    /** The registration has been removed or replaced. */
     GONE
   }
 
   /**
-   * Something that was found out.
+   * A health result for one component of an instance.
    *
-   * @param createdRevision of the instance's node: which registration this is about
+   * @param createdRevision identifies the registration that the result is for
    * @param component {@link InstanceStatus#LEASE}, {@link InstanceStatus#HEARTBEAT}, or {@link
-   *     InstanceStatus#CHECK} and an id
+   *     InstanceStatus#CHECK} plus an id
    */
   public record Finding(
       InstanceKey key, long createdRevision, String component, Health health, String output) {}
 
-  /** Writes one finding. */
   public CompletableFuture<Outcome> report(Finding finding) {
     return update(
         finding.key(),
@@ -67,19 +61,17 @@ public final class Verdicts {
   }
 
   /**
-   * Changes the status of an instance.
+   * Updates an instance's status.
    *
-   * @param change may be called several times, on several threads; the same status for no change
+   * @param change may run several times, on different threads; returns an equal status to write
+   *     nothing
    */
   public CompletableFuture<Outcome> update(
       InstanceKey key, long createdRevision, UnaryOperator<InstanceStatus> change) {
     return update(key, createdRevision, List.of(), change);
   }
 
-  /**
-   * As above, while something else holds as well; where it does not, the answer is {@link
-   * Outcome#GONE}.
-   */
+  /** Updates an instance's status under extra guards. Yields {@link Outcome#GONE} if one fails. */
   CompletableFuture<Outcome> update(
       InstanceKey key,
       long createdRevision,
@@ -118,14 +110,14 @@ public final class Verdicts {
   }
 
   /**
-   * Writes many findings in few transactions. Where another one got in between, a transaction is
-   * refused as a whole; the next look finds what is left to be done.
+   * Writes many results in few transactions. A conflict rejects a whole transaction, and the caller
+   * must retry its results.
    *
-   * @param fences guard each transaction in addition
-   * @param further changes that the first transaction makes as well
-   * @param findings of different instances
-   * @param alongside changes each status in the same go; absent for nothing else
-   * @return how many changes were made
+   * @param fences extra guards for every transaction
+   * @param further extra changes for the first transaction
+   * @param findings at most one per instance
+   * @param alongside an extra update of each status, or null
+   * @return the number of committed changes
    */
   public CompletableFuture<Integer> reportAll(
       List<Guard> fences,
@@ -170,10 +162,10 @@ public final class Verdicts {
         .thenApply(reply -> reply instanceof Reply.Done ? changes.size() : 0);
   }
 
-  /** What a change of a status means for its node, as a state has it; no change: nothing to do. */
+  /** The guards and the change that update a status. The change is null if nothing differs. */
   private record Update(List<Guard> guards, @Nullable Change change) {
 
-    /** Nothing if the registration is over. */
+    /** Returns null if the registration has been removed or replaced. */
     static @Nullable Update of(
         State state, InstanceKey key, long createdRevision, UnaryOperator<InstanceStatus> change) {
       Node node = state.tree().find(key.path());

@@ -10,29 +10,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the instances of zones, of all services. It remembers what it counted and counts only
- * those services again that have changed: a million instances take about a second at first. For one
- * thread.
+ * Counts the instances in each zone, across all services. The first count takes about a second per
+ * million instances, and later ones recount only the services that changed. Not thread-safe.
  */
 final class ZoneCensus {
-  /** Each service as it was counted last. */
   private Map<Path, Counted> counted = new HashMap<>();
 
-  /**
-   * A service.
-   *
-   * @param revision that its node, or something under it, was changed at last
-   */
+  /** A service's counts by zone, as of a subtree revision. */
   private record Counted(long revision, Map<String, Count> zones) {}
 
   /**
-   * The instances of a zone.
+   * The instance counts of a zone.
    *
-   * @param all of them, whatever their state
-   * @param served those that traffic goes to
-   * @param guarded those of them whose service takes part in the protection of zones
-   * @param kept those that are served though they are silent
-   * @param guardedKept those of them that are {@code guarded}
+   * @param served the instances that receive traffic
+   * @param guarded the serving instances whose service takes part in zone protection
+   * @param kept the instances that a protection keeps in traffic
+   * @param guardedKept the protected instances among those that take part
    */
   record Count(int all, int served, int guarded, int kept, int guardedKept) {
     static final Count NONE = new Count(0, 0, 0, 0, 0);
@@ -51,7 +44,6 @@ final class ZoneCensus {
     counted = new HashMap<>();
   }
 
-  /** One zone. */
   Count of(String zone, State state) {
     count(state);
     Count sum = Count.NONE;
@@ -62,7 +54,7 @@ final class ZoneCensus {
     return sum;
   }
 
-  /** Every zone that an instance says it is in, by name. */
+  /** Returns the counts of every zone that has instances. */
   SortedMap<String, Count> all(State state) {
     count(state);
     SortedMap<String, Count> all = new TreeMap<>();
@@ -114,7 +106,9 @@ final class ZoneCensus {
     return zones.isEmpty() ? Map.of() : zones;
   }
 
-  /** Who wants no protection of the service wants none of its zones. */
+  /**
+   * Returns whether a service takes part in zone protection. Disabling its own disables that too.
+   */
   static boolean takesPart(@Nullable Node service) {
     return ServiceSettings.of(service).protectionThreshold() < 1;
   }

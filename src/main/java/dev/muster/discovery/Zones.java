@@ -10,20 +10,19 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** The zones that instances say they are in. */
+/** Lists the zones of the registered instances. */
 public final class Zones {
-  /** What holds a node for each zone that is protected; its data is the {@link Protection}. */
+  /** Has a child for each protected zone, whose data is the {@link Protection}. */
   static final Path PROTECTED = Path.of("/muster/zones");
 
   private final ZoneCensus census = new ZoneCensus();
 
   /**
-   * One of them.
+   * A zone with its instance counts across all services.
    *
-   * @param instances how many say that they are there, in all services
-   * @param serving those that traffic goes to
-   * @param kept those that are served though they are silent
-   * @param protection while it is protected as a whole
+   * @param serving the instances that receive traffic
+   * @param kept the expired instances that a protection keeps in traffic
+   * @param protection null unless the zone is protected
    */
   public record Zone(
       String zone,
@@ -33,8 +32,8 @@ public final class Zones {
       @JsonProperty("protected") @Nullable Protection protection) {}
 
   /**
-   * All zones of a state, in the order of their names. Any thread; a million instances take a
-   * second at first, and then what has changed of them.
+   * Returns all zones by name. Thread-safe. The first call takes about a second per million
+   * instances, and later ones recount only the services that changed.
    */
   public synchronized List<Zone> list(State state) {
     SortedMap<String, ZoneCensus.Count> counts = census.all(state);

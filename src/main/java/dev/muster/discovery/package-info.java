@@ -1,6 +1,6 @@
 /**
- * Who offers which service where: instances under {@code /services/{namespace}/{service}}, each as
- * long-lived as the session it is bound to.
+ * Service discovery. Instances are stored under {@code /services/{namespace}/{service}}. This
+ * package has the limits and utilities that its subpackages share.
  */
 @NullMarked
 package dev.muster.discovery;

@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class DiscoveryTest extends RegistryFixture {
-  // ---- with a lease
+  // Leased instances
 
   @Test
   void registersUnderASessionOfItsOwn() {
@@ -99,7 +99,7 @@ class DiscoveryTest extends RegistryFixture {
     assertEquals(
         List.of(second.session()),
         List.copyOf(state().sessions().keySet()),
-        "the old session is closed, and takes nothing with it");
+        "only the old session is closed");
   }
 
   @Test
@@ -150,7 +150,7 @@ class DiscoveryTest extends RegistryFixture {
     assertTrue(state().sessions().isEmpty());
   }
 
-  // ---- renew
+  // Renewal
 
   @Test
   void renewsALeaseWithoutTheLog() {
@@ -184,7 +184,7 @@ class DiscoveryTest extends RegistryFixture {
     assertEquals(ErrorCode.NO_LEASE, refused(discovery.renew(KEY)));
   }
 
-  // ---- persistent, or bound to a session
+  // Persistent and session-bound instances
 
   @Test
   void registersWithoutASession() {
@@ -219,7 +219,7 @@ class DiscoveryTest extends RegistryFixture {
 
     get(discovery.deregister(KEY, null));
     assertNull(node());
-    assertNotNull(state().sessions().get(opened.id()), "it is the client's own");
+    assertNotNull(state().sessions().get(opened.id()), "the client's session stays open");
   }
 
   @Test
@@ -262,7 +262,7 @@ class DiscoveryTest extends RegistryFixture {
     assertNull(node());
   }
 
-  // ---- deregister
+  // Deregistration
 
   @Test
   void deregistersAndEndsTheLease() {
@@ -298,7 +298,7 @@ class DiscoveryTest extends RegistryFixture {
     assertTrue(state().sessions().isEmpty());
   }
 
-  // ---- checks
+  // Active checks
 
   @Test
   void anInstanceIsCriticalUntilItsChecksHavePassed() throws Exception {
@@ -319,9 +319,9 @@ class DiscoveryTest extends RegistryFixture {
 
     get(checking.register(KEY, REGISTRATION.with(List.of(web, tcp))));
     assertEquals(created, node().stat().createdRevision());
-    assertEquals(Health.CRITICAL, InstanceStatus.health(node()), "of the new check nobody knows");
+    assertEquals(Health.CRITICAL, InstanceStatus.health(node()), "the new check has no result");
     get(checking.register(KEY, REGISTRATION.with(List.of(web))));
-    assertEquals(Health.PASSING, InstanceStatus.health(node()), "nobody asks for it any more");
+    assertEquals(Health.PASSING, InstanceStatus.health(node()), "the new check was removed");
   }
 
   @Test

@@ -36,6 +36,7 @@ class FlapDampingTest {
     assertEquals(240_000, FlapDamping.holdMillis(changes(9, 0), NOW));
     assertEquals(300_000, FlapDamping.holdMillis(changes(10, 0), NOW));
     assertEquals(300_000, FlapDamping.holdMillis(changes(100, 0), NOW));
-    assertTrue(DiscoveryLimits.HISTORY_MAX >= 10, "the history tells as many");
+    assertTrue(
+        DiscoveryLimits.HISTORY_MAX >= 10, "the history is long enough to reach the maximum");
   }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
-/** Maintenances that are interrupted, and that begin and end at once. */
+/** Interrupted and concurrent changes of a host's maintenance. */
 class HostsTest {
   private static final Path CART = InstanceKey.servicePath("default", "cart");
   private static final String HOST = "10.0.0.1";
@@ -75,7 +75,9 @@ class HostsTest {
   @Test
   void anEndThatDidNotGetToAllIsRepeated() {
     hosts.begin(HOST, "disk").join();
-    write(new Change.Delete(Hosts.ALL.child(HOST))); // and then its node was killed
+    write(
+        new Change.Delete(
+            Hosts.ALL.child(HOST))); // As if the server died before updating instances.
     assertEquals(1_200, hosts.end(HOST).join().instances());
     assertEquals(0, out());
     CompletionException unknown =
@@ -86,7 +88,7 @@ class HostsTest {
   @Test
   void whatBeginsWhileItEndsIsOut() {
     hosts.begin(HOST, "disk").join();
-    store.beforeNextCommand(() -> {}); // the end itself
+    store.beforeNextCommand(() -> {}); // the deletion of the host's record
     store.beforeNextCommand(() -> others.begin(HOST, "disk again").join());
     hosts.end(HOST).join();
     assertEquals(1_200, out());
@@ -94,7 +96,7 @@ class HostsTest {
 
   @Test
   void whatEndsWhileItBeginsIsNotOut() {
-    store.beforeNextCommand(() -> {}); // the beginning itself
+    store.beforeNextCommand(() -> {}); // the write of the host's record
     store.beforeNextCommand(() -> others.end(HOST).join());
     hosts.begin(HOST, "disk").join();
     assertEquals(0, out());

@@ -61,7 +61,7 @@ class InstanceStatusTest {
             .with(InstanceStatus.HEARTBEAT, Health.CRITICAL, "no \"disk\"", 20);
     assertEquals("no \"disk\"", reason(status));
     status = status.with(InstanceStatus.HEARTBEAT, Health.PASSING, "fine", 30);
-    assertNull(reason(status), "the worst says nothing");
+    assertNull(reason(status), "the worst component has no output");
     status = status.with(InstanceStatus.CHECK + "b", Health.PASSING, "200", 40);
     assertEquals("429", reason(status));
     assertNull(reason(status.with(InstanceStatus.CHECK + "a", Health.PASSING, "200", 50)));
@@ -87,7 +87,7 @@ class InstanceStatusTest {
     assertEquals(Health.PASSING, well.health());
     var cleared = well.in(attributes);
     assertFalse(cleared.containsKey("health"), cleared.toString());
-    assertFalse(cleared.containsKey("kept"), "who is well needs no keeping: " + cleared);
+    assertFalse(cleared.containsKey("kept"), "a passing instance needs no protection: " + cleared);
     assertEquals(well, InstanceStatus.of(cleared));
   }
 

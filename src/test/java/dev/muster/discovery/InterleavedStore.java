@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Lets others act between a service's read and its write: the planned acts run one by one, each
- * right before a command that the service submits. Also counts what was submitted.
+ * Runs a queued action before each submitted command, to put other writes between a read and its
+ * write. It can also simulate a lagging node, and records the submitted commands.
  */
 final class InterleavedStore extends ForwardingStore {
   private final Deque<Runnable> acts = new ArrayDeque<>();
@@ -24,12 +24,12 @@ final class InterleavedStore extends ForwardingStore {
     super(store);
   }
 
-  /** Plans what happens before the next command that nothing is planned for yet. */
+  /** Queues an action for the next command that has none yet. */
   void beforeNextCommand(Runnable act) {
     acts.add(act);
   }
 
-  /** From now on this node lags: it knows only what it knows now, until it is made to catch up. */
+  /** Freezes the local state until the next write, linearizable read or {@link #catchUp}. */
   void lag() {
     stale = super.local();
   }

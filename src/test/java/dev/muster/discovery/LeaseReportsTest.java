@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** What instances tell of themselves, to nodes that lag. */
+/** Self-reported health, including reports to a lagging node. */
 class LeaseReportsTest extends LeaseWorld {
   private final InterleavedStore lagging = new InterleavedStore(store);
   private final LeaseReports elsewhere =
@@ -41,7 +41,7 @@ class LeaseReportsTest extends LeaseWorld {
       }
     }
     assertEquals(new LeaseReports.Heard(true, 0), tell(here, "pass", ""), "the sixth change");
-    assertEquals(new LeaseReports.Heard(true, 0), tell(here, "fail", "full"), "told at once");
+    assertEquals(new LeaseReports.Heard(true, 0), tell(here, "fail", "full"), "not delayed");
     clock += 1_000;
     assertEquals(new LeaseReports.Heard(false, 59_000), tell(here, "pass", ""));
     assertEquals(new LeaseReports.Heard(false, 59_000), tell(here, "warn", ""));

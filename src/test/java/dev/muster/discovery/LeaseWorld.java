@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.pcollections.TreePMap;
 
-/** Leases by a clock of the test's, on a log of its own. */
+/** Runs lease expiry against an in-memory store with a simulated clock. */
 abstract class LeaseWorld {
   static final long TTL = 15_000;
   static final long STEP = 250;
@@ -58,14 +58,12 @@ abstract class LeaseWorld {
     assertTrue(reply instanceof Reply.Done, () -> command + ": " + reply);
   }
 
-  /** A new leader, who knows nothing. */
+  /** Starts a new leader term without any in-memory state. */
   void lead() {
     lead(() -> {});
   }
 
-  /**
-   * @param between the beginnings of the two duties, which are in the order of the product
-   */
+  /** Starts the two leader tasks in the server's order, and runs {@code between} after each. */
   void lead(Runnable between) {
     leases = new Leases(store, verdicts, () -> clock);
     expiry = new SessionExpiry(store, leases);
@@ -96,7 +94,7 @@ abstract class LeaseWorld {
     expiry.tick(now);
   }
 
-  /** Time passes, and whoever is alive is heard of. */
+  /** Advances the clock. The sessions in {@code alive} send a heartbeat every five seconds. */
   void run(long millis) {
     for (long end = now + millis; now < end; ) {
       now += STEP;
@@ -119,9 +117,7 @@ abstract class LeaseWorld {
     register(PATH.child("i" + id), id, attribute, value, grace);
   }
 
-  /**
-   * An instance whose life is that of a session of its own, which lives until it is told to die.
-   */
+  /** Registers an instance with a new session, which sends heartbeats until it is stopped. */
   void register(Path node, long session, String attribute, String value, String fields) {
     done(new Command.OpenSession(session, TTL, "test", Bytes.EMPTY));
     done(
@@ -138,7 +134,7 @@ abstract class LeaseWorld {
     alive.add(session);
   }
 
-  /** What was silent is started anew, with a session of its own, a hundred further on. */
+  /** Registers an instance again, under the session {@code id + 100}. */
   void restart(long id) {
     done(new Command.CloseSessions(List.of(), List.of(id)));
     register(PATH.child("i" + id), id + 100, "lease", "own", "");

@@ -13,9 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The life of leases. */
+/** Lease expiry, grace periods and the mass-failure protection of services. */
 class LeasesTest extends LeaseWorld {
-  // ---- one lapses
+  // Single failures
 
   @Test
   void aSilentInstanceBecomesCriticalAndIsRemovedAfterItsGrace() {
@@ -32,7 +32,7 @@ class LeasesTest extends LeaseWorld {
     assertNotNull(node(1));
     long revision = node(1).stat().modifiedRevision();
     run(1_000);
-    assertEquals(revision, node(1).stat().modifiedRevision(), "it is written once");
+    assertEquals(revision, node(1).stat().modifiedRevision(), "the expiry is written once");
     run(6_000);
     assertNull(node(1));
     assertEquals(9, served());
@@ -127,10 +127,10 @@ class LeasesTest extends LeaseWorld {
     run(40_000);
     assertEquals(Health.CRITICAL, health(1));
     run(30_000);
-    assertEquals(Health.PASSING, health(1), "well for a minute");
+    assertEquals(Health.PASSING, health(1), "passing for a minute");
   }
 
-  // ---- many lapse
+  // Mass failures
 
   @Test
   void aServiceThatLosesMostOfItselfAtOnceIsProtected() {
@@ -148,7 +148,7 @@ class LeasesTest extends LeaseWorld {
     assertEquals(100, protection.of());
     assertEquals(1, leases.protectedServices());
     run(10 * TTL);
-    assertEquals(100, served(), "nobody ends while it stands");
+    assertEquals(100, served(), "no instance is removed during the protection");
   }
 
   @Test
@@ -189,7 +189,7 @@ class LeasesTest extends LeaseWorld {
       alive.add(id);
     }
     run(8_000);
-    assertEquals(10, served(), "those that come back later are waited for");
+    assertEquals(10, served(), "the protection waits one more TTL");
     run(TTL);
     assertNull(guard());
     assertEquals(0, kept());
@@ -273,7 +273,7 @@ class LeasesTest extends LeaseWorld {
     run(10_000);
     die(1, 8);
     run(3 * TTL);
-    clock += 2 * DiscoveryLimits.PROTECTION_MILLIS_DEFAULT; // somebody sets the clock
+    clock += 2 * DiscoveryLimits.PROTECTION_MILLIS_DEFAULT; // The wall clock jumps.
     run(40_000);
     assertEquals(10, instances().count());
     run(DiscoveryLimits.PROTECTION_MILLIS_DEFAULT);
@@ -344,7 +344,7 @@ class LeasesTest extends LeaseWorld {
     run(5_000);
     die(10, 12);
     run(TTL + 3_000);
-    assertNotNull(guard(), "twelve of twenty are most of them");
+    assertNotNull(guard(), "12 of 20 exceed the threshold");
     assertEquals(3, kept());
     assertEquals(11, served());
   }

@@ -23,14 +23,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** Protections when writes are lost, operators are quick, leaders change, and failures overlap. */
+/**
+ * Mass-failure protection with lost writes, operator actions, leader changes and overlapping
+ * failures.
+ */
 class ProtectionFaultsTest extends LeaseWorld {
   private static final Path ALONE = InstanceKey.servicePath("default", "alone");
   private static final Path ALSO = InstanceKey.servicePath("default", "also");
   private static final Path SPREAD = InstanceKey.servicePath("default", "spread");
   private static final Path EAST = Zones.PROTECTED.child("east");
 
-  /** Changes that get lost for as long as there is something here. */
+  /** Transactions with a matching change fail with an unknown outcome. */
   private Predicate<Change> lost = change -> false;
 
   private void leadOverALineThatLoses() {
@@ -73,7 +76,7 @@ class ProtectionFaultsTest extends LeaseWorld {
         .count();
   }
 
-  /** Two services are in the east alone; of a third, a few instances are. */
+  /** Two services run only in the east zone, and a third has a few instances there. */
   private void registerThree() {
     register(ALONE, 1, 18, "east");
     register(ALSO, 21, 38, "east");
@@ -91,7 +94,7 @@ class ProtectionFaultsTest extends LeaseWorld {
     die(41, 44);
     run(TTL + 66_000);
     assertNotNull(find(EAST));
-    assertEquals(24, served(SPREAD), "those of the third service, too");
+    assertEquals(24, served(SPREAD), "the third service is protected too");
   }
 
   @Test
@@ -101,7 +104,7 @@ class ProtectionFaultsTest extends LeaseWorld {
     run(10_000);
     die(1, 18);
     run(TTL + 3_000);
-    assertNull(find(EAST), "one service is not a zone");
+    assertNull(find(EAST), "one failed service does not protect the zone");
     die(21, 44);
     lead();
     run(TTL + 66_000);
@@ -122,7 +125,7 @@ class ProtectionFaultsTest extends LeaseWorld {
       alive.add(id);
     }
     run(2 * TTL + 5_000);
-    assertNotNull(guard(), "it got lost");
+    assertNotNull(guard(), "the deletion was lost");
     lost = change -> false;
     run(2_000);
     assertNull(guard());
@@ -137,7 +140,7 @@ class ProtectionFaultsTest extends LeaseWorld {
     die(1, 8);
     run(TTL + 6_000);
     assertNull(guard());
-    assertEquals(10, served(PATH), "what is not written is decided nevertheless");
+    assertEquals(10, served(PATH), "the protection applies before it is stored");
     lost = change -> false;
     run(2_000);
     assertNotNull(guard());
@@ -154,11 +157,11 @@ class ProtectionFaultsTest extends LeaseWorld {
     while (guard() == null && now < end) {
       run(STEP);
     }
-    assertTrue(kept() < 8_000, "not all are written");
+    assertTrue(kept() < 8_000, "some marks are still pending");
     new Protections(store).endOfService("default", SERVICE).join();
     run(30_000);
     assertNull(guard());
-    assertEquals(0, instances().count(), "all have had their grace");
+    assertEquals(0, instances().count(), "all grace periods have ended");
   }
 
   @Test
@@ -227,6 +230,6 @@ class ProtectionFaultsTest extends LeaseWorld {
     expiry.heard(1);
     run(STEP);
     assertEquals(Health.PASSING, health(1));
-    assertTrue(served() > 1, "the others wait");
+    assertTrue(served() > 1, "other expiries are still pending");
   }
 }

@@ -78,7 +78,7 @@ class RegistrationRacesTest extends RegistryFixture {
 
     assertTrue(
         node().data().utf8().contains("10.0.0.1"),
-        "what looked unchanged to a node that lagged is written after all");
+        "the lagging node writes the registration that looked unchanged");
   }
 
   @Test

@@ -37,7 +37,7 @@ abstract class RegistryFixture {
   final Discovery discovery =
       new Discovery(store, sessions, heartbeats, AddressPolicy.NONE, () -> 0);
 
-  /** Another node of the cluster, as far as the service can tell. */
+  /** The registry of a second node. */
   final Discovery other =
       new Discovery(
           local,

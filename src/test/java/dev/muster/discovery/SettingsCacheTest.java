@@ -70,7 +70,7 @@ class SettingsCacheTest {
     Node before = service();
     put(SERVICE.child("cart-1"));
     assertNotSame(before, service(), "the service has changed");
-    assertSame(first, ServiceSettings.of(service()), "what is set for it has not");
+    assertSame(first, ServiceSettings.of(service()), "its settings have not changed");
     weigh(90);
     assertEquals(90, ServiceSettings.of(service()).weights().get(0).weight());
   }

@@ -58,7 +58,7 @@ class VerdictsTest {
   void aFindingIsWrittenOnce() throws Exception {
     assertEquals(Outcome.WRITTEN, get(verdicts.report(finding(WEB, Health.CRITICAL))));
     assertEquals(Health.CRITICAL, InstanceStatus.health(node()));
-    assertEquals("own", node().attributes().get("lease"), "the rest stays");
+    assertEquals("own", node().attributes().get("lease"), "other attributes are unchanged");
     long revision = local.local().revision();
     assertEquals(Outcome.UNCHANGED, get(verdicts.report(finding(WEB, Health.CRITICAL))));
     assertEquals(revision, local.local().revision());

@@ -13,16 +13,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Zones that fall silent as a whole. Cart and pay have as many instances in the zones east and
- * west, of which the sessions are numbered: cart 1 to 5 and pay 11 to 15 are in east, others in
- * west.
+ * The mass-failure protection of zones. Sessions 1 to 5 (cart) and 11 to 15 (pay) are in the east
+ * zone, and those above 100 are in the west zone.
  */
 class ZoneGuardTest extends LeaseWorld {
   private static final Path CART = InstanceKey.servicePath("default", "cart");
   private static final Path PAY = InstanceKey.servicePath("default", "pay");
   private static final Path EAST = Zones.PROTECTED.child("east");
 
-  /** More of each in west, so that no service loses half of itself. */
+  /**
+   * Registers more instances in the west, so that an east failure does not protect either service.
+   */
   private void registerBoth() {
     register(CART, 1, 5, "east");
     register(PAY, 11, 15, "east");
@@ -146,7 +147,7 @@ class ZoneGuardTest extends LeaseWorld {
     run(10_000);
     die(1, 15);
     run(TTL + 3_000);
-    assertEquals(10, keptBy(InstanceStatus.Kept.ZONE), "the living ones of batch do not count");
+    assertEquals(10, keptBy(InstanceStatus.Kept.ZONE), "the batch instances are not counted");
     die(21, 40);
     run(4 * TTL);
     assertEquals(0, instancesOf(batch).count());
@@ -166,7 +167,7 @@ class ZoneGuardTest extends LeaseWorld {
     assertEquals(6, served(CART));
     run(30_000);
     assertEquals(6, instancesOf(CART).count());
-    assertNull(guardOf(EAST), "it does not begin again");
+    assertNull(guardOf(EAST), "the protection does not restart");
   }
 
   @Test

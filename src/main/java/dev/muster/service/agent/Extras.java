@@ -14,8 +14,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a Consul registration that an instance has no place for. They are stored as {@code
- * consul.*} metadata, and a long value continues under {@code consul.NAME.2} and so on. Mutable.
+ * The fields of a Consul registration that have no counterpart in an instance. They are stored as
+ * {@code consul.*} metadata, and a long value continues under {@code consul.NAME.2} and so on.
+ * Mutable.
  */
 public final class Extras {
   public static final String PREFIX = "consul.";

@@ -129,7 +129,7 @@ public final class InstanceView {
     return types;
   }
 
-  /** Decodes the full status, including its history. */
+  /** Decodes the full status, including its history, with the outputs worded for clients. */
   public InstanceStatus status() {
     return StatusWording.forDisplay(InstanceStatus.of(node));
   }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds names without regard to case, and without scanning the other names. */
+/** Finds child names case-insensitively, without scanning all children. */
 final class Spellings {
   private Spellings() {}
 

@@ -14,17 +14,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which addresses active checks may reach: those that the operator allows, without those that never
- * are. Whoever may register an instance chooses where the nodes of Muster connect to; without this
- * it could have them scan, or ask a cloud's metadata for credentials. Immutable.
+ * An immutable policy for the addresses that active checks may reach: the operator's allow list,
+ * minus a fixed deny list. Any client that can register an instance chooses where the nodes
+ * connect. Without this policy, it could scan the network or read cloud metadata credentials.
  */
 public final class AddressPolicy {
-  /** What the operator sets. */
   public static final String SETTING = "muster.checks.allow";
 
   private static final String VARIABLE = "MUSTER_CHECKS_ALLOW";
 
-  /** Nothing is allowed: no active check runs. */
+  /** Disables active checks. */
   public static final AddressPolicy NONE = new AddressPolicy(List.of(), false);
 
   /**
@@ -33,7 +32,7 @@ public final class AddressPolicy {
    */
   public static final AddressPolicy THIS_MACHINE = new AddressPolicy(List.of(), true);
 
-  /** Never allowed, whatever the operator's list says, and neither is IPv6 that leads there. */
+  /** Always denied, whatever the operator allows. So are IPv6 addresses that embed one of these. */
   private static final List<AddressRange> NEVER =
       ranges(
           "0.0.0.0/8", // unspecified, "this network"
@@ -50,8 +49,8 @@ public final class AddressPolicy {
           "ff00::/8"); // multicast
 
   /**
-   * IPv6 that stands for an IPv4 address, and from which byte on. IPv4-mapped ones are not here:
-   * Java turns them into IPv4 itself.
+   * An IPv6 range that embeds an IPv4 address at a byte offset. Java converts IPv4-mapped addresses
+   * itself, so they need no entry.
    */
   private record Embedding(AddressRange range, int offset, boolean inverted) {
     static Embedding of(String range, int offset) {
@@ -73,7 +72,7 @@ public final class AddressPolicy {
   private static final List<Embedding> EMBEDDINGS =
       List.of(
           Embedding.of("64:ff9b::/96", 12), // NAT64, RFC 6052
-          Embedding.of("64:ff9b:1::/48", 12), // NAT64 of one's own, RFC 8215, mostly as /96
+          Embedding.of("64:ff9b:1::/48", 12), // local-use NAT64, RFC 8215, usually as /96
           Embedding.of("2002::/16", 2), // 6to4, RFC 3056
           new Embedding(AddressRange.parse("2001::/32"), 12, true), // Teredo, RFC 4380
           Embedding.of("::/96", 12)); // IPv4-compatible, RFC 4291
@@ -87,9 +86,9 @@ public final class AddressPolicy {
   }
 
   /**
-   * The policy that allows these ranges.
+   * Returns a policy that allows these ranges.
    *
-   * @throws IllegalArgumentException naming the setting, and what is wrong with it
+   * @throws IllegalArgumentException naming the setting, if a range is invalid
    */
   public static AddressPolicy of(List<String> ranges) {
     if (ranges.size() > CheckLimits.ALLOWED_RANGES_MAX) {
@@ -107,7 +106,7 @@ public final class AddressPolicy {
     return new AddressPolicy(allowed, false);
   }
 
-  /** Whether nothing is allowed, so that there are no active checks. */
+  /** Returns whether active checks are disabled. */
   public boolean isNone() {
     return allowed.isEmpty() && !local;
   }
@@ -132,7 +131,7 @@ public final class AddressPolicy {
     try {
       for (Embedding embedding : EMBEDDINGS) {
         InetAddress ipv4 = embedding.ipv4(address);
-        // ::1 looks like an IPv4-compatible address of 0.0.0.1, and is none.
+        // ::1 only looks like the IPv4-compatible form of 0.0.0.1.
         if (ipv4 != null && !address.isLoopbackAddress() && isIn(NEVER, ipv4)) {
           return true;
         }
@@ -147,7 +146,7 @@ public final class AddressPolicy {
     return ranges.stream().anyMatch(range -> range.contains(address));
   }
 
-  /** Why a probe of the address is not made; for people. */
+  /** Returns a message that explains why the address is not probed. */
   public static String refusal(InetAddress address) {
     return isNever(address)
         ? address.getHostAddress() + " is never checked, even if " + SETTING + " includes it"
@@ -155,8 +154,8 @@ public final class AddressPolicy {
   }
 
   /**
-   * Refuses the registration of checks that would never be made. What a host name stands for is
-   * judged before each probe, and not here.
+   * Rejects a registration whose checks could never run. Host names are checked before each probe
+   * instead.
    *
    * @throws InvalidInstanceException naming the operator's setting
    */
@@ -191,11 +190,10 @@ public final class AddressPolicy {
   }
 
   /**
-   * The address to probe: the first of those that a name stands for, if every one is allowed. A
-   * name that stands for an allowed and for another address is refused as a whole: which one a
-   * client gets is chance. {@link #THIS_MACHINE} picks the first allowed address instead.
+   * Returns the first of a name's addresses, provided that all are allowed, because a client could
+   * get any of them. {@link #THIS_MACHINE} picks the first allowed address instead.
    *
-   * @throws AddressRefusedException if one is not
+   * @throws AddressRefusedException if an address is not allowed
    */
   public InetAddress judge(List<InetAddress> resolved) throws AddressRefusedException {
     if (local) {

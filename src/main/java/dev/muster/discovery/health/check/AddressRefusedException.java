@@ -1,6 +1,6 @@
 package dev.muster.discovery.health.check;
 
-/** A name or an address that checks may not reach; the message is for people. */
+/** A host name or address that checks may not reach. The message becomes the check's output. */
 public final class AddressRefusedException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -1,8 +1,8 @@
 package dev.muster.discovery.health.check;
 
-/** Every limit of active checks, in one place. */
+/** The limits of active checks. */
 public final class CheckLimits {
-  /** Of one instance. */
+  /** Checks per instance. */
   public static final int CHECKS_MAX = 8;
 
   public static final int ID_LENGTH_MAX = 32;
@@ -30,29 +30,29 @@ public final class CheckLimits {
   public static final int BODY_CONTAINS_BYTES_MAX = 256;
   public static final int SERVER_NAME_LENGTH_MAX = 253;
 
-  /** Room for a chain of certificates. */
+  /** Large enough for a certificate chain. */
   public static final int CA_BYTES_MAX = 16 << 10;
 
   public static final int GRPC_SERVICE_BYTES_MAX = 128;
 
-  /** How much of an answer is looked through for the text that it shall contain. */
+  /** The part of a response body that is searched for the expected text. */
   public static final int BODY_BYTES_MAX = 64 << 10;
 
-  /** What a probe has to tell, in UTF-8; what is longer is cut off. */
+  /** A probe's output in UTF-8. Longer output is truncated. */
   public static final int OUTPUT_BYTES_MAX = 512;
 
-  /** The range of addresses that the operator allows, as they are written in the setting. */
+  /** The entries in the operator's allow list. */
   public static final int ALLOWED_RANGES_MAX = 256;
 
-  /** Addresses that a host name may have: every one of them must be allowed. */
+  /** The addresses of one host name, all of which must be allowed. */
   public static final int RESOLVED_ADDRESSES_MAX = 16;
 
-  /** On one node; what is due beyond waits its turn. */
+  /** Concurrent probes per node. Further probes wait. */
   public static final int PROBES_UNDER_WAY_MAX = 512;
 
   /**
-   * A check's first probe on a node comes within its interval, but not later than this: however
-   * seldom it is made, a new instance is not kept waiting for it.
+   * The first probe starts within the interval or this time, whichever is shorter, so that a long
+   * interval does not delay a new instance.
    */
   public static final long FIRST_PROBE_WITHIN_MILLIS_MAX = 30_000;
 

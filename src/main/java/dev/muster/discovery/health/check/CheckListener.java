@@ -1,17 +1,16 @@
 package dev.muster.discovery.health.check;
 
-/** Is told what the checks of this node do, for meters. Must return at once and never throw. */
+/** Receives this node's check events for metrics. Methods must not block or throw. */
 public interface CheckListener {
   CheckListener NONE = new CheckListener() {};
 
   /**
-   * A probe has ended.
+   * Reports a finished probe.
    *
-   * @param type of the check
-   * @param outcome passing, warning, critical, or not_asked
+   * @param outcome passing, warning, critical or not_asked
    */
   default void probed(String type, String outcome, long nanos) {}
 
-  /** A verdict was about to be critical, and another node did not agree. */
+  /** Reports that another node disagreed with a critical result. */
   default void disputed() {}
 }

@@ -25,20 +25,19 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs this node's share of all active checks and has their verdicts written when they change.
+ * Runs the active checks that are assigned to this node, and writes changes of their health.
  *
- * <p>All is done by one thread, several times a second: it learns what has changed of the
- * registrations, starts the probes that are due, and takes in what came of earlier ones. Instances
- * without checks cost it one look when they register.
+ * <p>One thread does all the work, several times a second: it applies registration changes, starts
+ * the probes that are due, and processes finished ones. An instance without checks costs one scan
+ * of its bytes.
  *
- * <p>Only a node that is in touch with a majority and knows a leader probes. One that is cut off
- * could write nothing, and what it finds out may be the fault of its own network: it forgets its
- * streaks.
+ * <p>A node probes only while it can reach a quorum and the leader. A partitioned node cannot
+ * write, and its failures may be caused by its own network, so it discards its results.
  */
 public final class CheckRunner implements AutoCloseable {
   static final long TICK_MILLIS = 50;
 
-  /** A period is its interval, give or take this part of it: probes do not fall into step. */
+  /** Each interval varies by up to this fraction, so that probes do not synchronize. */
   private static final double JITTER = 0.1;
 
   private static final Logger LOG = Logger.getLogger(CheckRunner.class);
@@ -50,7 +49,7 @@ public final class CheckRunner implements AutoCloseable {
   private final CheckVerdicts verdicts;
   private final CheckedInstances instances;
 
-  /** What other threads have for this one to do. */
+  /** Tasks that other threads pass to the runner's thread. */
   private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
 
   private final ScheduledExecutorService thread =
@@ -61,10 +60,12 @@ public final class CheckRunner implements AutoCloseable {
             return created;
           });
 
-  // Of the thread.
+  // Confined to the runner's thread.
   private final Map<InstanceKey, List<OwnedCheck>> owned = new HashMap<>();
 
-  /** Those that are not under way; what is in here must not change when it is due. */
+  /**
+   * The checks that are not in flight. A check's due time must not change while it is in this set.
+   */
   private final TreeSet<OwnedCheck> due =
       new TreeSet<>(
           Comparator.<OwnedCheck>comparingLong(check -> check.dueMillis)
@@ -77,10 +78,7 @@ public final class CheckRunner implements AutoCloseable {
   private final AtomicInteger ownedCount = new AtomicInteger();
   private final AtomicInteger underWay = new AtomicInteger();
 
-  /**
-   * @param clockMillis the clock that entries are stamped with
-   * @param random from 0 to 1, 1 excluded: spreads probes over time
-   */
+  /** Creates a runner. {@code random} returns values in [0, 1) that spread probes over time. */
   public CheckRunner(
       ReplicatedStore store,
       Prober prober,
@@ -104,7 +102,7 @@ public final class CheckRunner implements AutoCloseable {
               try {
                 tick(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
               } catch (Throwable unexpected) {
-                // An Error too: what is scheduled would not run again.
+                // Catches errors too, because any exception would cancel the schedule.
                 LOG.error("Active checks failed and will be retried", unexpected);
               }
             },
@@ -113,17 +111,17 @@ public final class CheckRunner implements AutoCloseable {
             TimeUnit.MILLISECONDS);
   }
 
-  /** How many checks this node runs. */
+  /** Returns the number of checks assigned to this node. */
   public int owned() {
     return ownedCount.get();
   }
 
-  /** How many probes of this node are under way. */
+  /** Returns the number of this node's probes in flight. */
   public int underWay() {
     return underWay.get();
   }
 
-  /** One look; on the runner's thread, or by a test instead of it. */
+  /** Runs one iteration, on the runner's thread or from a test. */
   void tick(long monotonicMillis) {
     nowMillis = monotonicMillis;
     verdicts.tick(monotonicMillis);
@@ -138,9 +136,9 @@ public final class CheckRunner implements AutoCloseable {
     }
   }
 
-  // ---- whose checks are whose
-
-  /** Those that this node is in touch with, if they are a majority that is led; else nobody. */
+  /**
+   * Reassigns the checks if the reachable nodes changed. Without a quorum and a leader, none count.
+   */
   private void lookWhoIsUp() {
     ClusterStatus status = store.status();
     Set<String> reachable = new LinkedHashSet<>();
@@ -171,7 +169,7 @@ public final class CheckRunner implements AutoCloseable {
     }
   }
 
-  /** What is wrong with one instance is not the others' trouble. */
+  /** Logs an instance that cannot be checked, so that it does not affect the others. */
   private void shareIfReadable(CheckedInstance instance) {
     try {
       share(instance);
@@ -198,7 +196,7 @@ public final class CheckRunner implements AutoCloseable {
     }
   }
 
-  /** Takes those of its checks that are this node's, and gives away those that are not. */
+  /** Starts the instance's checks that belong to this node, and stops those that no longer do. */
   private void share(CheckedInstance instance) {
     String self = store.status().node();
     List<OwnedCheck> before = owned.getOrDefault(instance.key(), List.of());
@@ -248,7 +246,7 @@ public final class CheckRunner implements AutoCloseable {
         new OwnedCheck(instance, spec, instance.target(spec), hash, numbers++, first(spec));
     check.forget(verdicts.written(check));
     due.add(check);
-    verdicts.settle(check); // the initial verdict, if it is not there yet
+    verdicts.settle(check); // Writes the initial health if it is missing.
     return check;
   }
 
@@ -259,8 +257,6 @@ public final class CheckRunner implements AutoCloseable {
       ownedCount.addAndGet(-checks.size());
     }
   }
-
-  // ---- probes
 
   private long first(CheckSpec spec) {
     long within =
@@ -286,8 +282,8 @@ public final class CheckRunner implements AutoCloseable {
 
   private void start(OwnedCheck check) {
     underWay.incrementAndGet();
-    // Counted from its start: however long a probe takes, the rate is that of the interval. It is
-    // put on the list when this one has ended, so that the two never overlap.
+    // The interval counts from the start, so slow probes do not lower the rate. The check is
+    // rescheduled only when this probe ends, so its probes never overlap.
     long next = next(check.spec);
     long began = System.nanoTime();
     var unused =

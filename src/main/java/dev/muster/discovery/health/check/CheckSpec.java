@@ -12,17 +12,14 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A question that the nodes ask an instance again and again, to find out how it is. Checked when
- * made: there is no invalid one.
- */
+/** The definition of an active health check. Constructors validate it. */
 public sealed interface CheckSpec {
   CheckTerms terms();
 
-  /** The kind's name, as it is written: {@code http}. */
+  /** Returns the type's name in JSON, such as {@code http}. */
   String type();
 
-  /** Absent for no TLS. */
+  /** Returns the TLS settings, or null for plain text. */
   @Nullable TlsTerms tls();
 
   default String id() {
@@ -42,14 +39,14 @@ public sealed interface CheckSpec {
   }
 
   /**
-   * An HTTP request.
+   * An HTTP check.
    *
-   * @param path from the slash on, with the query if there is one
-   * @param headers by lower-case name; {@code host} replaces the address
-   * @param bodyContains what must be found among the first bytes of the body; absent for anything
-   * @param tls absent for http, there for https
+   * @param path starts with a slash and may include a query
+   * @param headers by lower-case name; {@code host} replaces the address in the request
+   * @param bodyContains text that the start of the response body must contain, or null
+   * @param tls null for http
    * @param body the request body, or null for none
-   * @param followRedirects whether to follow those that keep the scheme, host and port
+   * @param followRedirects whether to follow redirects that keep the scheme, host and port
    */
   record Http(
       CheckTerms terms,
@@ -68,10 +65,10 @@ public sealed interface CheckSpec {
     private static final Set<String> BASELINE_METHODS = Set.of("GET", "HEAD", "OPTIONS", "POST");
 
     private static final Pattern PATH = Pattern.compile("/[!-\"$-~]*");
-    // What Latin-1 and UTF-8 would write differently has no certain meaning in a header.
+    // Non-ASCII header values are ambiguous, because Latin-1 and UTF-8 encode them differently.
     private static final Pattern HEADER_VALUE = Pattern.compile("[ -~]*");
     private static final Pattern HEADER_NAME = Pattern.compile("[a-z0-9!$%&'*+.^_`|~-]+");
-    // Of the connection and the framing: those are the prober's, or a check could smuggle.
+    // Only the prober sets connection and framing headers, to prevent request smuggling.
     private static final Set<String> HEADERS_REFUSED =
         Set.of(
             "connection",
@@ -84,9 +81,7 @@ public sealed interface CheckSpec {
             "upgrade",
             "http2-settings");
 
-    /**
-     * @throws InvalidInstanceException naming the field that nobody could use
-     */
+    /** Validates the check, and throws {@link InvalidInstanceException} naming an invalid field. */
     public Http {
       Fields.utf8AtMost("path", path, 1, CheckLimits.PATH_BYTES_MAX);
       if (!PATH.matcher(path).matches()) {
@@ -121,7 +116,7 @@ public sealed interface CheckSpec {
       this(terms, path, method, headers, expectedStatus, bodyContains, tls, null, false);
     }
 
-    /** A GET that any success answers well. */
+    /** Returns a GET check that accepts any 2xx status. */
     public static Http get(CheckTerms terms, String path) {
       return new Http(
           terms, path, "GET", Collections.emptySortedMap(), StatusRanges.SUCCESS, null, null);
@@ -161,7 +156,7 @@ public sealed interface CheckSpec {
     }
   }
 
-  /** Whether a connection can be made. */
+  /** Checks that a TCP connection can be opened. */
   record Tcp(CheckTerms terms) implements CheckSpec {
     @Override
     public String type() {
@@ -175,9 +170,9 @@ public sealed interface CheckSpec {
   }
 
   /**
-   * What the server says by gRPC's health protocol, {@code grpc.health.v1.Health/Check}.
+   * Calls {@code grpc.health.v1.Health/Check}.
    *
-   * @param service that is asked about; empty for the server as a whole
+   * @param service the service to query, or empty for the whole server
    */
   record Grpc(CheckTerms terms, String service, @Nullable TlsTerms tls) implements CheckSpec {
     public Grpc {
@@ -191,11 +186,11 @@ public sealed interface CheckSpec {
   }
 
   /**
-   * The checks of one instance, if they go together.
+   * Validates an instance's checks together, and returns an immutable copy.
    *
-   * @param ports the names of its ports
-   * @throws InvalidInstanceException if there are too many, or two of one id, or one goes to a port
-   *     that the instance does not have
+   * @param ports the names of the instance's ports
+   * @throws InvalidInstanceException if there are too many checks, two have the same id, or one
+   *     refers to an unknown port
    */
   public static List<CheckSpec> checkAll(List<CheckSpec> checks, Set<String> ports) {
     Fields.between("checks", checks.size(), 0, CheckLimits.CHECKS_MAX, "checks");

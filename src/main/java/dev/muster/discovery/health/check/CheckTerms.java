@@ -5,14 +5,14 @@ import dev.muster.discovery.InvalidInstanceException;
 import java.util.regex.Pattern;
 
 /**
- * What all kinds of checks have in common.
+ * The settings that all check types share.
  *
  * @param id unique within the instance
- * @param timeoutMillis for the whole of a probe, from looking up the name to the last byte
- * @param healthyThreshold probes in a row that must do better before the verdict gets better
- * @param unhealthyThreshold probes in a row that must do worse before the verdict gets worse
- * @param initial the verdict until there is one
- * @param secondOpinion whether another node is asked before an instance is called critical
+ * @param timeoutMillis covers the whole probe, from the DNS lookup to the last byte
+ * @param healthyThreshold the consecutive better results that improve the health
+ * @param unhealthyThreshold the consecutive worse results that degrade the health
+ * @param initial the health before the first result
+ * @param secondOpinion whether another node must probe too before the check turns critical
  */
 public record CheckTerms(
     String id,
@@ -27,7 +27,7 @@ public record CheckTerms(
       Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0," + (CheckLimits.ID_LENGTH_MAX - 1) + "}");
 
   /**
-   * @throws InvalidInstanceException naming the field that nobody could use
+   * Validates the settings, and throws {@link InvalidInstanceException} naming an invalid field.
    */
   public CheckTerms {
     if (!ID.matcher(id).matches()) {
@@ -57,7 +57,7 @@ public record CheckTerms(
         "unhealthyThreshold", unhealthyThreshold, 1, CheckLimits.THRESHOLD_MAX, "probes");
   }
 
-  /** Of the instance's first port, with the default times and thresholds. */
+  /** Returns the default settings, which probe the instance's main port. */
   public static CheckTerms of(String id) {
     return new CheckTerms(
         id,
@@ -82,7 +82,6 @@ public record CheckTerms(
         secondOpinion);
   }
 
-  /** With other times. */
   public CheckTerms every(long newIntervalMillis, long newTimeoutMillis) {
     return new CheckTerms(
         id,

@@ -18,12 +18,11 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the verdict of a check written when it is another one than the state shows: what is better
- * only after a while if the instance comes and goes, and what is critical, if that is wanted, only
- * with the opinion of another node. Of the runner's thread.
+ * Writes a check's health when it differs from the stored one. Flap damping can delay a recovery,
+ * and a critical result can require confirmation by another node. Confined to the runner's thread.
  */
 final class CheckVerdicts {
-  /** A verdict that could not be written is tried again after this. */
+  /** The delay before a failed write is retried. */
   static final long RETRY_MILLIS = 1_000;
 
   private static final Logger LOG = Logger.getLogger(CheckVerdicts.class);
@@ -40,10 +39,7 @@ final class CheckVerdicts {
   private long nowMillis;
   private long retryMillis;
 
-  /**
-   * @param clockMillis the clock that entries are stamped with
-   * @param later takes, from any thread, what is to be done on the runner's
-   */
+  /** Creates a writer. {@code later} passes a task from any thread to the runner's thread. */
   CheckVerdicts(
       ReplicatedStore store,
       Verdicts verdicts,
@@ -59,20 +55,11 @@ final class CheckVerdicts {
     this.later = later;
   }
 
-  /**
-   * Time goes on.
-   *
-   * @param monotonicMillis now
-   */
   void tick(long monotonicMillis) {
     nowMillis = monotonicMillis;
   }
 
-  /**
-   * Others are there.
-   *
-   * @param nodes who is in touch with a majority; nobody if this node is not
-   */
+  /** Sets the reachable nodes. The set is empty while this node has no quorum. */
   void up(Set<String> nodes) {
     up = nodes;
   }
@@ -81,14 +68,17 @@ final class CheckVerdicts {
     return InstanceStatus.CHECK + check.spec.id();
   }
 
-  /** The verdict that holds now: what the state shows, or the initial one if that is not there. */
+  /** Returns the check's stored health, or its initial health if none is stored. */
   Health written(OwnedCheck check) {
     Node node = node(check);
     Health shown = node == null ? null : shown(check, node);
     return shown == null ? check.spec.terms().initial() : shown;
   }
 
-  /** Nothing if the registration is over, which the next look at the changes will show. */
+  /**
+   * Returns the instance's node, or null if it was removed or replaced. The watch reports that
+   * soon.
+   */
   private @Nullable Node node(OwnedCheck check) {
     Node node = store.local().tree().find(check.instance.key().path());
     boolean same =
@@ -101,7 +91,7 @@ final class CheckVerdicts {
     return component == null ? null : component.health();
   }
 
-  /** Has the verdict written if the state shows another one. */
+  /** Writes the check's health if it differs from the stored one. */
   void settle(OwnedCheck check) {
     Node node = node(check);
     if (check.reporting || node == null) {
@@ -135,14 +125,17 @@ final class CheckVerdicts {
     }
   }
 
-  /** Whether a probe has found out why the initial verdict is right. */
+  /**
+   * Returns whether the first probe confirmed the initial health, so that its output is worth
+   * storing.
+   */
   private static boolean isFirstWord(OwnedCheck check, Node node, Health verdict) {
     return check.found == verdict
         && !check.output.isEmpty()
         && InstanceStatus.of(node).isUnchecked(component(check));
   }
 
-  /** Whether what is better must be so for longer, since the instance comes and goes too often. */
+  /** Returns whether flap damping still delays a recovery. */
   private boolean isHeldBack(OwnedCheck check, Node node, Health verdict, Health written) {
     if (verdict.compareTo(written) >= 0 || !Safeguards.of(node).flapDamping()) {
       return false;
@@ -154,7 +147,7 @@ final class CheckVerdicts {
     return nowMillis - check.betterSinceMillis < hold;
   }
 
-  /** A node whose own way to the instance is broken is not to call it dead. */
+  /** Asks another node to probe, because the fault may be in this node's route to the instance. */
   private void askAnother(OwnedCheck check, String other) {
     var question =
         new SecondOpinions.Question(
@@ -171,7 +164,7 @@ final class CheckVerdicts {
       return;
     }
     if (check.streak.verdict() != Health.CRITICAL) {
-      settle(check); // it has changed meanwhile
+      settle(check); // The health may have changed meanwhile.
       return;
     }
     if (opinion instanceof ProbeResult.Found found && found.health() != Health.CRITICAL) {
@@ -207,12 +200,12 @@ final class CheckVerdicts {
                             LOG.debugf("Could not store a check result: %s", failed.getMessage());
                             unwritten.add(check);
                           } else if (!check.given && !up.isEmpty()) {
-                            settle(check); // it may have changed meanwhile
+                            settle(check); // The health may have changed meanwhile.
                           }
                         }));
   }
 
-  /** Tries again what could not be written, or was to wait. */
+  /** Retries failed writes and delayed recoveries. */
   void retry() {
     if (nowMillis < retryMillis || (unwritten.isEmpty() && heldBack.isEmpty())) {
       return;

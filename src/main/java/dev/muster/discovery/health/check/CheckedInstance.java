@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An instance that has checks, whoever runs them. Keeps no more than is needed to tell whose they
- * are: the bytes are those of the tree.
+ * An instance with active checks, on any node. It holds only what is needed to assign the checks,
+ * and shares its bytes with the tree.
  *
- * @param hashes of its checks, in their order
+ * @param hashes the placement hash of each check, in order
  */
 record CheckedInstance(InstanceKey key, long createdRevision, Bytes stored, List<Long> hashes) {
 
@@ -30,7 +30,7 @@ record CheckedInstance(InstanceKey key, long createdRevision, Bytes stored, List
     return CheckJson.readStored(stored);
   }
 
-  /** Where a check goes to. */
+  /** Returns the address and port that a check probes. */
   Prober.Target target(CheckSpec check) {
     Instance instance = StoredInstance.decode(stored);
     Map<String, Integer> named = new HashMap<>();

@@ -22,9 +22,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All instances that have checks, kept up to date by following the changes of the registrations.
- * The whole tree is read once at the beginning, and again if this node was so far behind that
- * changes are forgotten. Of one thread.
+ * Tracks all instances with active checks by watching the registrations. Reads the whole tree at
+ * the start, and again if the watch falls behind compaction. Not thread-safe.
  */
 final class CheckedInstances implements AutoCloseable {
   private static final int INSTANCE_DEPTH = 4;
@@ -43,9 +42,9 @@ final class CheckedInstances implements AutoCloseable {
   private long notBeforeMillis;
 
   /**
-   * @param thread has a task done on the thread that this is of
-   * @param dropped is told of each that is gone or has changed
-   * @param added is told of each that is new or has changed
+   * Creates a tracker. A changed instance is reported as removed and then as added.
+   *
+   * @param thread the executor that owns this object
    */
   CheckedInstances(
       ReplicatedStore store,
@@ -62,7 +61,7 @@ final class CheckedInstances implements AutoCloseable {
     return byKey.values();
   }
 
-  /** Sees to it that the changes are followed. */
+  /** Starts a watch unless one is open. */
   void follow(long nowMillis) {
     if (watch != null || nowMillis < notBeforeMillis) {
       return;
@@ -71,7 +70,7 @@ final class CheckedInstances implements AutoCloseable {
       readAll(store.local());
       read = true;
     }
-    notBeforeMillis = nowMillis + RETRY_MILLIS; // unless it is answered
+    notBeforeMillis = nowMillis + RETRY_MILLIS; // A successful watch clears this delay.
     watch = store.changes(Scope.SUBTREE, InstanceKey.SERVICES, revision);
     var unused = watch.whenComplete((changes, failed) -> thread.accept(() -> answered(changes)));
   }
@@ -120,14 +119,14 @@ final class CheckedInstances implements AutoCloseable {
     gone.forEach(key -> set(key, null));
   }
 
-  /** An instance is so now; absent where it is gone. */
+  /** Records an instance's current node, which is null if it was removed. */
   private void set(InstanceKey key, @Nullable Node node) {
     CheckedInstance before = byKey.get(key);
     if (before != null
         && node != null
         && before.createdRevision() == node.stat().createdRevision()
         && before.stored().equals(node.data())) {
-      return; // its health has changed, or nothing
+      return; // The registration is unchanged.
     }
     CheckedInstance after = node == null ? null : read(key, node);
     if (before != null) {

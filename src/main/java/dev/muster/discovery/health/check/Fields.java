@@ -3,7 +3,9 @@ package dev.muster.discovery.health.check;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.Texts;
 
-/** What is asked of the fields of a check. */
+/**
+ * Validates the fields of a check, and throws {@link InvalidInstanceException} naming the field.
+ */
 final class Fields {
   private Fields() {}
 
@@ -21,7 +23,6 @@ final class Fields {
     }
   }
 
-  /** Plain, and bounded in UTF-8. */
   static void plainAtMost(String field, String text, int min, int max) {
     Texts.checkPlain(field, text);
     utf8AtMost(field, text, min, max);

@@ -3,34 +3,35 @@ package dev.muster.discovery.health.check;
 import dev.muster.discovery.Health;
 import org.jspecify.annotations.Nullable;
 
-/** A check that this node runs. Of the runner's thread. */
+/** A check that is assigned to this node. Confined to the runner's thread. */
 final class OwnedCheck {
   final CheckedInstance instance;
   final CheckSpec spec;
   final Prober.Target target;
   final long hash;
 
-  /** Tells those apart that are due at the same time. */
+  /** Orders checks that are due at the same time. */
   final long number;
 
-  /** When it is to be probed next. */
   long dueMillis;
 
   Streak streak;
 
-  /** Since when it finds the instance better than what is written; negative while it does not. */
+  /**
+   * Since when the results have been better than the stored health, or negative if they are not.
+   */
   long betterSinceMillis = -1;
 
-  /** What the last probe found; nothing before the first one. */
+  /** The last probe's result, or null before the first. */
   @Nullable Health found;
 
-  /** What the last probe said; empty before the first one. */
+  /** The last probe's output, or empty before the first. */
   String output = "";
 
-  /** Whether another node runs it now, or its registration is over. */
+  /** Whether the check has moved to another node or its instance was removed. */
   boolean given;
 
-  /** Whether a verdict is being written or asked for. */
+  /** Whether a write or a confirmation by another node is in flight. */
   boolean reporting;
 
   OwnedCheck(
@@ -49,7 +50,7 @@ final class OwnedCheck {
     this.dueMillis = dueMillis;
   }
 
-  /** What was found so far counts no more. */
+  /** Discards the results so far and starts from the given health. */
   void forget(Health verdict) {
     streak = new Streak(spec.terms(), verdict);
   }

@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Second opinions of the other nodes, asked for beside the log. A question names a registration and
- * a check of it, and no address: the node that is asked probes what it finds in its own state,
- * under its own policy. So nobody can make it probe anything else.
+ * Asks other nodes to probe a check, outside the Raft log. A request names a registration and a
+ * check, never an address. The peer probes what its own state contains, under its own address
+ * policy, so a request cannot make it probe anything else.
  */
 public final class PeerOpinions implements SecondOpinions {
   private static final int VERSION = 1;
   private static final String NOT_ASKED = "";
 
-  /** On top of the probe's own time: for the way there and back. */
+  /** Added to the probe's timeout for the network round trip. */
   private static final Duration WAY = Duration.ofSeconds(1);
 
   private final Peers peers;
@@ -34,8 +34,6 @@ public final class PeerOpinions implements SecondOpinions {
     peers.onQuestion(Peers.Topic.CHECKS, this::answer);
   }
 
-  // ---- asking
-
   @Override
   public CompletableFuture<ProbeResult> ask(String node, Question question, Duration within) {
     return peers
@@ -45,8 +43,6 @@ public final class PeerOpinions implements SecondOpinions {
             failure ->
                 new ProbeResult.NotAsked(node + " did not respond: " + failure.getMessage()));
   }
-
-  // ---- being asked
 
   private CompletableFuture<byte[]> answer(byte[] bytes) {
     Question question = decodeQuestion(bytes);
@@ -73,8 +69,6 @@ public final class PeerOpinions implements SecondOpinions {
   private static CompletableFuture<byte[]> notAsked(String reason) {
     return CompletableFuture.completedFuture(encode(new ProbeResult.NotAsked(reason)));
   }
-
-  // ---- bytes
 
   static byte[] encode(Question question) {
     return PeerBytes.write(

@@ -6,9 +6,8 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which node runs which check: the one that a check prefers by {@link Rendezvous} hashing. All
- * nodes that see the same ones up agree without a word, and when one comes or goes, only the checks
- * that it gets or had move.
+ * Assigns checks to nodes by {@link Rendezvous} hashing. Nodes that see the same members agree
+ * without coordination, and a membership change moves only that member's checks.
  */
 final class Placement {
   private Placement() {}
@@ -17,12 +16,12 @@ final class Placement {
     return Rendezvous.hash(key.namespace(), key.service(), key.id(), check);
   }
 
-  /** The node that runs a check; nothing if there are no nodes. */
+  /** Returns the node that runs a check, or null if there are no nodes. */
   static @Nullable String first(Collection<String> nodes, long check) {
     return best(nodes, check, null);
   }
 
-  /** The node that would run a check if the first one were not there. */
+  /** Returns the node that would run the check if its owner were gone, if any. */
   static @Nullable String second(Collection<String> nodes, long check) {
     return best(nodes, check, first(nodes, check));
   }

@@ -3,13 +3,11 @@ package dev.muster.discovery.health.check;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.Texts;
 
-/** What came of a probe. */
+/** The result of a probe. */
 public sealed interface ProbeResult {
 
   /**
-   * The instance was asked.
-   *
-   * @param output for people; plain, and at most {@link CheckLimits#OUTPUT_BYTES_MAX}
+   * The probe ran. Its output is printable and at most {@link CheckLimits#OUTPUT_BYTES_MAX} long.
    */
   record Found(Health health, String output) implements ProbeResult {
     public Found {
@@ -17,7 +15,7 @@ public sealed interface ProbeResult {
     }
   }
 
-  /** This node could not ask; it says nothing of the instance. */
+  /** This node could not run the probe, so the instance's health is unknown. */
   record NotAsked(String reason) implements ProbeResult {}
 
   static Found passing(String output) {

@@ -2,23 +2,19 @@ package dev.muster.discovery.health.check;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Asks instances how they are. */
+/** Runs probes against instances. */
 public interface Prober {
-  /** Of a node that makes no active checks. */
+  /** Skips every probe, for a node on which active checks are disabled. */
   Prober NONE =
       (target, spec) ->
           CompletableFuture.completedFuture(new ProbeResult.NotAsked("active checks are off"));
 
   /**
-   * Makes one probe. Returns at once; the future ends within the check's timeout or a moment later,
-   * on any thread, and never with an exception.
+   * Starts a probe without blocking. The future completes on any thread, at most shortly after the
+   * check's timeout, and never exceptionally.
    */
   CompletableFuture<ProbeResult> probe(Target target, CheckSpec spec);
 
-  /**
-   * Where to.
-   *
-   * @param address of the instance: an IP address or a host name
-   */
+  /** The IP address or host name and the port to probe. */
   record Target(String address, int port) {}
 }

@@ -4,21 +4,21 @@ import dev.muster.discovery.InstanceKey;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Has other nodes make a probe. */
+/** Asks other nodes to run a probe, to confirm a failure. */
 public interface SecondOpinions {
-  /** Nobody can be asked. */
+  /** Skips every request, for a node without peers. */
   SecondOpinions NONE =
       (node, question, within) ->
           CompletableFuture.completedFuture(new ProbeResult.NotAsked("no other node is available"));
 
   /**
-   * Asks a node. The future ends in bounded time, never with an exception: a node that does not
-   * answer has not asked the instance.
+   * Asks a node to probe. The future completes in bounded time and never exceptionally. If the node
+   * does not respond, the probe counts as skipped.
    *
-   * @param within how long the probe may take there
+   * @param within the timeout of the probe on that node
    */
   CompletableFuture<ProbeResult> ask(String node, Question question, Duration within);
 
-  /** Which check of which registration. */
+  /** Identifies one check of one registration. */
   record Question(InstanceKey key, long createdRevision, String check) {}
 }

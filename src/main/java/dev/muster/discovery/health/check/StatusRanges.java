@@ -7,15 +7,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which statuses of HTTP are good ones, such as {@code 200-299,304}. */
+/** The HTTP status codes that a check accepts, such as {@code 200-299,304}. */
 public record StatusRanges(List<Range> ranges) {
-  /** Every success. */
   public static final StatusRanges SUCCESS = new StatusRanges(List.of(new Range(200, 299)));
 
   private static final String FIELD = "expectedStatus";
   private static final Pattern RANGE = Pattern.compile("([1-5][0-9]{2})(?:-([1-5][0-9]{2}))?");
 
-  /** From one status to another, both included. */
+  /** An inclusive range of status codes. */
   public record Range(int from, int to) {
     public Range {
       if (from < 200 || to > 599 || from > to) {
@@ -36,9 +35,9 @@ public record StatusRanges(List<Range> ranges) {
   }
 
   /**
-   * Reads statuses and ranges of them, with commas in between.
+   * Parses comma-separated codes and ranges.
    *
-   * @throws InvalidInstanceException saying what they look like
+   * @throws InvalidInstanceException if the text is malformed
    */
   public static StatusRanges parse(String text) {
     return new StatusRanges(

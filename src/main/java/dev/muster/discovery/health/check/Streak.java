@@ -3,24 +3,21 @@ package dev.muster.discovery.health.check;
 import dev.muster.discovery.Health;
 
 /**
- * A verdict that follows what probes find with a delay: it gets worse to a degree after so many in
- * a row that found it at least as bad, and better than a degree after so many in a row that found
- * it better. Of one thread.
+ * Derives a check's health from consecutive probe results. The health reaches warning or critical
+ * after enough results that are at least as bad, and leaves that level after enough better ones.
+ * Not thread-safe.
  *
- * <p>With thresholds 2 (better) and 3 (worse), p, w, c for what was found:
- *
- * <pre>
- * found    c c c | w w | p w p p | w c w
- * verdict      c |   w |       p |     w
- * </pre>
+ * <p>For example, with a healthy threshold of 2 and an unhealthy threshold of 3, {@code c c c}
+ * turns a passing check critical. After that, {@code w w} makes it warning, and {@code p w p p}
+ * passing.
  */
 final class Streak {
-  /** Of one degree that may be passed: warning, or critical. */
+  /** Tracks whether the health is at least as bad as one level, warning or critical. */
   private static final class Degree {
     private final Health degree;
     private boolean reached;
 
-    /** In a row against what holds now. */
+    /** The number of consecutive results that contradict {@code reached}. */
     private int against;
 
     Degree(Health degree, boolean reached) {
@@ -42,16 +39,14 @@ final class Streak {
   private final Degree warning;
   private final Degree critical;
 
-  /**
-   * @param verdict that holds before the first probe
-   */
+  /** Starts from the health before the first probe. */
   Streak(CheckTerms terms, Health verdict) {
     this.terms = terms;
     this.warning = new Degree(Health.WARNING, verdict != Health.PASSING);
     this.critical = new Degree(Health.CRITICAL, verdict == Health.CRITICAL);
   }
 
-  /** The verdict after one more probe. */
+  /** Records a result and returns the resulting health. */
   Health observe(Health found) {
     warning.observe(found, terms);
     critical.observe(found, terms);

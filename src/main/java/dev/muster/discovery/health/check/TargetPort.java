@@ -6,12 +6,12 @@ import dev.muster.discovery.Port;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Which port of an instance a check goes to. */
+/** The port that a check probes. */
 public sealed interface TargetPort {
-  /** The one where the instance takes traffic. */
+  /** The instance's main port. */
   record First() implements TargetPort {}
 
-  /** A port that need not be one of those that the instance tells, such as that of its manager. */
+  /** Any port at the instance's address, such as a management port that it did not register. */
   record Numbered(int port) implements TargetPort {
     public Numbered {
       Fields.between("port", port, 1, 65_535, "");
@@ -31,7 +31,7 @@ public sealed interface TargetPort {
     return this instanceof Remote remote ? remote.host() : instanceAddress;
   }
 
-  /** One of the instance's ports, by its name. */
+  /** One of the instance's named ports. */
   record Named(String name) implements TargetPort {
     private static final Pattern NAME = Pattern.compile(Port.NAME_PATTERN);
 
@@ -43,11 +43,11 @@ public sealed interface TargetPort {
   }
 
   /**
-   * The number of the port.
+   * Returns the port number.
    *
-   * @param first where the instance takes traffic
-   * @param named its ports that have names
-   * @throws InvalidInstanceException if it has none of this name
+   * @param first the instance's main port
+   * @param named the instance's named ports
+   * @throws InvalidInstanceException if the instance has no port of this name
    */
   default int of(int first, Map<String, Integer> named) {
     if (this instanceof Numbered number) {

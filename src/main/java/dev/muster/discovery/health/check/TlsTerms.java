@@ -11,15 +11,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a check speaks TLS.
+ * The TLS settings of a check.
  *
- * @param verify whether the server must show a certificate that is trusted and of its name
- * @param serverName whom the certificate is of, and what is asked for by SNI; absent for the
- *     instance's address
- * @param ca certificates to trust, in PEM; absent for those that the node's Java trusts
+ * @param verify whether the server's certificate must be trusted and match its name
+ * @param serverName the name for SNI and verification; null uses the instance's address
+ * @param ca the trusted certificates in PEM; null uses the JVM's trust store
  */
 public record TlsTerms(boolean verify, @Nullable String serverName, @Nullable String ca) {
-  /** Whatever Java trusts, under the instance's address. */
+  /** Verifies the instance's address against the JVM's trust store. */
   public static final TlsTerms DEFAULT = new TlsTerms(true, null, null);
 
   private static final Pattern NAME =
@@ -28,7 +27,7 @@ public record TlsTerms(boolean verify, @Nullable String serverName, @Nullable St
               + "(?![0-9]+$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?");
 
   /**
-   * @throws InvalidInstanceException naming the field that nobody could use
+   * Validates the settings, and throws {@link InvalidInstanceException} naming an invalid field.
    */
   public TlsTerms {
     if (serverName != null
@@ -45,7 +44,7 @@ public record TlsTerms(boolean verify, @Nullable String serverName, @Nullable St
     }
   }
 
-  /** The certificates to trust; empty for those that Java trusts. */
+  /** Returns the trusted certificates, or an empty list to use the JVM's trust store. */
   public List<X509Certificate> certificates() {
     return ca == null ? List.of() : certificates(ca);
   }

@@ -1,7 +1,5 @@
 /**
- * Active health checks: what they ask for, which addresses they may reach, which node runs which of
- * them, and when their verdict changes. What goes over the wire is behind {@link
- * dev.muster.discovery.health.check.Prober}.
+ * The definitions of active health checks, their JSON form, and the addresses that they may reach.
  */
 @NullMarked
 package dev.muster.discovery.health.check;

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One probe under way. It ends once: by the first result, or by its timeout, whatever the server
- * does; what it has opened is closed then. May be called from any thread.
+ * A probe in flight. It ends exactly once, with the first result or at its timeout, and then closes
+ * its resources. Thread-safe.
  */
 final class Attempt {
   private final Prober.Target target;
@@ -27,10 +27,10 @@ final class Attempt {
   private volatile String stage = "waiting for its turn";
   private volatile @Nullable ProbeResult known;
 
-  /** Guarded by this; absent once it has ended. */
+  /** Guarded by this. Null once the probe has ended. */
   private @Nullable List<Runnable> closings = new ArrayList<>();
 
-  /** Its time begins to run. */
+  /** Starts the timeout. */
   Attempt(Vertx vertx, Prober.Target target, CheckSpec spec) {
     this.vertx = vertx;
     this.target = target;
@@ -59,18 +59,18 @@ final class Attempt {
     return (int) spec.terms().timeoutMillis();
   }
 
-  /** From now on the instance is asked, and silence is its fault. */
+  /** Marks the start of contact with the instance. From now on, a timeout is critical. */
   void begun(String what) {
     stage = what;
     known = null;
   }
 
-  /** What it does now, for people who read of a timeout. */
+  /** Sets the stage that the output names if the probe fails or times out. */
   void stage(String what) {
     stage = what;
   }
 
-  /** What the result is unless something better comes before the timeout. */
+  /** Sets the result to use if the probe fails or times out. */
   void known(ProbeResult unlessBetter) {
     known = unlessBetter;
   }
@@ -79,7 +79,7 @@ final class Attempt {
     return result.isDone();
   }
 
-  /** What is to be closed at the end; at once if it is over. */
+  /** Registers a cleanup for the end of the probe, or runs it now if the probe has ended. */
   void closing(Runnable closing) {
     synchronized (this) {
       if (closings != null) {
@@ -104,7 +104,7 @@ final class Attempt {
     result.complete(found);
   }
 
-  /** The server, or the way to it, did something that is no answer. */
+  /** Ends the probe after a network or protocol error. */
   void failed(Throwable why) {
     ProbeResult soFar = known;
     finish(soFar != null ? soFar : ProbeResult.critical(stage + ": " + describe(why)));
@@ -120,9 +120,9 @@ final class Attempt {
   }
 
   /**
-   * Where the judged address is: nothing is looked up again.
+   * Returns a socket address for the approved IP address, so that no second lookup happens.
    *
-   * @param name what the server is called, in the request and by TLS
+   * @param name the server name for the request and for TLS
    */
   SocketAddress socketAddress(InetAddress judged, String name) {
     try {
@@ -133,14 +133,14 @@ final class Attempt {
     }
   }
 
-  /** What the server is called by TLS; its address if the check does not say. */
+  /** Returns the check's TLS server name, or else the target's address. */
   String serverName() {
     TlsTerms tls = spec.tls();
     String name = tls == null ? null : tls.serverName();
     return name == null ? target.address() : name;
   }
 
-  /** What happened, and what was behind it: of a failed handshake only that tells why. */
+  /** Describes a failure together with its cause, which alone explains a failed TLS handshake. */
   static String describe(Throwable why) {
     Throwable cause = why.getCause();
     String message = why.getMessage();

@@ -11,14 +11,14 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Whom probes trust. */
+/** Configures TLS and the trusted certificates for probes. */
 final class ClientTls {
-  /** What Java trusts; reading it takes tens of milliseconds, so it is read once. */
+  /** The JVM's trust store. It is loaded once, because that takes tens of milliseconds. */
   private static final TrustManagerFactory JAVAS = factory(null);
 
   private ClientTls() {}
 
-  /** Sets what a check says of TLS. Whether the name is verified is the options' own setting. */
+  /** Applies a check's TLS settings. The caller configures host name verification. */
   static void configure(ClientOptionsBase options, TlsTerms tls, int timeoutMillis) {
     options.setSsl(true);
     options.setTrustAll(!tls.verify());

@@ -38,7 +38,7 @@ final class GrpcProbe {
   private final Attempt attempt;
   private final CheckSpec.Grpc spec;
 
-  /** Of one event loop. */
+  /** Confined to one event loop. */
   private byte @Nullable [] answer;
 
   private GrpcProbe(Attempt attempt, CheckSpec.Grpc spec) {

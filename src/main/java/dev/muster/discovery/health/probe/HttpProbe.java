@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class HttpProbe {
   private static final int TOO_MANY_REQUESTS = 429;
 
-  /** Of the body of an answer that was not expected: what it says may tell why. */
+  /** How much of an unexpected response's body is quoted in the output. */
   private static final int EXCERPT_BYTES_MAX = 256;
 
   private static final int HEADER_BYTES_MAX = 16 << 10;
@@ -159,7 +159,9 @@ final class HttpProbe {
     return (uri.getScheme() + "://" + uri.getRawAuthority()).replaceFirst(defaultPort, "");
   }
 
-  /** The verdict is clear; what the body begins with is worth telling if it comes in time. */
+  /**
+   * Reports an unexpected status, with the start of the body if that arrives before the timeout.
+   */
   private void quote(HttpClientResponse response, Health health, String told) {
     attempt.known(new ProbeResult.Found(health, told));
     ByteArrayOutputStream excerpt = new ByteArrayOutputStream();

@@ -5,7 +5,7 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import java.net.InetAddress;
 
-/** A connection that is made and closed; nothing is sent. */
+/** Opens a connection and closes it without sending anything. */
 final class TcpProbe {
   private TcpProbe() {}
 

@@ -1,21 +1,19 @@
 package dev.muster.discovery.health.probe;
 
 /**
- * Looks for a text in bytes that come in parts, keeping none of them (Knuth, Morris, Pratt: Fast
- * Pattern Matching in Strings). Of one thread.
+ * Searches a byte stream for a text without buffering, using the Knuth-Morris-Pratt algorithm. Not
+ * thread-safe.
  */
 final class TextSearch {
   private final byte[] text;
 
-  /** How long a beginning of the text ends at each of its bytes, that byte not being its own. */
+  /** For each position, the length of the longest proper prefix of the text that ends there. */
   private final int[] borders;
 
   private int matched;
   private long searched;
 
-  /**
-   * @param text not empty
-   */
+  /** Creates a search. The text must not be empty. */
   TextSearch(byte[] text) {
     this.text = text;
     this.borders = new int[text.length];
@@ -30,7 +28,10 @@ final class TextSearch {
     }
   }
 
-  /** Whether the text ends in this part, within the first so many bytes of all parts. */
+  /**
+   * Consumes a chunk, and returns whether a match ends in it within the stream's first {@code
+   * bytesMax}.
+   */
   boolean found(byte[] part, long bytesMax) {
     for (byte next : part) {
       if (searched >= bytesMax) {

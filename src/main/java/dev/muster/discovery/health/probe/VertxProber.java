@@ -20,9 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Probes by Vert.x' clients, on event loops of their own: probes that come back in thousands do not
- * hold up requests, and the meters of the server's Vert.x do not get a series for each path that
- * somebody registers.
+ * Runs probes on a separate Vert.x instance. That keeps thousands of probes from delaying requests,
+ * and keeps each registered path from becoming a series in the server's metrics.
  */
 public final class VertxProber implements Prober, AutoCloseable {
   private static final int EVENT_LOOPS = 2;
@@ -34,9 +33,7 @@ public final class VertxProber implements Prober, AutoCloseable {
   private final Vertx vertx;
   private final ThreadPoolExecutor lookups;
 
-  /**
-   * @param policy judges every address right before it is connected to
-   */
+  /** Creates a prober that checks each address against the policy just before it connects. */
   public VertxProber(AddressPolicy policy) {
     this(policy, NameResolver.SYSTEM);
   }
@@ -73,7 +70,7 @@ public final class VertxProber implements Prober, AutoCloseable {
   public CompletableFuture<ProbeResult> probe(Target target, CheckSpec spec) {
     Attempt attempt = new Attempt(vertx, target, spec);
     if (NUMERIC.matcher(target.address()).matches()) {
-      lookUp(attempt, NameResolver.SYSTEM); // reads the numbers, asks nobody
+      lookUp(attempt, NameResolver.SYSTEM); // A numeric address is parsed without a DNS query.
       return attempt.result();
     }
     try {
@@ -89,7 +86,7 @@ public final class VertxProber implements Prober, AutoCloseable {
       return;
     }
     String name = attempt.target().address();
-    // Names are not the instance's business: that they are slow says nothing of it.
+    // A slow DNS server is not a failure of the instance.
     attempt.known(new ProbeResult.NotAsked("the DNS lookup of " + name + " timed out"));
     try {
       List<InetAddress> resolved = by.resolve(name);
@@ -111,9 +108,9 @@ public final class VertxProber implements Prober, AutoCloseable {
   }
 
   /**
-   * The JDK tells EAI_AGAIN of getaddrinfo(3) from EAI_NONAME by its text alone, which is the C
-   * library's (glibc, musl). What it has cached of a failure has no text but the name, and may be
-   * either.
+   * Returns whether a lookup may have failed because of the DNS server. The JDK distinguishes
+   * EAI_AGAIN from EAI_NONAME only by the C library's message (glibc, musl). A cached failure has
+   * only the name as its message, and could be either.
    */
   private static boolean isNameServersFault(String name, UnknownHostException unknown) {
     String message = unknown.getMessage();

@@ -1,6 +1,4 @@
-/**
- * Probes of instances over the network: HTTP, TCP and gRPC's health protocol, by Vert.x' clients.
- */
+/** HTTP, TCP and gRPC health probes, built on the Vert.x clients. */
 @NullMarked
 package dev.muster.discovery.health.probe;
 

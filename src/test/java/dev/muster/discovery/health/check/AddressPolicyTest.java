@@ -64,7 +64,7 @@ class AddressPolicyTest {
                 literal.contains(":") && address(literal).getAddress().length == 4
                     ? "0.0.0.0/0"
                     : literal));
-    assertFalse(byName.allows(address(literal)), "allowed by its own name");
+    assertFalse(byName.allows(address(literal)), "denied even if listed explicitly");
   }
 
   @ParameterizedTest

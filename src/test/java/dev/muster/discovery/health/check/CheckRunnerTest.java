@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Runners of several nodes over one log, with a clock and instances of the test's. */
+/** Runs several nodes' runners against one store, with a simulated clock and fake probes. */
 class CheckRunnerTest {
   private static final long INTERVAL = 10_000;
 
@@ -43,13 +43,13 @@ class CheckRunnerTest {
   private final List<NodeUnderTest> nodes = new ArrayList<>();
   private long nowMillis = 1_000_000;
 
-  /** What a probe of an address finds; passing if nothing is said. */
+  /** The probe result by address. The default is passing. */
   private final Map<String, ProbeResult> found = new HashMap<>();
 
-  /** Probes are answered only when the test says so. */
+  /** Whether probes stay in flight until the test completes them. */
   private boolean slow;
 
-  /** One node: its view of the cluster, what it has probed, its runner. */
+  /** A node with its own view of the cluster, its runner and a record of its probes. */
   private final class NodeUnderTest extends ForwardingStore
       implements Prober, SecondOpinions, CheckListener {
     final String name;
@@ -57,12 +57,12 @@ class CheckRunnerTest {
     final List<CompletableFuture<ProbeResult>> open = new ArrayList<>();
     final List<String> asked = new ArrayList<>();
     final CheckRunner runner;
-    ProbeResult opinion = new ProbeResult.NotAsked("nobody");
+    ProbeResult opinion = new ProbeResult.NotAsked("no peer");
     Set<String> sees;
     int disputed;
     boolean unavailable;
 
-    /** What is written takes until these are run. */
+    /** If set, writes are queued here until the test runs them. */
     @Nullable Queue<Runnable> late;
 
     NodeUnderTest(String name) {
@@ -197,7 +197,7 @@ class CheckRunnerTest {
     long revision = revision();
     pass(10 * INTERVAL);
     assertEquals(11, node.probed.size());
-    assertEquals(revision, revision(), "what is the same is not written again");
+    assertEquals(revision, revision(), "unchanged health is not rewritten");
   }
 
   @Test
@@ -226,13 +226,13 @@ class CheckRunnerTest {
       assertEquals(Health.PASSING, health("a", "port"), "round " + i);
       found.put("10.0.0.1", ProbeResult.critical("refused"));
       pass(4 * INTERVAL);
-      assertEquals(Health.CRITICAL, health("a", "port"), "that it fails is told at once");
+      assertEquals(Health.CRITICAL, health("a", "port"), "a failure is not delayed");
       found.clear();
       pass(2 * INTERVAL);
     }
     assertEquals(Health.CRITICAL, health("a", "port"));
     pass(12 * INTERVAL);
-    assertEquals(Health.PASSING, health("a", "port"), "well for long enough");
+    assertEquals(Health.PASSING, health("a", "port"), "the hold time has passed");
   }
 
   @Test
@@ -272,7 +272,7 @@ class CheckRunnerTest {
     NodeUnderTest node = new NodeUnderTest("n1");
     pass(INTERVAL);
     assertEquals(List.of("10.0.0.1:80"), node.probed);
-    // A snapshot takes the place of the changes that this node has not seen.
+    // A snapshot replaces the changes that this node has not seen.
     log.holdBack();
     deregister("a");
     register("c", "10.0.0.3", tcp("port"));
@@ -320,7 +320,7 @@ class CheckRunnerTest {
     assertEquals(CheckLimits.PROBES_UNDER_WAY_MAX + 10, node.probed.size());
   }
 
-  // ---- several nodes
+  // Several nodes
 
   private void threeNodes() {
     members.clear();
@@ -354,7 +354,7 @@ class CheckRunnerTest {
     pass(200);
     assertEquals(60, nodes.stream().mapToInt(node -> node.runner.owned()).sum());
     pass(2 * INTERVAL);
-    assertEquals(revision, revision(), "who takes a check over knows its verdict");
+    assertEquals(revision, revision(), "the new owner starts from the stored health");
     up.add("n2");
     nodes.add(gone);
     pass(200);
@@ -367,7 +367,7 @@ class CheckRunnerTest {
     register("a", "10.0.0.1", tcp("port"));
     pass(INTERVAL);
     NodeUnderTest owner = owner("a", "port");
-    nodes.retainAll(List.of(owner)); // the others look away
+    nodes.retainAll(List.of(owner)); // Only the owner runs from now on.
     found.put("10.0.0.1", ProbeResult.critical("no route"));
     pass(2 * INTERVAL);
     owner.sees = new TreeSet<>(Set.of(owner.name));
@@ -397,7 +397,7 @@ class CheckRunnerTest {
     int probed = node.probed.size();
     pass(CheckVerdicts.RETRY_MILLIS + 200);
     assertEquals(Health.CRITICAL, health("a", "port"));
-    assertEquals(probed, node.probed.size(), "it took no other probe");
+    assertEquals(probed, node.probed.size(), "no further probe was needed");
   }
 
   @Test
@@ -412,14 +412,14 @@ class CheckRunnerTest {
     pass(4 * INTERVAL);
     found.clear();
     pass(4 * INTERVAL);
-    assertEquals(Health.PASSING, health("a", "port"), "it is on its way");
+    assertEquals(Health.PASSING, health("a", "port"), "the write is still in flight");
     node.late = null;
     int probed = node.probed.size();
     late.remove().run();
     assertEquals(Health.CRITICAL, health("a", "port"));
     pass(100);
     assertEquals(Health.PASSING, health("a", "port"));
-    assertEquals(probed, node.probed.size(), "it took no other probe");
+    assertEquals(probed, node.probed.size(), "no further probe was needed");
   }
 
   @Test
@@ -432,7 +432,7 @@ class CheckRunnerTest {
     assertEquals(Health.CRITICAL, health("a", "port"));
     long revision = log.local().revision();
     pass(4 * INTERVAL);
-    assertEquals(revision, log.local().revision(), "once");
+    assertEquals(revision, log.local().revision(), "the output is written once");
     assertEquals(List.of(), node.asked);
   }
 
@@ -448,7 +448,7 @@ class CheckRunnerTest {
     assertEquals(Health.CRITICAL, health("a", "port"));
   }
 
-  // ---- second opinions
+  // Confirmation by another node
 
   @Test
   void anotherNodeIsAskedBeforeAnInstanceIsCalledDead() {
@@ -459,7 +459,7 @@ class CheckRunnerTest {
     assertEquals(Health.PASSING, health("a", "port"));
     NodeUnderTest owner = owner("a", "port");
     String second = Placement.second(up, Placement.hash(key("a"), "port"));
-    assertEquals(List.of(), owner.asked, "the initial verdict needs no opinion");
+    assertEquals(List.of(), owner.asked, "the initial health needs no confirmation");
 
     found.put("10.0.0.1", ProbeResult.critical("no route"));
     owner.opinion = ProbeResult.passing("fine here");
@@ -478,6 +478,6 @@ class CheckRunnerTest {
     found.put("10.0.0.1", ProbeResult.critical("no route"));
     owner.opinion = new ProbeResult.NotAsked("busy");
     pass(3 * INTERVAL);
-    assertEquals(Health.CRITICAL, health("a", "port"), "who cannot ask does not disagree");
+    assertEquals(Health.CRITICAL, health("a", "port"), "a skipped probe does not dispute");
   }
 }

@@ -30,7 +30,7 @@ class PlacementTest {
       double share =
           (double)
               checks().stream().filter(check -> node.equals(Placement.first(NODES, check))).count();
-      // Five times the deviation that chance has.
+      // Allows five standard deviations.
       assertEquals(CHECKS / 3.0, share, 5 * Math.sqrt(CHECKS * 2 / 9.0), node);
     }
   }
@@ -70,7 +70,7 @@ class PlacementTest {
     assertNotEquals(
         Placement.hash(new InstanceKey("a", "bc", "d"), "e"),
         Placement.hash(new InstanceKey("ab", "c", "d"), "e"));
-    // All nodes must agree, whatever version they are of: this number is for ever.
+    // Nodes of all releases must agree, so this value must never change.
     assertEquals(
         3622423649542362867L, Placement.hash(new InstanceKey("shop", "orders", "i1"), "web"));
     assertTrue(NODES.contains(Placement.first(NODES, 0)));

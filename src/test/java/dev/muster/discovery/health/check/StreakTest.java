@@ -11,7 +11,9 @@ class StreakTest {
   private static final Map<Character, Health> LETTERS =
       Map.of('p', Health.PASSING, 'w', Health.WARNING, 'c', Health.CRITICAL);
 
-  /** Found, from left to right; below each, the verdict after it. */
+  /**
+   * Each row has the thresholds, the initial health, the probe results and the health after each.
+   */
   @ParameterizedTest
   @CsvSource({
     "1, 3, c, p, p",

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** A certificate that signs itself, made by the JDK's keytool. */
+/** A self-signed certificate, generated with the JDK's keytool. */
 public final class Certificates {
   public static final char[] PASSWORD = "password".toCharArray();
 
@@ -22,10 +22,10 @@ public final class Certificates {
   }
 
   /**
-   * Makes one.
+   * Generates a certificate.
    *
-   * @param names as keytool takes them: {@code dns:web.example.org,ip:127.0.0.1}; the first is its
-   *     subject's too
+   * @param names in keytool's syntax, such as {@code dns:web.example.org,ip:127.0.0.1}; the first
+   *     is also the subject
    */
   public static Certificates of(Path directory, String names) throws Exception {
     Path file = directory.resolve(names.replaceAll("[^a-z0-9]", "_") + ".p12");

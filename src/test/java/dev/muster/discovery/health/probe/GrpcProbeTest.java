@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Probes of grpc-java's own server and health service. */
+/** Probes a real grpc-java server and its health service. */
 class GrpcProbeTest {
   private static final VertxProber PROBER =
       new VertxProber(AddressPolicy.of(List.of("127.0.0.0/8")));

@@ -80,7 +80,7 @@ class ProbeLookupTest {
       strings = {
         "db.example.org: Temporary failure in name resolution",
         "db.example.org: Try again",
-        "db.example.org" // what the JDK remembers of a failure, whichever it was
+        "db.example.org" // a failure from the JDK's cache
       })
   void aNameServerThatDoesNotAnswerSaysNothingOfTheInstance(String failure) throws Exception {
     assertInstanceOf(ProbeResult.NotAsked.class, lookedUpInVain(failure));
@@ -112,17 +112,17 @@ class ProbeLookupTest {
     try {
       int millis = SHORT_MILLIS;
       long tooLong = lookedUpForTooLong(hanging, millis);
-      while (tooLong < 8 && millis < 10_000) { // they had no time to begin
+      while (tooLong < 8 && millis < 10_000) { // The lookups had no time to start.
         millis *= 4;
         tooLong = lookedUpForTooLong(hanging, millis);
       }
-      assertEquals(8, tooLong, "the others did not even begin");
+      assertEquals(8, tooLong, "only eight lookups run concurrently");
     } finally {
       never.countDown();
     }
   }
 
-  /** How many of twenty have begun and timed out. */
+  /** Starts twenty probes, and returns how many began their lookup and timed out. */
   private static long lookedUpForTooLong(NameResolver hanging, int timeoutMillis) throws Exception {
     try (VertxProber prober = new VertxProber(AddressPolicy.of(List.of("127.0.0.1/32")), hanging)) {
       CheckSpec spec = new CheckSpec.Tcp(terms(timeoutMillis));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Probes of servers that do as they should, and of servers that do not. */
+/** Probes correct and misbehaving servers. */
 class ProbeTest {
   private static final int SHORT_MILLIS = 300;
   private static final VertxProber PROBER =
@@ -95,9 +95,10 @@ class ProbeTest {
   }
 
   /**
-   * Finds it when the time is over; with more time, where this machine was too slow to come as far.
+   * Asserts a critical result at the timeout. Retries with a longer timeout if the machine was too
+   * slow to reach the expected stage.
    *
-   * @param output with the time in it
+   * @param output a format that may contain the timeout
    */
   private static void assertFoundLate(
       String output, TestServer server, LongFunction<CheckSpec> withTimeout) throws Exception {
@@ -114,7 +115,7 @@ class ProbeTest {
         assertInstanceOf(ProbeResult.Found.class, result));
   }
 
-  /** Where nobody listens, and nobody else can. */
+  /** Reserves a port without listening on it. */
   private static final Socket SILENT = new Socket();
 
   private static int refusedPort() throws IOException {
@@ -124,7 +125,7 @@ class ProbeTest {
     return SILENT.getLocalPort();
   }
 
-  // ---- HTTP
+  // HTTP
 
   @Test
   void aHealthyServerPasses() throws Exception {
@@ -269,8 +270,8 @@ class ProbeTest {
             })) {
       assertFound(
           Health.CRITICAL, "first 64 KiB", probe(server, get(StatusRanges.SUCCESS, "never")));
-      assertTrue(closed.await(20, TimeUnit.SECONDS), "the connection is left behind");
-      // What nobody asked for is not read at all.
+      assertTrue(closed.await(20, TimeUnit.SECONDS), "the connection was not closed");
+      // Without an expected text, the body is not read.
       assertFound(Health.PASSING, "200", probe(server, get()));
     }
   }
@@ -316,8 +317,8 @@ class ProbeTest {
       assertFoundLate(
           "no response within %d ms",
           server, millis -> new CheckSpec.Grpc(terms(millis), "", null));
-      int all = server.connections() + 1; // with the one that counts them
-      Await.until("no connection is left behind", () -> closed.get() == all);
+      int all = server.connections() + 1; // Includes the connection that counts.
+      Await.until("all connections are closed", () -> closed.get() == all);
     }
   }
 
@@ -371,7 +372,7 @@ class ProbeTest {
     }
   }
 
-  // ---- TLS
+  // TLS
 
   @Test
   void certificatesAreVerified(@TempDir Path directory) throws Exception {
@@ -411,7 +412,7 @@ class ProbeTest {
     return probe(server, get(terms(20_000), StatusRanges.SUCCESS, null, tls, Map.of()));
   }
 
-  // ---- TCP
+  // TCP
 
   @Test
   void aConnectionIsEnoughForTcp() throws Exception {
@@ -424,7 +425,7 @@ class ProbeTest {
               closed.countDown();
             })) {
       assertEquals(ProbeResult.passing("connected"), probe(server, spec));
-      assertTrue(closed.await(20, TimeUnit.SECONDS), "the connection is left behind");
+      assertTrue(closed.await(20, TimeUnit.SECONDS), "the connection was not closed");
     }
     assertFound(Health.CRITICAL, "refused", probe("127.0.0.1", refusedPort(), spec));
   }

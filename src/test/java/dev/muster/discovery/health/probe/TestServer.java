@@ -13,9 +13,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** A server on loopback that does to each connection what the test says. */
+/** A loopback server that handles each connection as the test specifies. */
 final class TestServer implements AutoCloseable {
-  /** What happens to a connection; it is closed behind. */
+  /** Handles a connection, which is closed afterwards. */
   interface Behavior {
     void serve(Socket socket) throws Exception;
   }
@@ -48,7 +48,7 @@ final class TestServer implements AutoCloseable {
         behavior);
   }
 
-  /** Reads the head of a request, then answers. */
+  /** Reads the request's headers, then writes a response. */
   static Behavior answering(String answer) {
     return socket -> {
       readHead(socket);
@@ -87,7 +87,7 @@ final class TestServer implements AutoCloseable {
                   try (client) {
                     behavior.serve(client);
                   } catch (Exception clientGone) {
-                    // What the prober makes of it is what is tested.
+                    // Tests assert on the prober's result instead.
                   }
                 });
         server.setDaemon(true);
@@ -103,8 +103,8 @@ final class TestServer implements AutoCloseable {
   }
 
   /**
-   * How many connections were made until now. A client is connected before the server hears of it;
-   * connections are accepted in their order, so that one of our own tells when all before it were.
+   * Returns the number of connections so far. A client can be connected before the server accepts
+   * it, so this opens one more connection and waits for that one: they are accepted in order.
    */
   int connections() throws IOException, InterruptedException {
     try (Socket last = new Socket(socket.getInetAddress(), port())) {

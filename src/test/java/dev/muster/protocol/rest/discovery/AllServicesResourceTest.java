@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Other tests have services too: each of these looks for names of its own. */
+/** Other tests register services too, so each test searches for its own names. */
 @QuarkusTest
 class AllServicesResourceTest extends WaitingRequests {
   private static final String ALL = Http.API + "/services";
@@ -147,7 +147,7 @@ class AllServicesResourceTest extends WaitingRequests {
         .then()
         .statusCode(200);
     try {
-      // The second is out twice, and counts once.
+      // Instance 2 is both drained and in maintenance, and counts once.
       for (String id : List.of("1", "2")) {
         String drain = instance(namespace, "out-on-purpose", id) + "/drain";
         given().put(drain).then().statusCode(200);
@@ -220,7 +220,8 @@ class AllServicesResourceTest extends WaitingRequests {
       services.forEach(service -> read.add("" + service.get("namespace") + service.get("name")));
       String next = page.getString("next");
       cursor = next == null ? null : "&cursor=" + next;
-      register(namespaces.get(0), "0" + prefix + read.size(), "1"); // before all of them
+      register(
+          namespaces.get(0), "0" + prefix + read.size(), "1"); // Sorts before all listed services.
     } while (cursor != null);
     assertEquals(expected, read);
   }

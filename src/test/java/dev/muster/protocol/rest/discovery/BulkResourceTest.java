@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
-/** Many instances at once, and how many a namespace may have. */
+/** Bulk requests and the instance quota of a namespace. */
 @QuarkusTest
 class BulkResourceTest {
   @Inject MemoryHeartbeats heartbeats;
@@ -57,7 +57,7 @@ class BulkResourceTest {
         .collect(Collectors.joining(",", "{\"" + action + "\":[", "]}"));
   }
 
-  /** As programs in production say it, hundreds are far more than other bodies may have. */
+  /** Hundreds of realistic registrations exceed the body limit of other requests. */
   @Test
   void hundredsThatHaveMuchToTellAreRegistered() {
     String metadata = ",\"metadata\":{\"about\":\"" + "a".repeat(1_000) + "\"}}}";
@@ -114,7 +114,7 @@ class BulkResourceTest {
         .body("results[7].action", equalTo("renew"));
   }
 
-  /** With the words of the request for it alone; what stands beside it is done. */
+  /** A malformed entry gets the same error as a single request, and the other entries succeed. */
   @Test
   void oneThatIsMalformedFailsForItself() {
     bulk("{\"register\":[" + register("cart", "good") + "]}").body("failed", equalTo(0));

@@ -21,14 +21,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Active checks from end to end: a real server, registered over HTTP, that gets well and ill. */
+/** Runs active checks end to end, against a real HTTP server whose status changes. */
 @QuarkusTest
 @TestProfile(ChecksTest.LoopbackAllowed.class)
 class ChecksTest {
   private static final String NAMESPACE = "/api/v1/namespaces/checked";
   private static final String INSTANCE = NAMESPACE + "/services/cart/instances/cart-1";
 
-  /** Where a node may check what runs beside it. */
+  /** Allows checks of loopback addresses. */
   public static class LoopbackAllowed implements QuarkusTestProfile {
     @Override
     public Map<String, String> getConfigOverrides() {
@@ -107,7 +107,7 @@ class ChecksTest {
     awaitHealth("warning");
     status = 500;
     awaitHealth("critical");
-    for (int i = 0; i < 10 && !why().contains("500"); i++) { // it was late, on a busy machine
+    for (int i = 0; i < 10 && !why().contains("500"); i++) { // A probe timed out on a busy machine.
       status = 200;
       awaitHealth("passing");
       status = 500;

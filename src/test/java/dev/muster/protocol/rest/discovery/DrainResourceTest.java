@@ -123,7 +123,7 @@ class DrainResourceTest extends WaitingRequests {
         .body("instances.id", contains("a", "b"))
         .body("instances.draining", contains(true, null));
     given().put(instances + "/a/lease").then().statusCode(200);
-    register("a"); // the same process again
+    register("a"); // An identical registration keeps the drain.
     assertEquals(revision, drain("a", 0).extract().jsonPath().getLong("revision"), "idempotent");
     given()
         .get(instances + "/a/drain")
@@ -175,7 +175,7 @@ class DrainResourceTest extends WaitingRequests {
     assertEquals(without, etag(two));
     assertFalse(one.get().body().contains("\"a\""), one.get().body());
     var oneAgain = poll("one", without);
-    awaitParked(2); // with who waits for the drain
+    awaitParked(2); // The poll and the waiting drain request.
     drain("a", 1)
         .body("drained", equalTo(false))
         .body("unconfirmed.client", contains("two"))
@@ -235,7 +235,7 @@ class DrainResourceTest extends WaitingRequests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"undrained", "registered anew", "deregistered"})
+  @ValueSource(strings = {"undrained", "registered again", "deregistered"})
   void aDrainThatWasEndedMeanwhileProvesNothing(String how) throws Exception {
     register("a");
     register("b");
@@ -249,7 +249,7 @@ class DrainResourceTest extends WaitingRequests {
     } else {
       given().delete(instances + "/a").then().statusCode(200);
     }
-    if (how.equals("registered anew")) {
+    if (how.equals("registered again")) {
       register("a");
     }
     var again = poll("one", list());

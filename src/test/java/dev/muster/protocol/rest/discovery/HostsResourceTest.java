@@ -66,7 +66,7 @@ class HostsResourceTest {
     given().get("/api/v1/hosts").then().body("hosts.address", hasItem("10.7.0.1"));
 
     register("cart", "later", "10.7.0.1");
-    register("cart", "there", "10.7.0.1"); // it moves to the host
+    register("cart", "there", "10.7.0.1"); // The instance moves to the host.
     passing("cart").body("instances.id", empty());
     register("cart", "there", "10.7.0.11");
     passing("cart").body("instances.id", contains("there"));

@@ -58,7 +58,7 @@ public class InstancesResourceTest {
   private String services;
   private String instances;
 
-  /** A namespace for each test, so that none sees another's. */
+  /** Isolates each test in its own namespace. */
   @BeforeEach
   void createNamespace(TestInfo test) {
     namespace =
@@ -245,7 +245,7 @@ public class InstancesResourceTest {
     second.then().body("next", nullValue());
   }
 
-  // ---- waiting
+  // Long polls and streams
 
   @Test
   void aConsumerWaitsForAServiceThatDoesNotExistYet() throws Exception {
@@ -314,7 +314,9 @@ public class InstancesResourceTest {
     return new BufferedReader(new InputStreamReader(stream.body(), StandardCharsets.UTF_8));
   }
 
-  /** The next event's name, and the word if its data has it. */
+  /**
+   * Returns the next event's name, and the word if its data contains it, otherwise the whole line.
+   */
   private static List<String> next(BufferedReader lines, String word) throws Exception {
     String name = "";
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -327,7 +329,7 @@ public class InstancesResourceTest {
     return List.of(name, "the stream has ended");
   }
 
-  // ---- what bad input gets
+  // Invalid requests
 
   @ParameterizedTest
   @CsvSource(
@@ -455,8 +457,6 @@ public class InstancesResourceTest {
         .body("actual", equalTo(Integer.parseInt(second.replace("\"", ""))));
     given().header("If-Match", second).delete(instances + "/i").then().statusCode(200);
   }
-
-  // ---- helpers
 
   private Response put(String id, String body) {
     return json(body).put(instances + id);

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Heartbeats that tell something, and services that are protected. */
+/** Heartbeats that report health, and protected services. */
 @QuarkusTest
 class LeaseResourceTest {
   @Inject LocalStore store;

@@ -17,7 +17,7 @@ import java.net.Socket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Leases that last as long as a stream is open, on real sockets. */
+/** Leases that an open stream renews, tested over real sockets. */
 @QuarkusTest
 class LeaseStreamsTest extends WaitingRequests {
   private static final String SESSIONS = "/api/v1/sessions";
@@ -75,12 +75,12 @@ class LeaseStreamsTest extends WaitingRequests {
       Http.readUntil(socket, "event: kept\ndata: {");
       for (int i = 0; i < 3; i++) {
         long before = heardOf(session);
-        Http.await("heard of again", () -> heardOf(session) > before);
+        Http.await("another heartbeat", () -> heardOf(session) > before);
       }
       Http.readUntil(socket, ":\n\n");
     }
     awaitParked(0);
-    assertTrue(lives(session), "its ttl has begun, and nothing more");
+    assertTrue(lives(session), "the session stays until its TTL passes");
   }
 
   @Test
@@ -155,7 +155,7 @@ class LeaseStreamsTest extends WaitingRequests {
     long session = SessionId.parse(registered.path("session")).getAsLong();
     try (Socket socket = get(instance + "/lease", "")) {
       Http.readUntil(socket, "event: kept");
-      Http.await("heard of", () -> heartbeats.heard().contains(session));
+      Http.await("a heartbeat", () -> heartbeats.heard().contains(session));
     }
     awaitParked(0);
     given().get(instance).then().statusCode(200);

@@ -159,7 +159,7 @@ class PrometheusResourceTest extends WaitingRequests {
     assertTrue(later.get(30, TimeUnit.SECONDS).body().contains("10.0.0.2:80"));
   }
 
-  /** What https://prometheus.io/docs/prometheus/latest/http_sd/ asks for, of whatever there is. */
+  /** Checks unusual instances against https://prometheus.io/docs/prometheus/latest/http_sd/. */
   @Test
   void isWhatPrometheusReads() throws IOException {
     put(

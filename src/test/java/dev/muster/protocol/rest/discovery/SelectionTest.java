@@ -36,7 +36,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which instances a consumer gets, and in which order. */
+/** Filtering, ordering and weighting of instance lists. */
 @QuarkusTest
 class SelectionTest extends WaitingRequests {
   @Inject Verdicts verdicts;
@@ -58,7 +58,9 @@ class SelectionTest extends WaitingRequests {
     instances = service + "/instances";
   }
 
-  /** Two in zone a, one in b of the same region, one in another region. */
+  /**
+   * Registers two instances in zone a, one in zone b of the same region, and one in another region.
+   */
   private void registerFour() {
     put("a-1", "\"zone\":\"a\",\"region\":\"eu\",\"version\":\"1\",\"tags\":[\"old\"]");
     put("a-2", "\"zone\":\"a\",\"region\":\"eu\",\"version\":\"2\",\"tags\":[\"new\",\"canary\"]");
@@ -89,7 +91,7 @@ class SelectionTest extends WaitingRequests {
         verdicts
             .report(
                 new Verdicts.Finding(
-                    key, created, InstanceStatus.CHECK + "web", health, "as the test wants"))
+                    key, created, InstanceStatus.CHECK + "web", health, "test output"))
             .join());
   }
 
@@ -166,7 +168,7 @@ class SelectionTest extends WaitingRequests {
         .then()
         .statusCode(200)
         .body("components.'check:web'.health", equalTo("critical"))
-        .body("components.'check:web'.output", equalTo("as the test wants"))
+        .body("components.'check:web'.output", equalTo("test output"))
         .body("history", hasSize(1))
         .body("history[0].health", equalTo("critical"));
     given()
@@ -287,7 +289,7 @@ class SelectionTest extends WaitingRequests {
     given().delete(instances + "/sick").then().statusCode(200);
     Response unchanged;
     try {
-      watchers.drain(true); // as if its time were up
+      watchers.drain(true); // Ends the wait as a timeout would.
       unchanged = waits.get(20, TimeUnit.SECONDS);
     } finally {
       watchers.drain(false);

@@ -1,0 +1,5 @@
+/** The settings of services, and the selection of instances for consumers. */
+@NullMarked
+package dev.muster.discovery.catalog;
+
+import org.jspecify.annotations.NullMarked;
