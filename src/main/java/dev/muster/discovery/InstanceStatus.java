@@ -105,7 +105,7 @@ public record InstanceStatus(
     }
     return new InstanceStatus(
         status == null ? Collections.emptySortedMap() : StatusJson.readComponents(status),
-        history == null ? List.of() : StatusJson.HISTORY.read(history),
+        history == null ? List.of() : StatusJson.readHistory(history),
         draining == null ? null : Long.valueOf(draining),
         maintenance,
         kept(kept));
@@ -128,7 +128,7 @@ public record InstanceStatus(
     if (verdict == Health.PASSING || status == null) {
       return null;
     }
-    for (var component : StatusJson.COMPONENTS.read(status).entrySet()) {
+    for (var component : StatusJson.readComponents(status).entrySet()) {
       String output = StatusWording.forDisplay(component.getKey(), component.getValue().output());
       if (component.getValue().health() == verdict && !output.isEmpty()) {
         return Texts.utf8Length(output) <= DiscoveryLimits.REASON_BYTES_MAX

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
+import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.muster.store.core.Bytes;
@@ -164,6 +165,18 @@ public final class StoredJson<T> {
     public @Nullable Object handleWeirdStringValue(
         DeserializationContext context, Class<?> type, String value, String message)
         throws IOException {
+      return missingValue(context, context.constructType(type));
+    }
+
+    @Override
+    public @Nullable Object handleMissingInstantiator(
+        DeserializationContext context,
+        Class<?> type,
+        ValueInstantiator instantiator,
+        JsonParser parser,
+        String message)
+        throws IOException {
+      parser.skipChildren();
       return missingValue(context, context.constructType(type));
     }
 

@@ -55,7 +55,7 @@ final class ZoneCensus {
   }
 
   /** Returns the counts of every zone that has instances. */
-  SortedMap<String, Count> all(State state) {
+  SortedMap<String, Count> countAllZones(State state) {
     count(state);
     SortedMap<String, Count> all = new TreeMap<>();
     for (Counted service : counted.values()) {

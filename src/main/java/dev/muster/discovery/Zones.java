@@ -36,7 +36,7 @@ public final class Zones {
    * instances, and later ones recount only the services that changed.
    */
   public synchronized List<Zone> list(State state) {
-    SortedMap<String, ZoneCensus.Count> counts = census.all(state);
+    SortedMap<String, ZoneCensus.Count> counts = census.countAllZones(state);
     Node protectedZones = state.tree().find(PROTECTED);
     if (protectedZones != null) {
       protectedZones

@@ -110,4 +110,13 @@ class InstanceStatusTest {
     assertTrue(bytes < Limits.NODE_ATTRIBUTES_BYTES_MAX, bytes + " bytes");
     assertNotNull(InstanceStatus.of(status.attributes()));
   }
+
+  @Test
+  void readsEntryThatIsNotAnObjectAsCritical() {
+    InstanceStatus status =
+        InstanceStatus.of(Map.of("status", "{\"a\":null,\"b\":7}", "history", "[\"x\"]"));
+    assertEquals(Health.CRITICAL, status.health("a"));
+    assertEquals(Health.CRITICAL, status.health("b"));
+    assertEquals(List.of(new HealthChange(0, Health.CRITICAL, "", "")), status.history());
+  }
 }

@@ -248,7 +248,8 @@ class ZoneGuardTest extends LeaseWorld {
     set(CART, "{\"protectionThreshold\":1}");
     register(PAY, 16, 16, "east");
     assertEquals(new ZoneCensus.Count(11, 11, 6, 0, 0), census.of("east", store.local()));
-    assertEquals(List.of("east", "west"), List.copyOf(census.all(store.local()).keySet()));
+    assertEquals(
+        List.of("east", "west"), List.copyOf(census.countAllZones(store.local()).keySet()));
     assertEquals(ZoneCensus.Count.NONE, census.of("north", store.local()));
   }
 }

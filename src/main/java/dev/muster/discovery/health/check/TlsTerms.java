@@ -62,18 +62,13 @@ public record TlsTerms(boolean verify, @Nullable String serverName, @Nullable St
         return found;
       }
     } catch (CertificateException malformed) {
-      throw noCertificates(malformed);
+      throw noCertificates();
     }
-    throw noCertificates(null);
+    throw noCertificates();
   }
 
-  private static InvalidInstanceException noCertificates(@Nullable Throwable cause) {
-    InvalidInstanceException invalid =
-        new InvalidInstanceException(
-            "tls.ca", "must contain PEM certificates (-----BEGIN CERTIFICATE-----)");
-    if (cause != null) {
-      invalid.initCause(cause);
-    }
-    return invalid;
+  private static InvalidInstanceException noCertificates() {
+    return new InvalidInstanceException(
+        "tls.ca", "must contain PEM certificates (-----BEGIN CERTIFICATE-----)");
   }
 }
