@@ -32,7 +32,8 @@ public record Admission(Guard guard, PSortedMap<String, String> attributes) {
       return new Admission(
           standing, InstanceStatus.none().withMaintenance(maintenance).attributes());
     }
-    InstanceStatus status = // Drops the results of earlier checks.
+    // The instance has no checks, so the results of earlier ones are dropped.
+    InstanceStatus status =
         new Registration(instance, new Presence.Persistent())
             .initialIn(InstanceStatus.of(node), state.timeMillis())
             .withMaintenance(maintenance);

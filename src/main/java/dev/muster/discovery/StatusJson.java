@@ -29,7 +29,8 @@ final class StatusJson {
     if (lease != null
         && lease.health() != Health.PASSING
         && !lease.output().startsWith(StatusWording.LEASE_EXPIRED)) {
-      components.put(InstanceStatus.HEARTBEAT, components.remove(InstanceStatus.LEASE));
+      components.remove(InstanceStatus.LEASE);
+      components.put(InstanceStatus.HEARTBEAT, lease);
     }
     return components;
   }

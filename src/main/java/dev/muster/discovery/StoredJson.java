@@ -51,9 +51,11 @@ public final class StoredJson<T> {
     writer = MAPPER.writerFor(type);
   }
 
+  /** Decodes a value. Empty data and JSON null count as an object without fields. */
   public T read(Bytes json) {
     try {
-      return reader.readValue(json.array());
+      T value = json.length() == 0 ? null : reader.readValue(json.array());
+      return value != null ? value : reader.readValue("{}");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -87,13 +89,14 @@ public final class StoredJson<T> {
   public static @Nullable String findField(Bytes json, String name, String stopAt) {
     try (JsonParser parser = MAPPER.createParser(json.array())) {
       parser.nextToken();
-      String field;
-      while ((field = parser.nextFieldName()) != null && !field.equals(stopAt)) {
+      String field = parser.nextFieldName();
+      while (field != null && !field.equals(stopAt)) {
         parser.nextToken();
         if (field.equals(name)) {
           return parser.getText();
         }
         parser.skipChildren();
+        field = parser.nextFieldName();
       }
       return null;
     } catch (IOException e) {

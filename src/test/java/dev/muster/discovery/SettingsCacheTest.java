@@ -81,4 +81,11 @@ class SettingsCacheTest {
     assertSame(ServiceSettings.DEFAULT, ServiceSettings.of(service()));
     assertSame(ServiceSettings.DEFAULT, ServiceSettings.of(null));
   }
+
+  @Test
+  void readsEmptyDataAsDefaults() {
+    assertEquals(ServiceSettings.DEFAULT.encode(), ServiceSettings.decode(Bytes.EMPTY).encode());
+    assertEquals(
+        ServiceSettings.DEFAULT.encode(), ServiceSettings.decode(Bytes.utf8("null")).encode());
+  }
 }
