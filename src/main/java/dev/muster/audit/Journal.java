@@ -40,7 +40,7 @@ public final class Journal implements AutoCloseable {
   private final AtomicInteger waiting = new AtomicInteger();
   private final AtomicInteger lost = new AtomicInteger();
   private final AtomicBoolean awake = new AtomicBoolean();
-  private final ScheduledExecutorService thread = thread("muster-audit");
+  private final ScheduledExecutorService writerThread = thread("muster-audit");
 
   /** Runs fsync, so that it does not delay the writer thread. */
   private final ScheduledExecutorService disk = thread("muster-audit-disk");
@@ -110,7 +110,7 @@ public final class Journal implements AutoCloseable {
     queue.add(one);
     if (awake.compareAndSet(false, true)) {
       try {
-        thread.execute(this::writeWaiting);
+        writerThread.execute(this::writeWaiting);
       } catch (RejectedExecutionException closed) {
         lose(take());
       }
@@ -126,7 +126,7 @@ public final class Journal implements AutoCloseable {
     return CompletableFuture.completedFuture(
             attempts) // Starting from a completed future turns a rejection by a closed executor
         // into a failed future.
-        .thenAcceptAsync(all -> insist(() -> log(writer.write(all))), thread)
+        .thenAcceptAsync(all -> insist(() -> log(writer.write(all))), writerThread)
         .thenRunAsync(() -> insist(writer::force), disk);
   }
 
@@ -266,13 +266,13 @@ public final class Journal implements AutoCloseable {
   public void close() {
     disk.shutdown();
     try {
-      thread.submit(this::finish).get(CLOSE_SECONDS, TimeUnit.SECONDS);
+      writerThread.submit(this::finish).get(CLOSE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException failed) {
       LOG.warn("Timed out closing the audit log", failed);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
-    thread.shutdownNow();
+    writerThread.shutdownNow();
     lose(take()); // Completes the futures of entries that were queued too late.
   }
 

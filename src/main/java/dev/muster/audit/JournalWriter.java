@@ -30,7 +30,7 @@ final class JournalWriter {
   private String lastHash;
 
   /** The number of the checkpointed record, or 0 if it is not known yet. */
-  private volatile long remembered;
+  private volatile long checkpointedNumber;
 
   /** The newest record that is fsynced. */
   private volatile Head forced;
@@ -73,7 +73,7 @@ final class JournalWriter {
   }
 
   void remembered(long number) {
-    remembered = number;
+    checkpointedNumber = number;
   }
 
   /** Writes all entries or none. Returns their lines, including any record of deleted files. */
@@ -164,7 +164,7 @@ final class JournalWriter {
    */
   private int beforeRemembered(List<JournalFile> files) {
     int before = 0;
-    while (before + 1 < files.size() && files.get(before + 1).first() <= remembered) {
+    while (before + 1 < files.size() && files.get(before + 1).first() <= checkpointedNumber) {
       before++;
     }
     return before;

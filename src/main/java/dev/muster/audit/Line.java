@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * Encodes an audit record as one line of JSON. The field {@code previous} holds the SHA-256 hash of
  * the preceding line.
  *
- * <pre> {"node":"n1","number":7,"at":"2026-12-19T08:00:00.000Z","who":"ci", ...
- * ,"previous":"5f2c..."} </pre>
+ * <pre>
+ * {"node":"n1","number":7,"at":"2026-12-19T08:00:00.000Z","who":"ci", ... ,"previous":"5f2c..."}
+ * </pre>
  */
 final class Line {
-
   /**
    * The action recorded when retention deletes files. Its fact {@code before} is the first retained
    * record.

@@ -54,7 +54,7 @@ public final class Outbox implements LeaderTask {
   private long retryMillis = RETRY_MILLIS;
 
   /** The newest event written in this term. It is not written again if only its deletion failed. */
-  private String written = "";
+  private String lastWritten = "";
 
   /**
    * Creates the task. The function must write all entries or none, and complete once they are
@@ -94,7 +94,7 @@ public final class Outbox implements LeaderTask {
     leaderTerm = newTenure;
     nextMillis = 0;
     retryMillis = RETRY_MILLIS;
-    written = "";
+    lastWritten = "";
   }
 
   @Override
@@ -129,7 +129,7 @@ public final class Outbox implements LeaderTask {
     List<Attempt> attempts = new ArrayList<>();
     for (String name : names) {
       Node act = acts.child(name);
-      if (act != null && name.compareTo(written) > 0) {
+      if (act != null && name.compareTo(lastWritten) > 0) {
         attempts.add(attempt(act));
       }
     }
@@ -174,7 +174,7 @@ public final class Outbox implements LeaderTask {
 
   private synchronized void written(LeaderTerm under, String newest) {
     if (under.equals(leaderTerm)) {
-      written = newest;
+      lastWritten = newest;
     }
   }
 

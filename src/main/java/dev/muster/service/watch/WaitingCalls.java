@@ -23,7 +23,7 @@ public class WaitingCalls {
   /** A waiting HTTP request without its connection. Heap histograms show 7 to 9 KiB. */
   public static final long CALL_BYTES = 10 << 10;
 
-  /** The memory of each unit of weight after the first. */
+  /** The memory of each unit of weight after the first, which covers four more watches. */
   private static final long WEIGHT_BYTES = 2 << 10;
 
   private final AtomicInteger total = new AtomicInteger();
