@@ -20,7 +20,7 @@ final class SnappyStream extends InputStream {
     in.skipNBytes(HEADER_BYTES);
   }
 
-  /** The format has no end marker, so reading past the last block is an {@link EOFException}. */
+  /** Returns a block with unread bytes. The format has no end marker, so this fails at the end. */
   private ByteBuf readable() throws IOException {
     try {
       while (!block.isReadable()) {
