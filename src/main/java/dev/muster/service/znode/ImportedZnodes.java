@@ -19,7 +19,8 @@ public final class ImportedZnodes {
    * Returns the znode as the tree stores it.
    *
    * @throws IllegalArgumentException if the path is reserved or the ACL is not supported
-   * @throws dev.muster.store.core.InvalidPathException if the path has a character that the tree does not allow
+   * @throws dev.muster.store.core.InvalidPathException if the path has a character that the tree
+   *     does not allow
    * @throws dev.muster.store.core.LimitExceededException if the path, data or ACL is too large
    */
   public static Change.Create validate(
