@@ -45,7 +45,7 @@
     <jar-plugin.version>3.5.0</jar-plugin.version>
     <spotless-plugin.version>3.0.0</spotless-plugin.version>
 
-    <!-- The node that is started: the root project's package. -->
+    <!-- The server under test, packaged by the root project. -->
     <muster.jar>${project.basedir}/../../target/quarkus-app/quarkus-run.jar</muster.jar>
     <!-- Test JVMs exit before the optimizing compiler pays off. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
@@ -107,7 +107,7 @@
             </path>
           </annotationProcessorPaths>
           <compilerArgs>
-            <!-- path: jars that name others which are not there; classfile: optional annotations of libraries. -->
+            <!-- path: jar manifests that list missing jars; classfile: optional annotations of libraries. -->
             <arg>-Xlint:all,-processing,-classfile,-path</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>

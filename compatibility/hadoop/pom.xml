@@ -19,7 +19,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Hadoop's and that of Muster's tests are older and newer parts of one. -->
+      <!-- Aligns the versions: Hadoop and Muster's test helpers use different releases of this library. -->
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>

@@ -14,7 +14,7 @@
   <name>Muster compatibility: Kafka</name>
 
   <properties>
-    <!-- The last line of versions that knows ZooKeeper. -->
+    <!-- The last release series that supports ZooKeeper. -->
     <kafka.version>3.9.1</kafka.version>
   </properties>
 

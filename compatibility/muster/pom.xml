@@ -28,7 +28,7 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The nodes that the server's own tests start. -->
+            <!-- Reuses the helpers with which the server's own tests start nodes. -->
             <goals>
               <goal>add-source</goal>
             </goals>

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every link from a page of this repository into it leads somewhere, to the heading it names. */
+/** Checks that every relative link in the documentation points to an existing file and heading. */
 class DocumentationLinksTest {
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
@@ -50,7 +50,7 @@ class DocumentationLinksTest {
     return Files.exists(target) && (parts.length == 1 || anchors(target).contains(parts[1]));
   }
 
-  /** As GitHub makes them of headings. */
+  /** Returns the anchors that GitHub generates for a page's headings. */
   private static Set<String> anchors(Path page) throws IOException {
     String text = Pattern.compile("(?s)```.*?```").matcher(Files.readString(page)).replaceAll("");
     return all(HEADING, text).stream()

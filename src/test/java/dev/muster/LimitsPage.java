@@ -37,9 +37,9 @@ public final class LimitsPage {
   }
 
   /**
-   * A row of such a table.
+   * Formats a row of a limit table.
    *
-   * @param bound a format of {@link String#format} if there are numbers for it, else the text
+   * @param bound a format string for the numbers, or literal text if there are none
    */
   public static String row(String limit, String bound, Object... numbers) {
     String told = numbers.length == 0 ? bound : String.format(Locale.ROOT, bound, numbers);

@@ -26,9 +26,8 @@ import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
 /**
- * What the format costs in CPU time: commands through entries, and a snapshot of a large tree.
- * Prints each round, so that the first ones show the warm-up. Run it from an IDE, or with the test
- * classpath.
+ * Measures the CPU time of encoding and decoding log entries and a snapshot of a large tree. Prints
+ * every round, including the warm-up. Run it from an IDE or with the test classpath.
  */
 public final class CodecBench {
   private static final int ROUNDS = 6;
@@ -147,7 +146,7 @@ public final class CodecBench {
         Bytes.wrap(new byte[DATA_BYTES]), TreePMap.empty(), stat, TreePMap.fromSortedMap(children));
   }
 
-  /** Of this thread, so that a machine that is shared measures the same; without the collector. */
+  /** Returns this thread's CPU time, which excludes the garbage collector and other processes. */
   private static long cpuNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }

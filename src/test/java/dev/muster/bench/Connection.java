@@ -10,12 +10,12 @@ import java.util.Locale;
 import java.util.function.IntConsumer;
 
 /**
- * One HTTP/1.1 connection with one request at a time. Much cheaper than a real client, since it
- * knows only what our nodes send: an answer has a Content-Length or no body at all. Lives on its
- * event loop.
+ * A minimal HTTP/1.1 connection with one request in flight. It is much cheaper than a real client,
+ * because it supports only responses with a Content-Length or no body. Use it only on its event
+ * loop.
  */
 final class Connection {
-  /** Told instead of a status when the connection is gone. */
+  /** The status that is reported when the connection is closed. */
   static final int BROKEN = -1;
 
   private static final byte[] LENGTH = "content-length:".getBytes(StandardCharsets.US_ASCII);
@@ -36,7 +36,7 @@ final class Connection {
     return net.connect(node.getPort(), node.getHost()).map(Connection::new);
   }
 
-  /** A request, encoded once and sent as often as one likes. */
+  /** Encodes a request, which can then be sent repeatedly. */
   static Buffer encode(String method, URI node, String path, String body, String... headers) {
     StringBuilder text = new StringBuilder(256);
     text.append(method).append(' ').append(path).append(" HTTP/1.1\r\nHost: ");
@@ -50,7 +50,7 @@ final class Connection {
     return Buffer.buffer(text.append("\r\n").append(body == null ? "" : body).toString());
   }
 
-  /** Sends a request; tells the status once the whole answer is there. */
+  /** Sends a request and passes the status to the callback once the whole response has arrived. */
   void send(Buffer request, IntConsumer whenAnswered) {
     if (closed) {
       whenAnswered.accept(BROKEN);
@@ -114,7 +114,7 @@ final class Connection {
       }
     }
     throw new IllegalStateException(
-        "an answer without Content-Length:\n"
+        "a response without Content-Length:\n"
             + received.getString(0, headEnd).toLowerCase(Locale.ROOT));
   }
 

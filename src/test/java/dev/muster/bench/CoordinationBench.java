@@ -18,9 +18,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * As {@link LoadBench}, of coordination. Arguments choose what to measure: {@code uncontended
- * handover failover}, all without; {@code one} and {@code three} how many nodes; {@code quick}
- * makes rounds short. How to run it: {@code docs/performance.md}.
+ * Measures locks and elections. The arguments {@code uncontended handover failover} select the
+ * measurements (default: all), {@code one} or {@code three} the cluster size, and {@code quick}
+ * short rounds. See {@code docs/performance.md}.
  */
 public final class CoordinationBench {
   private static final Set<String> ALL = Set.of("uncontended", "handover", "failover");
@@ -30,7 +30,7 @@ public final class CoordinationBench {
   private static final int CONTENDERS = 8;
   private static final int HOUR_SECONDS = 3_600;
 
-  /** The shortest that there is: what comes on top of it is the question. */
+  /** The minimum TTL. The benchmark measures the delay beyond it. */
   private static final int TTL_SECONDS = 2;
 
   private final Set<String> chosen;
@@ -65,7 +65,7 @@ public final class CoordinationBench {
     }
   }
 
-  /** Whose claims are measured. */
+  /** A session and the node that it uses. */
   private record Client(URI node, String id, String secret) {
     Buffer claim(String method, String lock) {
       return Connection.encode(
@@ -110,7 +110,7 @@ public final class CoordinationBench {
     }
   }
 
-  /** Each connection has a lock and a session of its own: acquire, release, acquire ... */
+  /** Measures acquire and release in a loop, with one lock and one session per connection. */
   private void uncontended(Load load, MusterCluster cluster, Duration duration, String what)
       throws Exception {
     List<Connection> connections = load.connect(cluster.uris(), IN_FLIGHT);
@@ -118,7 +118,7 @@ public final class CoordinationBench {
     List<Buffer> release = new ArrayList<>();
     for (int i = 0; i < IN_FLIGHT; i++) {
       Client client = open(cluster.uris().get(i % cluster.uris().size()), HOUR_SECONDS);
-      String lock = "lock-" + locks++; // of this round: who held one at the end of the last has it
+      String lock = "lock-" + locks++; // Use new locks, because the previous round may have left some held.
       acquire.add(client.claim("PUT", lock));
       release.add(client.claim("DELETE", lock));
     }
@@ -141,7 +141,9 @@ public final class CoordinationBench {
         result.failed());
   }
 
-  /** From the moment that a release is sent until the next one, on another node, is told. */
+  /**
+   * Measures the time from sending a release until the next waiter, on another node, gets the lock.
+   */
   private void handover(MusterCluster cluster, int times) throws Exception {
     List<Client> clients = new ArrayList<>();
     List<CompletableFuture<Long>> told = new ArrayList<>();
@@ -169,12 +171,12 @@ public final class CoordinationBench {
       awaitContenders(clients.get(0).node, "locks/contended", CONTENDERS);
     }
     print(
-        "hand-over of a lock that %d wait for, release sent until the next is told: p50 %.1f ms,"
+        "hand-over of a lock that %d wait for, release sent until the next grant: p50 %.1f ms,"
             + " p99 %.1f ms",
         CONTENDERS - 1, latencies.percentileMillis(50), latencies.percentileMillis(99));
   }
 
-  /** From the last sign of life of a leader until the next one is told that it leads. */
+  /** Measures the time from an election leader's last heartbeat until its successor is notified. */
   private void failover(MusterCluster cluster, int times) throws Exception {
     Latencies latencies = new Latencies();
     for (int i = 0; i < times; i++) {
@@ -191,8 +193,8 @@ public final class CoordinationBench {
       latencies.add(told.get() - lastHeard);
     }
     print(
-        "fail-over of an election, ttl %d s: from the leader's last sign of life until the next one"
-            + " is told p50 %.0f ms, max %.0f ms; from the end of the ttl p50 %.0f ms, max %.0f ms",
+        "fail-over of an election, ttl %d s: from the leader's last heartbeat until its successor"
+            + " is notified p50 %.0f ms, max %.0f ms; from the end of the ttl p50 %.0f ms, max %.0f ms",
         TTL_SECONDS,
         latencies.percentileMillis(50),
         latencies.percentileMillis(100),
@@ -200,7 +202,9 @@ public final class CoordinationBench {
         latencies.percentileMillis(100) - 1e3 * TTL_SECONDS);
   }
 
-  /** Waits until the claim is granted; when it was, by {@link System#nanoTime}. */
+  /**
+   * Claims in the background. The future holds the time of the grant, by {@link System#nanoTime}.
+   */
   private CompletableFuture<Long> claimLater(Client client, String claims) {
     CompletableFuture<Long> told = new CompletableFuture<>();
     Thread waiting =

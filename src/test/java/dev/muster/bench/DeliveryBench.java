@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * How long until what is published reaches a thousand clients, on three nodes of the packaged jar
- * of which one stands still for a while. Arguments: clients, publishes, publishes per second. How
- * to run it: {@code docs/performance.md}.
+ * Measures the latency from a publish to a thousand clients on three nodes, one of which is paused
+ * for a while. Arguments: clients, publishes, publishes per second. See {@code
+ * docs/performance.md}.
  */
 public final class DeliveryBench {
   private DeliveryBench() {}

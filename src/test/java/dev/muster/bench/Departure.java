@@ -14,9 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * How long until each of a thousand long polls, over all nodes, has a list without an instance that
- * has gone: because its process was killed and nothing is heard of it any more, or because it
- * deregistered.
+ * Measures how long a thousand long polls across all nodes take to learn that an instance has
+ * crashed or deregistered.
  */
 final class Departure {
   static final int SUBSCRIBERS = 1_000;
@@ -24,7 +23,7 @@ final class Departure {
   private static final String FIT = SERVICE + "?health=passing";
   private static final int OTHERS = 10;
 
-  /** The shortest that there is: rounds are short, and what comes on top of it is the question. */
+  /** The minimum TTL, which keeps rounds short. The benchmark measures the delay beyond it. */
   private static final int TTL_SECONDS = 2;
 
   private static final Duration PARKED_AFTER = Duration.ofMillis(500);
@@ -53,7 +52,7 @@ final class Departure {
       deregistered(deregistered);
     }
     print(
-        "kill -9 of an instance with a ttl of %d s until %d subscribers on %d nodes know: from its"
+        "kill -9 of an instance with a ttl of %d s until %d subscribers on %d nodes are notified: from its"
             + " last heartbeat, first p50 %.0f ms, last p50 %.0f ms, last max %.0f ms;"
             + " from the end of the ttl, last p50 %.0f ms, last max %.0f ms",
         TTL_SECONDS,
@@ -65,19 +64,19 @@ final class Departure {
         allKnow.percentileMillis(50) - 1e3 * TTL_SECONDS,
         allKnow.percentileMillis(100) - 1e3 * TTL_SECONDS);
     print(
-        "deregistration until the last of them knows: p50 %.0f ms, max %.0f ms",
+        "deregistration until the last subscriber is notified: p50 %.0f ms, max %.0f ms",
         deregistered.percentileMillis(50), deregistered.percentileMillis(100));
   }
 
   private void killed(Latencies firstKnows, Latencies allKnow) throws Exception {
-    String id = "killed-" + numbers.incrementAndGet(); // its own: what comes and goes is held back
+    String id = "killed-" + numbers.incrementAndGet(); // Use a new id, because flapping instances are held back.
     register(id, TTL_SECONDS);
     List<Connection> connections = load.connect(nodes, SUBSCRIBERS);
     String known = tag();
     renew(id);
     Told told = park(connections, known);
     Thread.sleep(PARKED_AFTER.toMillis());
-    renew(id); // its process is killed as soon as that is acknowledged
+    renew(id); // The last heartbeat before the simulated crash.
     long lastHeartbeat = System.nanoTime();
     told.await();
     firstKnows.add(told.firstNanos - lastHeartbeat);
@@ -138,7 +137,7 @@ final class Departure {
         "subscriber-" + subscriber);
   }
 
-  /** Counts on the event loop; read when all have come. */
+  /** Counts responses on the event loop. Read the times after all have arrived. */
   private static final class Told {
     private final CountDownLatch left = new CountDownLatch(SUBSCRIBERS);
     private volatile long firstNanos;
@@ -157,7 +156,7 @@ final class Departure {
     void await() throws InterruptedException {
       if (!left.await(ANSWERED_WITHIN_SECONDS, TimeUnit.SECONDS) || others.get() > 0) {
         throw new IllegalStateException(
-            left.getCount() + " polls were not answered, " + others + " otherwise than meant");
+            left.getCount() + " polls got no response, " + others + " got an unexpected status");
       }
     }
   }

@@ -20,9 +20,9 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * As {@link LoadBench}, of service discovery. Arguments choose what to measure: {@code register
- * heartbeats queries polls gone million}, all without; {@code one} and {@code three} how many
- * nodes; {@code quick} makes rounds short. How to run it: {@code docs/performance.md}.
+ * Measures service discovery. The arguments {@code register heartbeats queries polls gone million}
+ * select the measurements (default: all), {@code one} or {@code three} the cluster size, and {@code
+ * quick} short rounds. See {@code docs/performance.md}.
  */
 public final class DiscoveryBench {
   private static final Set<String> ALL =
@@ -109,9 +109,8 @@ public final class DiscoveryBench {
     return Runtime.version().feature();
   }
 
-  // ---- rounds
 
-  /** As in production, most of what warms up are heartbeats and reads; registrations are few. */
+  /** Warms up the nodes with registrations, heartbeats and reads. */
   private void warmUp(Load load, MusterCluster cluster, Instances instances) throws Exception {
     List<Connection> connections = load.connect(cluster.uris(), IN_FLIGHT);
     List<Long> perSecond = new ArrayList<>();
@@ -147,7 +146,10 @@ public final class DiscoveryBench {
     return instances.registerMany(connection, numbers.getAndAdd(Instances.BULK));
   }
 
-  /** All that were registered since a number; so that rounds begin alike. */
+  /**
+   * Deregisters the instances numbered {@code from} and above, so that rounds start from the same
+   * state.
+   */
   private void deregister(Load load, List<Connection> connections, Instances instances, int from)
       throws Exception {
     while (instances.count() > KEPT) {
@@ -173,7 +175,9 @@ public final class DiscoveryBench {
   }
 
   /**
-   * @param each how many are in one request
+   * Prints one row of results.
+   *
+   * @param each the number of instances per request
    */
   private static void row(String name, List<Measured> results, int each) {
     print(
@@ -186,7 +190,6 @@ public final class DiscoveryBench {
         each * 1e6 / median(results, Measured::nodesMicros));
   }
 
-  // ---- registrations and heartbeats
 
   private void registrations(Load load, MusterCluster cluster, Instances instances)
       throws Exception {
@@ -210,7 +213,7 @@ public final class DiscoveryBench {
     row("500 in a request, " + BULKS_IN_FLIGHT + " in flight", bulk, Instances.BULK);
   }
 
-  /** An answer to a bulk says nothing of what became of each. */
+  /** Checks the instance count, because a bulk request returns 200 even if entries fail. */
   private static void demandThere(Instances instances, long expected) throws Exception {
     long there = instances.count();
     if (there < expected) {
@@ -245,11 +248,10 @@ public final class DiscoveryBench {
     heading("heartbeats of " + KEPT + " instances, all nodes");
     row("single, " + IN_FLIGHT + " in flight", single, 1);
     row("500 in a request, " + BULKS_IN_FLIGHT + " in flight", bulk, Instances.BULK);
-    row("trivial endpoint, in turns", pings, 1);
+    row("trivial endpoint, interleaved", pings, 1);
     instances.demandRenewed(from);
   }
 
-  // ---- queries
 
   private static Requests gets(List<URI> nodes, String path, String... headers) {
     return Load.same(nodes, i -> Connection.encode("GET", nodes.get(i), path, null, headers));
@@ -272,12 +274,12 @@ public final class DiscoveryBench {
         .expect(200, 201);
   }
 
-  /** From one node: what one serves is the question, and the client needs its share. */
+  /** Measures the queries of a single node, which leaves CPU time for the client. */
   private void queries(Load load, MusterCluster cluster) throws Exception {
     List<URI> node = cluster.uris().subList(0, 1);
     registerQueried(node.get(0));
     Map<String, String> paths = new LinkedHashMap<>();
-    paths.put("trivial endpoint, in turns", "/api/v1/ping");
+    paths.put("trivial endpoint, interleaved", "/api/v1/ping");
     paths.put("plain", FIT);
     paths.put("selector", FIT + "&where=version%3D2.1%2C%21tag.canary");
     paths.put("nearest first, spilling over", FIT + "&zone=eu-1a&region=eu-1&spillBelow=3");
@@ -309,11 +311,10 @@ public final class DiscoveryBench {
     results.forEach((name, all) -> row(name, all, 1));
   }
 
-  // ---- what it costs to know who follows
 
   /**
-   * The same question, answered with 304, by those who are counted by address, by those who are
-   * known by name, and of one instance, whose readers nobody counts.
+   * Measures the cost of subscriber tracking with polls that return 304: tracked by address,
+   * tracked by name, and untracked (reads of a single instance).
    */
   private void polls(Load load, MusterCluster cluster) throws Exception {
     List<URI> node = cluster.uris().subList(0, 1);
@@ -336,7 +337,7 @@ public final class DiscoveryBench {
                 listTag,
                 "Muster-Client",
                 "client-" + c);
-    // Made anew each time as those with names are, so that the client costs as much.
+    // Encoded per request, like the named polls, so that the client's cost is the same.
     Requests byAddress =
         (c, n) -> Connection.encode("GET", node.get(0), FIT, null, "If-None-Match", listTag);
     Requests ofOne =
@@ -348,9 +349,9 @@ public final class DiscoveryBench {
       named.add(measured(load, connections, byName, cluster));
     }
     load.close(connections);
-    heading("polls answered with 304, one node, 64 in flight");
-    row("one instance: nobody is counted", uncounted, 1);
-    row("list, counted by address", unnamed, 1);
+    heading("polls that return 304, one node, 64 in flight");
+    row("one instance, untracked", uncounted, 1);
+    row("list, tracked by address", unnamed, 1);
     row("list, with a Muster-Client", named, 1);
   }
 }

@@ -15,13 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * ZooKeeper's own servers on this machine, as its manual has them: every write is forced to disk.
+ * A local ensemble of real ZooKeeper servers with the manual's settings, so every write is fsynced.
  */
 final class Ensemble implements AutoCloseable {
   private final List<Process> servers = new ArrayList<>();
   private final List<String> addresses = new ArrayList<>();
 
-  /** Starts them; clients can connect at once, and are served when there is a leader. */
+  /** Starts the servers without waiting for them to elect a leader. */
   Ensemble(int size, Path folder, String... jvmOptions) throws IOException {
     List<String> members = new ArrayList<>();
     for (int i = 1; i <= size; i++) {
@@ -68,7 +68,7 @@ final class Ensemble implements AutoCloseable {
     return servers.stream().map(Process::toHandle).toList();
   }
 
-  /** Each with its port. */
+  /** Returns each server's {@code host:port}. */
   List<String> addresses() {
     return addresses;
   }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How long nobody's writes are acknowledged when the leader is killed. Writers work on the other
- * nodes and try again at once.
+ * Measures how long no write is acknowledged after the leader is killed. The writers use the
+ * followers and retry at once.
  */
 final class Failover {
   private static final int WRITERS_OF_A_NODE = 4;
@@ -39,7 +39,7 @@ final class Failover {
     for (Thread writer : writers) {
       writer.join();
     }
-    gap.acknowledged(); // so that writes that never came back count as well
+    gap.acknowledged(); // Counts the final gap too, in case writes never resumed.
     return gap.longestNanos.get() / 1e6;
   }
 
@@ -54,7 +54,7 @@ final class Failover {
           Thread.sleep(5);
         }
       } catch (IOException e) {
-        // the gap shows it
+        // The failure shows up as a gap.
       } catch (InterruptedException e) {
         return;
       }

@@ -20,8 +20,8 @@ import org.apache.zookeeper.proto.SetDataResponse;
 import org.apache.zookeeper.proto.WatcherEvent;
 
 /**
- * Answers at once what the benchmark asks for, and does nothing: no server can be faster, so this
- * tells what of a measurement is the client's own time.
+ * A stub ZooKeeper server that responds at once and stores nothing. It shows how much of a
+ * measurement is the client's own overhead.
  */
 final class HollowServer {
   private static final Buffer CONNECTED =
@@ -40,7 +40,7 @@ final class HollowServer {
 
   private HollowServer() {}
 
-  /** Starts one; whoever connects has to wait until it listens. */
+  /** Starts the server in a new process, without waiting for it to listen. */
   static Process launch(int port) throws IOException {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -100,7 +100,7 @@ final class HollowServer {
         watching.forEach(other -> other.write(EVENT));
         watching.clear();
       } else if (type == OpCode.create) {
-        int length = 4 + received.getInt(at + 12); // the path comes back
+        int length = 4 + received.getInt(at + 12); // The response echoes the path.
         body = received.getBytes(at + 12, at + 12 + length);
       }
       answers

@@ -10,15 +10,15 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Instances by their number, a hundred to a service, and the requests about them. */
+/** Builds the requests for numbered instances, a hundred per service. */
 final class Instances {
   static final String NAMESPACE = "/api/v1/namespaces/bench";
   static final int OF_A_SERVICE = 100;
 
-  /** As many as a request may have. */
+  /** The maximum number of instances in a bulk request. */
   static final int BULK = 500;
 
-  /** Longer than any run: leases that nobody renews must not lapse. */
+  /** Longer than any run, so that no lease expires. */
   static final int TTL_SECONDS = 86_400;
 
   private static final int INSTANCES_MAX = 2_000_000;
@@ -44,7 +44,7 @@ final class Instances {
     return NAMESPACE + "/services/" + service(number) + "/instances/instance-" + number;
   }
 
-  /** As a program in production would say it: with zone, version, a tag and two entries. */
+  /** Returns a realistic registration, with a zone, a version, a tag and two metadata entries. */
   static String body(int number, int ttlSeconds) {
     return ("{\"address\":\"10.%d.%d.%d\",\"port\":8080,\"zone\":\"eu-1%s\",\"region\":\"eu-1\","
             + "\"version\":\"2.%d\",\"tags\":[\"%s\"],\"ttlSeconds\":%d,"
@@ -73,7 +73,7 @@ final class Instances {
     return Connection.encode("PUT", node(connection), path(number) + "/lease", "");
   }
 
-  /** A whole bulk of registrations from this number on. */
+  /** Returns a bulk registration that starts at the given instance number. */
   Buffer registerMany(int connection, int from) {
     return bulk(connection, "register", from, Instances::registration);
   }
@@ -105,12 +105,12 @@ final class Instances {
         .collect(Collectors.joining(",", "{\"" + action + "\":[", "]}"));
   }
 
-  /** Registers a bulk, and fails unless each of it succeeds. */
+  /** Sends a bulk registration, and fails unless every entry succeeds. */
   void demandRegistered(int from) throws IOException {
     demand(json("register", from, Instances::registration));
   }
 
-  /** The same with renewals: rates of refusals would say nothing. */
+  /** Sends a bulk renewal, and fails unless every entry succeeds. */
   void demandRenewed(int from) throws IOException {
     demand(json("renew", from, number -> name(number) + "}"));
   }
@@ -118,11 +118,11 @@ final class Instances {
   private void demand(String body) throws IOException {
     var answer = admin.send(nodes.get(0), "POST", NAMESPACE + "/instances", body, JSON).expect(200);
     if (answer.json().path("failed").asInt() > 0) {
-      throw new IllegalStateException("not all of a bulk succeed: " + answer);
+      throw new IllegalStateException("some entries of a bulk request failed: " + answer);
     }
   }
 
-  /** How many the namespace has. */
+  /** Counts the instances in the namespace. */
   long count() throws IOException {
     long count = 0;
     String cursor = "";

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** What a running JVM uses, seen from outside. */
+/** Measures the memory and CPU use of another JVM. */
 final class Jvm {
   private Jvm() {}
 
-  /** Bytes of all live objects, after a full collection. */
+  /** Returns the size of all live objects, after a full collection. */
   static long liveHeapBytes(long pid) throws IOException, InterruptedException {
     List<String> lines = jcmd(pid, "GC.class_histogram").lines().toList();
     for (int i = lines.size() - 1; i >= 0; i--) {
@@ -23,7 +23,7 @@ final class Jvm {
     throw new IOException("jcmd printed no total");
   }
 
-  /** Memory that the process holds, in bytes; Linux only. */
+  /** Returns the resident set size. Linux only. */
   static long residentBytes(long pid) throws IOException {
     for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
       if (line.startsWith("VmRSS:")) {
@@ -33,7 +33,7 @@ final class Jvm {
     throw new IOException("no VmRSS of " + pid);
   }
 
-  /** Processor time that processes have used so far. */
+  /** Returns the total CPU time that the processes have used. */
   static long cpuNanos(List<ProcessHandle> processes) {
     return processes.stream()
         .mapToLong(process -> process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos())

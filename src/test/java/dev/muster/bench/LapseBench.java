@@ -19,9 +19,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What writes of configuration feel of 100,000 leases that end together. Three nodes of the
- * packaged jar; in each round, the latencies of a steady stream of writes while all leases last and
- * nobody heartbeats, and then from their end until the last of them is gone. How to run it: {@code
+ * Measures how the simultaneous expiry of 100,000 leases affects config writes on three nodes. Each
+ * round compares the latency of a steady write load before and during the expiry. See {@code
  * docs/performance.md}.
  */
 public final class LapseBench {
@@ -63,7 +62,6 @@ public final class LapseBench {
     }
   }
 
-  /** One round. */
   private record Round(Result before, Result meanwhile, double endingSeconds) {
     double ratio(double percentile) {
       return meanwhile.latencies().percentileMillis(percentile)
@@ -79,7 +77,7 @@ public final class LapseBench {
     print(
         "%d leases, %d writes/s, Java %d", LEASES, WRITES_PER_SECOND, Runtime.version().feature());
     List<Round> rounds = new ArrayList<>();
-    // The first one warms up what it measures.
+    // The first round is a warm-up.
     for (int i = 0; i <= ROUNDS; i++) {
       Round round = round(load, connections);
       print("%s: %s", i == 0 ? "warm-up" : "round " + i, text(round));
@@ -88,7 +86,7 @@ public final class LapseBench {
       }
     }
     print(
-        "medians: writes p50 %.1f ms, p99 %.1f ms before; p50 %.1f ms, p99 %.1f ms meanwhile;"
+        "medians: writes p50 %.1f ms, p99 %.1f ms before; p50 %.1f ms, p99 %.1f ms during expiry;"
             + " ratio of p99 %.2f; all gone %.1f s after the ttl; writes not acknowledged: %d",
         median(rounds, round -> round.before.latencies().percentileMillis(50)),
         median(rounds, round -> round.before.latencies().percentileMillis(99)),
@@ -112,7 +110,9 @@ public final class LapseBench {
     }
   }
 
-  /** While nobody heartbeats: until the first one ends, and from then on until the last one has. */
+  /**
+   * Measures writes before the first lease expires, and from then until the last one has expired.
+   */
   private Round round(
       Load load, List<Connection> connections, long firstEndNanos, long lastEndNanos)
       throws Exception {
@@ -123,7 +123,7 @@ public final class LapseBench {
       pauseUntil(firstEndNanos - SETTLE.toNanos());
       Result before = paced.take();
       if (sessions() != LEASES) {
-        throw new AssertionError(sessions() + " leases while all should last");
+        throw new AssertionError(sessions() + " leases exist before any should have expired");
       }
       awaitSessions(LEASES - 1, lastEndNanos);
       paced.take();
@@ -136,7 +136,7 @@ public final class LapseBench {
   private void awaitSessions(int max, long endNanos) throws IOException {
     while (sessions() > max) {
       if (System.nanoTime() - endNanos > GONE_WITHIN.toNanos()) {
-        throw new AssertionError(sessions() + " leases have not ended");
+        throw new AssertionError(sessions() + " leases have not expired");
       }
       pauseUntil(System.nanoTime() + LOOK_EVERY.toNanos());
     }
@@ -168,7 +168,7 @@ public final class LapseBench {
             "text/plain");
   }
 
-  /** Never the same twice, since an unchanged value is not written. */
+  /** Returns a new value, because an unchanged value is not written. */
   private String value() {
     String number = Long.toString(values.incrementAndGet());
     return number + "v".repeat(VALUE_CHARS - number.length());
@@ -177,7 +177,7 @@ public final class LapseBench {
   private static String text(Round round) {
     return String.format(
         Locale.ROOT,
-        "before %d writes, p50 %.1f ms, p99 %.1f ms; meanwhile %d, p50 %.1f ms, p99 %.1f ms;"
+        "before %d writes, p50 %.1f ms, p99 %.1f ms; during expiry %d, p50 %.1f ms, p99 %.1f ms;"
             + " all gone %.1f s after the ttl; failed %d, %d (%d)",
         round.before.latencies().count(),
         round.before.latencies().percentileMillis(50),

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** Durations of one measurement, of any thread that takes turns. */
+/** Latency samples. Not thread-safe. */
 final class Latencies {
   private long[] nanos = new long[1 << 16];
   private int count;
@@ -28,7 +28,7 @@ final class Latencies {
     return count;
   }
 
-  /** In milliseconds; the percentile is from 0 to 100. */
+  /** Returns a percentile, given from 0 to 100. */
   double percentileMillis(double percentile) {
     if (count == 0) {
       return Double.NaN;

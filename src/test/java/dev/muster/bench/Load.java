@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 /**
- * Keeps a number of requests in flight, each on a connection of its own, and measures. One event
- * loop, since the client shares the machine with the nodes.
+ * A closed-loop load generator with one request in flight per connection. It uses a single event
+ * loop, because it shares the machine with the nodes.
  */
 final class Load implements AutoCloseable {
   private static final Duration GRACE = Duration.ofSeconds(30);
@@ -29,14 +29,14 @@ final class Load implements AutoCloseable {
           new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(2_000).setTrustAll(false));
 
   /**
-   * What came of a run.
+   * The result of a run.
    *
-   * @param failed answers of another status than 2xx and 304, and none at all
-   * @param firstFailure the status of the first of them
+   * @param failed requests with no response, or a status other than 2xx and 304
+   * @param firstFailure the status of the first failed request
    */
   record Result(double perSecond, Latencies latencies, int failed, int firstFailure) {}
 
-  /** Opens connections, to the nodes in turn. */
+  /** Opens connections, distributed round-robin over the nodes. */
   List<Connection> connect(List<URI> nodes, int count) throws Exception {
     List<Connection> connections = new ArrayList<>();
     while (connections.size() < count) {
@@ -52,11 +52,7 @@ final class Load implements AutoCloseable {
     return connections;
   }
 
-  /**
-   * Runs for a while with one request in flight on each of the connections.
-   *
-   * @param requests makes the n-th request, given the number of its connection and n
-   */
+  /** Keeps one request in flight on each connection for the duration. */
   Result run(List<Connection> connections, Duration duration, Requests requests) throws Exception {
     CompletableFuture<Result> result = new CompletableFuture<>();
     Run run = new Run(connections.size(), duration, requests, result);
@@ -69,12 +65,12 @@ final class Load implements AutoCloseable {
     return result.get(duration.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** What to send next. */
+  /** Supplies the next request, given the connection's index and the request's sequence number. */
   interface Requests {
     Buffer next(int connection, int number);
   }
 
-  /** The same request for all, encoded for each of the nodes. */
+  /** Returns a supplier that repeats one pre-encoded request per node. */
   static Requests same(List<URI> nodes, IntFunction<Buffer> ofNode) {
     List<Buffer> encoded = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
@@ -83,7 +79,7 @@ final class Load implements AutoCloseable {
     return (connection, number) -> encoded.get(connection % encoded.size());
   }
 
-  /** Runs on the event loop, on which all connections live. */
+  /** Runs a task on the event loop that owns all connections. */
   void onLoop(Runnable task) {
     vertx.runOnContext(ignored -> task.run());
   }

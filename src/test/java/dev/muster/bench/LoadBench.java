@@ -21,10 +21,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Starts one node and three nodes of the packaged jar and prints what they can do over HTTP, the
- * client included. Arguments choose what to measure: {@code writes reads effective parked publish
- * failover start}, all without; {@code one} and {@code three} how many nodes; {@code quick} makes
- * rounds short. How to run it: {@code docs/performance.md}.
+ * Measures one node and three nodes over HTTP, including the client's overhead. The arguments
+ * {@code writes reads effective parked publish failover start} select the measurements (default:
+ * all), {@code one} or {@code three} the cluster size, and {@code quick} short rounds. See {@code
+ * docs/performance.md}.
  */
 public final class LoadBench {
   private static final String NAMESPACE = "/api/v1/namespaces/bench";
@@ -108,7 +108,7 @@ public final class LoadBench {
   }
 
   private void warmUp(Load load, MusterCluster cluster) throws Exception {
-    // Long and at full load: until it is compiled, a request costs the nodes ten times as much.
+    // Warm up long and at full load. Before JIT compilation a request costs ten times as much.
     List<Connection> connections = load.connect(cluster.uris(), 512);
     List<Long> writesPerSecond = new ArrayList<>();
     long end = System.nanoTime() + warm.toNanos();
@@ -150,7 +150,9 @@ public final class LoadBench {
     againstPing("GETs of one config", ITEM, load, cluster);
   }
 
-  /** Four layers of fifty properties with references, first unchanged, then changed meanwhile. */
+  /**
+   * Measures reads of four layers of fifty properties with references, first static, then changing.
+   */
   private void effective(Load load, MusterCluster cluster) throws Exception {
     URI first = cluster.uris().get(0);
     for (String layer :
@@ -186,7 +188,7 @@ public final class LoadBench {
       throws Exception {
     List<Measured> gets = new ArrayList<>();
     List<Measured> pings = new ArrayList<>();
-    // One node only: what one node serves is the question, and the client needs its share.
+    // Load a single node, which leaves CPU time for the client.
     List<URI> node = cluster.uris().subList(0, 1);
     List<Connection> connections = load.connect(node, 64);
     for (int i = 0; i < rounds; i++) {
@@ -223,7 +225,7 @@ public final class LoadBench {
       results.add(parked.round(value()));
     }
     print(
-        "%d parked long polls: the last told after %.0f ms; heap %.1f KiB each, and %.1f KiB for"
+        "%d parked long polls: the last notified after %.0f ms; heap %.1f KiB each, and %.1f KiB for"
             + " its connection; failed %d",
         Parked.POLLS,
         median(results, Parked.Result::lastMillis),
@@ -313,7 +315,7 @@ public final class LoadBench {
     return Load.same(nodes, i -> Connection.encode("GET", nodes.get(i), path, null));
   }
 
-  /** Never the same twice, since an unchanged value is not written. */
+  /** Returns a new value, because an unchanged value is not written. */
   private String value() {
     String number = Long.toString(values.incrementAndGet());
     return number + "v".repeat(VALUE_CHARS - number.length());
@@ -335,7 +337,7 @@ public final class LoadBench {
     System.out.println(String.format(java.util.Locale.ROOT, format, arguments));
   }
 
-  /** Deletes a directory with all that is in it. */
+  /** Deletes a directory recursively. */
   static void delete(Path directory) throws IOException {
     Files.walkFileTree(
         directory,

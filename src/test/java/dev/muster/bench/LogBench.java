@@ -14,9 +14,9 @@ import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.protocols.raft.LogEntry;
 
 /**
- * Durable appends per second and time to open, of our log beside jgroups-raft's with fsync on, on
- * the same disk in one run. Arguments: the directory to work in (default: a temporary one), seconds
- * per measurement (default 3).
+ * Compares Muster's log with jgroups-raft's, both with fsync on the same disk: appends per second
+ * and time to reopen. Arguments: the working directory (default: a temporary one) and the seconds
+ * per measurement (default: 3).
  */
 public final class LogBench {
   private static final int PAYLOAD_BYTES = 150;

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A run and the processor time of one request, which says more than rates on a busy machine. */
+/**
+ * A run's result and the CPU time per request, which is more stable than throughput on a busy
+ * machine.
+ */
 record Measured(Result load, double nodesMicros, double clientMicros) {
   static Measured of(
       Load load,

@@ -10,14 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What a node keeps in memory of a million instances, and what it costs that they are there. */
+/** Measures the memory and the background CPU use of a node with a million instances. */
 final class Million {
   private static final int IN_FLIGHT = 4;
   private static final Duration QUIET = Duration.ofSeconds(20);
   private static final Duration SETTLED_AFTER = Duration.ofSeconds(10);
   private static final Duration REGISTERED_WITHIN = Duration.ofMinutes(20);
 
-  /** 10,000 heartbeats a second, in bulks. */
+  /** Yields 10,000 heartbeats per second. */
   private static final Duration BULK_EVERY = Duration.ofMillis(50);
 
   private final Path directory;
@@ -38,7 +38,7 @@ final class Million {
       Instances instances = new Instances(cluster.uris(), admin);
       instances.createNamespace();
       print("%n%,d instances, each with a lease of its own, one node", count);
-      idle("without any", cluster);
+      idle("no instances", cluster);
       long before = Jvm.liveHeapBytes(node.pid());
       long begun = System.nanoTime();
       register(load, cluster, instances);
@@ -49,7 +49,7 @@ final class Million {
       print(
           "heap for each: %.0f bytes; resident memory %.0f MB",
           (after - before) / (double) count, Jvm.residentBytes(node.pid()) / 1e6);
-      idle("idle, all leases kept", cluster);
+      idle("idle, all leases active", cluster);
       AtomicInteger next = new AtomicInteger();
       try (Repeated beats =
           new Repeated(
@@ -61,9 +61,9 @@ final class Million {
         beats.demandSuccess();
         print("  of %.0f heartbeats/s", (next.get() - from) / ((System.nanoTime() - start) / 1e9));
       }
-      print("start again: ready after %.1f s", restartSeconds(node));
+      print("restart: ready after %.1f s", restartSeconds(node));
       if (instances.count() != count) {
-        throw new IllegalStateException(instances.count() + " are there");
+        throw new IllegalStateException(instances.count() + " instances exist after the restart");
       }
     }
   }
@@ -76,7 +76,7 @@ final class Million {
       load.run(
           connections,
           Duration.ofSeconds(2),
-          // What is there already is registered again by who comes too late in a round.
+          // Requests beyond the end register the last batch again.
           (c, n) ->
               instances.registerMany(
                   c, Math.min(next.getAndAdd(Instances.BULK), count - Instances.BULK)));
@@ -88,7 +88,7 @@ final class Million {
     }
   }
 
-  /** The share of one core that the node takes while nobody asks it anything else. */
+  /** Prints the node's CPU use, as a percentage of one core, over a fixed period. */
   private static void idle(String what, MusterCluster cluster) throws Exception {
     long before = Jvm.cpuNanos(Measured.handles(cluster));
     long start = System.nanoTime();

@@ -12,9 +12,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends requests at a steady rate, whether earlier ones are answered or not; each counts from when
- * it was due, so that those that have to wait for a slow one before them are not flattered. Its
- * state lives on the load's event loop.
+ * An open-loop load generator that sends requests at a fixed rate. Latency counts from when a
+ * request was due, which avoids coordinated omission. Its state is confined to the load's event
+ * loop.
  */
 final class Paced implements AutoCloseable {
   private final Load load;
@@ -32,9 +32,10 @@ final class Paced implements AutoCloseable {
   private int firstFailure;
 
   /**
-   * Begins at once.
+   * Starts sending.
    *
-   * @param connections as many as requests may be under way; the rest waits, and that counts
+   * @param connections limits the requests in flight; time spent waiting for a connection counts as
+   *     latency
    */
   Paced(Load load, List<Connection> connections, int perSecond, Requests requests) {
     this.load = load;
@@ -48,7 +49,7 @@ final class Paced implements AutoCloseable {
         clock.scheduleAtFixedRate(() -> load.onLoop(this::tick), 1, 1, TimeUnit.MILLISECONDS);
   }
 
-  /** What has been answered since the last time. */
+  /** Returns the results since the previous call. */
   Result take() throws Exception {
     CompletableFuture<Result> taken = new CompletableFuture<>();
     load.onLoop(

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** Long polls of one item that wait, and how long until the last one is told. */
+/** Measures the memory of waiting long polls on one item, and the time to notify all of them. */
 final class Parked {
   static final int POLLS = 5_000;
   static final int CLIENTS = 1_000;
@@ -31,12 +31,12 @@ final class Parked {
   }
 
   /**
-   * What one round showed.
+   * The result of one round.
    *
-   * @param lastMillis from sending the write until the last poll was answered
-   * @param connectionBytes heap of the first node for each connection that waits for nothing
-   * @param pollBytes heap of the first node for each poll that waits, without its connection
-   * @param failed polls that were answered by something else than the new content
+   * @param lastMillis the time from sending the write until the last poll returned
+   * @param connectionBytes the first node's heap per idle connection
+   * @param pollBytes the first node's heap per waiting poll, excluding its connection
+   * @param failed the polls with an unexpected status
    */
   record Result(double lastMillis, double connectionBytes, double pollBytes, int failed) {}
 
@@ -67,8 +67,8 @@ final class Parked {
   }
 
   /**
-   * Publishes again and again, each time when all clients wait: how long from sending the write
-   * until the last of {@link #CLIENTS} has the whole new content.
+   * Publishes repeatedly while {@link #CLIENTS} clients wait, and returns the times from sending
+   * each write until the last client has the new content.
    */
   Latencies publishes(int count, Supplier<String> values) throws Exception {
     List<URI> nodes = cluster.uris();
@@ -84,7 +84,7 @@ final class Parked {
       changed.await();
       latencies.add(System.nanoTime() - start);
       if (changed.others.get() > 0) {
-        throw new IllegalStateException(changed.others + " polls were answered otherwise");
+        throw new IllegalStateException(changed.others + " polls got an unexpected status");
       }
     }
     load.close(connections);
@@ -137,7 +137,7 @@ final class Parked {
 
     void await() throws InterruptedException {
       if (!left.await(ANSWERED_WITHIN_SECONDS, TimeUnit.SECONDS)) {
-        throw new IllegalStateException(left.getCount() + " polls were not answered");
+        throw new IllegalStateException(left.getCount() + " polls got no response");
       }
     }
   }

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What a batch poll that waits keeps in memory: of the same items as all others, as the instances
- * of one application have it, and of items of its own. Prints bytes for each, with its connection.
+ * Measures the heap per waiting batch poll, including its connection. The polls either share one
+ * item list, as the instances of an application do, or each have their own.
  */
 public final class PollBench {
   private static final int POLLS = 300;
@@ -65,7 +65,7 @@ public final class PollBench {
     Thread.sleep(SETTLED_MILLIS);
     long parked = Jvm.liveHeapBytes(pid);
     if (early.get() > 0) {
-      throw new IllegalStateException(early + " polls were answered");
+      throw new IllegalStateException(early + " polls returned early");
     }
     load.close(connections);
     if (!ended.await(30, TimeUnit.SECONDS)) {

@@ -5,12 +5,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Does something at a steady rate, on a thread of its own, until it is closed. */
+/** Runs a task at a fixed rate on its own thread until it is closed. */
 final class Repeated implements AutoCloseable {
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
   private volatile Exception failure;
 
-  /** What is done. */
   interface Task {
     void run() throws Exception;
   }
@@ -30,7 +29,7 @@ final class Repeated implements AutoCloseable {
             TimeUnit.NANOSECONDS);
   }
 
-  /** Whatever went wrong has spoiled what was measured. */
+  /** Rethrows the task's latest failure, which invalidates the measurement. */
   void demandSuccess() throws Exception {
     if (failure != null) {
       throw failure;

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import org.pcollections.TreePMap;
 
 /**
- * What watching costs the thread that applies the log, and how fast many waiters are woken. Run
- * {@code main}; it prints a table. Prepared events: the cost of applying commands is not in it.
+ * Measures the cost of watches to the apply thread, and how fast many waiters are woken. The events
+ * are prepared in advance, so the cost of applying commands is excluded.
  */
 public final class WatchBench {
   private static final int APPENDS = 200_000;
@@ -59,7 +59,7 @@ public final class WatchBench {
         Node.assemble(Bytes.EMPTY, TreePMap.empty(), stat, TreePMap.empty()));
   }
 
-  /** One event of depth 4 an append, nobody waits for it. */
+  /** Measures appends of one event, at depth 4, that matches no waiter. */
   private void append(Scope scope, int parked) {
     EventLog log = new EventLog(executor);
     List<CompletableFuture<Changes>> futures = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class WatchBench {
     }
     long cpuMean = (cpuNanos() - cpuStart) / APPENDS;
     System.out.printf(
-        "append, %7d parked (%s): mean CPU %d ns (clock reads included); p50 %d, p99 %d, p99.9 %d; heap a waiter, its path"
+        "append, %7d parked (%s): mean CPU %d ns (clock reads included); p50 %d, p99 %d, p99.9 %d; heap per waiter, its path"
             + " included: %d B%n",
         parked,
         scope,
@@ -99,7 +99,7 @@ public final class WatchBench {
     futures.forEach(future -> future.cancel(false));
   }
 
-  /** All wait for one path. */
+  /** Measures waking many waiters of one path. */
   private void wake() throws InterruptedException {
     EventLog log = new EventLog(executor);
     Path path = Path.of("/config/space/app/key");
@@ -129,7 +129,7 @@ public final class WatchBench {
         percentile(allNanos, 1) / 1e6);
   }
 
-  /** A reader looks through all the history for the only change at its end, ever again. */
+  /** Measures scanning the whole event log for a change at its end. */
   private void scan() {
     EventLog log = new EventLog(executor);
     for (int i = 1; i < SCAN_EVENTS; i++) {
@@ -144,7 +144,7 @@ public final class WatchBench {
       nanos[i] = System.nanoTime() - start;
     }
     System.out.printf(
-        "look through %d events: p50 %.2f ms, worst %.2f ms%n",
+        "scan %d events: p50 %.2f ms, worst %.2f ms%n",
         SCAN_EVENTS, percentile(nanos, 0.5) / 1e6, percentile(nanos, 1) / 1e6);
   }
 
@@ -154,7 +154,7 @@ public final class WatchBench {
     return sorted[(int) Math.min(sorted.length - 1, (long) (part * sorted.length))];
   }
 
-  /** This thread's own work: what else runs on the machine does not count. */
+  /** Returns this thread's CPU time, which excludes other load on the machine. */
   private static long cpuNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }

@@ -22,8 +22,8 @@ import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.RequestHeader;
 
 /**
- * Thousands of sessions that watch one node. ZooKeeper's own client has two threads for each, so
- * these speak its protocol themselves, on one event loop.
+ * Thousands of ZooKeeper sessions that watch one znode. They speak the protocol directly on one
+ * event loop, because the official client needs two threads per session.
  */
 final class Watchers implements AutoCloseable {
   private static final int SESSION_MILLIS = 40_000;
@@ -38,7 +38,7 @@ final class Watchers implements AutoCloseable {
   private Latencies latencies = new Latencies();
   private volatile long changedNanos;
 
-  /** Opens the sessions, with the servers in turn. */
+  /** Opens the sessions, distributed round-robin over the servers. */
   Watchers(List<String> addresses, int count, String path) throws Exception {
     watch = frame(new RequestHeader(1, OpCode.getData), new GetDataRequest(path, true));
     Buffer hello = frame(new ConnectRequest(0, 0, SESSION_MILLIS, 0, new byte[16], false));
@@ -53,35 +53,37 @@ final class Watchers implements AutoCloseable {
         sessions.add(new Session(socket.toCompletionStage().toCompletableFuture().get()));
         sessions.get(sessions.size() - 1).socket.write(hello);
       }
-      await(answered, "sessions that are open");
+      await(answered, "connect responses");
     }
   }
 
-  /** Has all watch, changes the node, and tells when each heard of it, from before the change. */
+  /**
+   * Sets every session's watch, makes the change, and returns the latencies of the notifications.
+   */
   Latencies round(Change change) throws Exception {
     answered = new CountDownLatch(sessions.size());
     told = new CountDownLatch(sessions.size());
     latencies = new Latencies();
     sessions.forEach(session -> session.socket.write(watch));
-    await(answered, "answers");
+    await(answered, "responses");
     changedNanos = System.nanoTime();
     change.make();
     await(told, "events");
     return latencies;
   }
 
-  /** What the sessions are to hear of. */
+  /** Changes the watched znode. */
   interface Change {
     void make() throws Exception;
   }
 
   private static void await(CountDownLatch latch, String what) throws Exception {
     if (!latch.await(60, TimeUnit.SECONDS)) {
-      throw new IOException(latch.getCount() + " " + what + " did not come");
+      throw new IOException(latch.getCount() + " " + what + " did not arrive");
     }
   }
 
-  /** Records behind their length. */
+  /** Serializes the records with a length prefix. */
   static Buffer frame(Record... records) {
     byte[] body = body(records);
     return Buffer.buffer().appendInt(body.length).appendBytes(body);

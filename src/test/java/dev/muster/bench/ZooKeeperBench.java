@@ -20,11 +20,12 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Muster's nodes beside as many servers of ZooKeeper, both with ZooKeeper's own client, in turns.
- * Beside them a server that does nothing, which shows what the client itself can reach. Arguments
- * choose what to measure: the names of {@link Work} in small letters and {@code watches}, all
- * without; {@code one} takes one node instead of three; {@code alone} leaves the others out; {@code
- * quick} makes rounds short. How to run it: {@code docs/performance.md}.
+ * Compares Muster with a ZooKeeper ensemble of the same size, in alternating rounds with the
+ * official client. A no-op server shows the client's own limit.
+ *
+ * <p>The lower-case names of {@link Work} and {@code watches} select the measurements (default:
+ * all). {@code one} uses one node instead of three, {@code alone} measures only Muster, and {@code
+ * quick} shortens the rounds. See {@code docs/performance.md}.
  */
 public final class ZooKeeperBench {
   private static final int CONNECTIONS = 4;
@@ -44,7 +45,9 @@ public final class ZooKeeperBench {
   private record Side(String name, List<String> addresses, List<ProcessHandle> processes) {}
 
   /**
-   * @param micros processor time of all servers for one answer
+   * One round's result.
+   *
+   * @param micros the CPU time of all servers per response
    */
   private record Sample(Result result, double micros) {}
 
@@ -84,7 +87,7 @@ public final class ZooKeeperBench {
       Process hollow = HollowServer.launch(port);
       try {
         Side nothing =
-            new Side("(nothing)", List.of("127.0.0.1:" + port), List.of(hollow.toHandle()));
+            new Side("(no-op)", List.of("127.0.0.1:" + port), List.of(hollow.toHandle()));
         new ZooKeeperBench(chosen, List.of(muster, other, nothing)).measure();
       } finally {
         hollow.destroyForcibly();
@@ -96,7 +99,7 @@ public final class ZooKeeperBench {
 
   private void measure() throws Exception {
     warmUp();
-    print("%d servers each, in turns; medians", sides.get(0).addresses.size());
+    print("%d servers each, interleaved; medians", sides.get(0).addresses.size());
     print(
         "%-32s %9s %-10s %9s %9s %9s %9s %7s",
         "", "in flight", "", "per s", "p50 ms", "p99 ms", "CPU us", "failed");
@@ -120,7 +123,7 @@ public final class ZooKeeperBench {
     return chosen.isEmpty() || chosen.contains(part);
   }
 
-  /** Until it is compiled, a request costs the servers ten times as much. */
+  /** Warms up the servers. Before JIT compilation a request costs ten times as much. */
   private void warmUp() throws Exception {
     long end = System.nanoTime() + warm.toNanos() * sides.size();
     while (System.nanoTime() < end) {

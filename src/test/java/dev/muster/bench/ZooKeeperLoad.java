@@ -14,7 +14,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
-/** ZooKeeper's own clients, which keep a number of requests in flight and measure. */
+/** A closed-loop load generator that uses the official ZooKeeper client. */
 final class ZooKeeperLoad implements AutoCloseable {
   static final String ROOT = "/bench";
 
@@ -26,7 +26,7 @@ final class ZooKeeperLoad implements AutoCloseable {
   private final List<ZooKeeper> clients = new ArrayList<>();
   private final List<String> addresses;
 
-  /** What is asked for, again and again. */
+  /** The operation to repeat. */
   enum Work {
     CREATE("create"),
     SET("setData"),
@@ -42,13 +42,13 @@ final class ZooKeeperLoad implements AutoCloseable {
   }
 
   /**
-   * What came of a run.
+   * The result of a run.
    *
-   * @param failed answers that were errors
+   * @param failed the number of error responses
    */
   record Result(double perSecond, Latencies latencies, long failed) {}
 
-  /** Connects to the servers in turn, and creates the nodes to work with where there are none. */
+  /** Connects to the servers round-robin and creates any missing test znodes. */
   ZooKeeperLoad(List<String> addresses, int connections) throws Exception {
     this.addresses = addresses;
     for (int i = 0; i < connections; i++) {
@@ -70,7 +70,7 @@ final class ZooKeeperLoad implements AutoCloseable {
     created.await();
   }
 
-  /** Waits until a server has a leader and answers. */
+  /** Connects and waits until the server has established the session. */
   static ZooKeeper connect(String address) throws Exception {
     CountDownLatch connected = new CountDownLatch(1);
     ZooKeeper client =
@@ -84,7 +84,7 @@ final class ZooKeeperLoad implements AutoCloseable {
             });
     if (!connected.await(60, TimeUnit.SECONDS)) {
       client.close();
-      throw new IOException(address + " serves nobody");
+      throw new IOException(address + " did not accept a session");
     }
     return client;
   }
@@ -93,18 +93,18 @@ final class ZooKeeperLoad implements AutoCloseable {
     try {
       clients.get(0).create(path, DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     } catch (KeeperException.NodeExistsException there) {
-      // of the load before
+      // An earlier run created it.
     }
   }
 
-  /** Runs for a while with so many requests in flight on each connection. */
+  /** Keeps the given number of requests in flight on each connection for the duration. */
   Result run(Work work, int inFlight, Duration duration) throws InterruptedException {
     long start = System.nanoTime();
     long end = start + duration.toNanos();
     List<Lane> lanes = new ArrayList<>();
     CountDownLatch ended = new CountDownLatch(clients.size() * inFlight);
     for (ZooKeeper client : clients) {
-      // Answers come on the connection's one thread, so that its requests can share this.
+      // A connection's callbacks run on one thread, so its requests can share the samples.
       Latencies latencies = new Latencies();
       for (int i = 0; i < inFlight; i++) {
         lanes.add(new Lane(client, latencies, work, end, ended));
@@ -120,8 +120,8 @@ final class ZooKeeperLoad implements AutoCloseable {
   }
 
   /**
-   * Opens sessions, creates an ephemeral node in each, and ends them, by so many threads: a client
-   * cannot do it asynchronously.
+   * Repeatedly opens a session, creates an ephemeral znode and closes the session. Uses threads,
+   * because the client has no asynchronous API for this.
    */
   Result sessions(int threads, Duration duration) throws InterruptedException {
     long start = System.nanoTime();
@@ -183,7 +183,7 @@ final class ZooKeeperLoad implements AutoCloseable {
     }
   }
 
-  /** One request after the other. */
+  /** Sends requests one at a time. */
   private static final class Lane
       implements AsyncCallback.StringCallback,
           AsyncCallback.StatCallback,

@@ -1,2 +1,2 @@
-/** Programs that measure; none of them is a test. */
+/** Benchmarks, which are run with {@code ./bench} and are not part of the test suite. */
 package dev.muster.bench;

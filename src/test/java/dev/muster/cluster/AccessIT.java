@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tokens are the cluster's: the first one, and what becomes of them. */
+/** Checks that a cluster creates one bootstrap token, and that all nodes accept and revoke it. */
 @Tag("extended")
 class AccessIT {
   private static final HttpClient HTTP =
@@ -37,7 +37,7 @@ class AccessIT {
       List<Path> files = cluster.nodes().stream().map(AccessIT::file).toList();
       Await.until(
           MusterProcess.READY_WITHIN,
-          () -> "one node keeps the first token: " + files,
+          () -> "one node stores the bootstrap token: " + files,
           () -> {
             List<Path> kept = files.stream().filter(Files::exists).toList();
             return kept.size() == 1
@@ -64,7 +64,7 @@ class AccessIT {
       try {
         return Files.readString(file).strip();
       } catch (IOException notThisOne) {
-        // It is another node's.
+        // Another node holds the token.
       }
     }
     return "";
@@ -74,7 +74,7 @@ class AccessIT {
     for (MusterProcess node : cluster.nodes()) {
       Await.until(
           MusterProcess.READY_WITHIN,
-          () -> node.name() + " answers " + status,
+          () -> node.name() + " returns " + status,
           () -> send(node, "GET", "namespaces", token) == status);
     }
   }

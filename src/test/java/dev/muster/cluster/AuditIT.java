@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever was told that something is done finds it in the audit trail, at any node. */
+/** Checks that every acknowledged write is in the audit trail, and that tampering is detected. */
 @Tag("extended")
 class AuditIT {
   private static final int WRITERS = 4;
@@ -50,7 +50,7 @@ class AuditIT {
         String prefix = "w" + i + "-";
         writers.add(CompletableFuture.runAsync(() -> write(killed.uri(), prefix, answered)));
       }
-      Await.until(Duration.ofSeconds(60), () -> "some are written", () -> answered.size() >= 100);
+      Await.until(Duration.ofSeconds(60), () -> "100 writes are acknowledged", () -> answered.size() >= 100);
       killed.kill();
       CompletableFuture.allOf(writers.toArray(CompletableFuture[]::new)).get(60, TimeUnit.SECONDS);
 
@@ -76,7 +76,7 @@ class AuditIT {
       AtomicReference<JsonNode> check = new AtomicReference<>();
       Await.until(
           Duration.ofSeconds(60),
-          () -> "all are checked: " + check,
+          () -> "all nodes are checked: " + check,
           () -> {
             check.set(client.get(other, "/api/v1/audit/check").expect(200).json());
             return check.get().path("nodes").size() == 3;
@@ -103,7 +103,7 @@ class AuditIT {
       JsonNode records = audit(node, "").path("records");
       long newest = records.path(0).path("number").asLong();
       Path file = journal(cluster.nodes().get(0));
-      flipByte(file, newest); // nothing follows it that has its hash
+      flipByte(file, newest); // No later record holds its hash.
       assertEquals("Record " + newest + " differs from the one that the node wrote.", fault(node));
       flipByte(file, newest);
       assertEquals("", fault(node));
@@ -119,7 +119,7 @@ class AuditIT {
     }
   }
 
-  /** Changes the subject of a record on the disk; the second time, it is as it was. */
+  /** Flips one bit in a record's subject on disk. A second call restores it. */
   private static void flipByte(Path file, long number) throws IOException {
     byte[] trail = Files.readAllBytes(file);
     String text = new String(trail, StandardCharsets.ISO_8859_1);
@@ -130,7 +130,7 @@ class AuditIT {
     }
   }
 
-  /** What the node says of its trail; empty if nothing is wrong. */
+  /** Returns the fault that the node finds in its audit trail, or an empty string. */
   private String fault(URI node) throws IOException {
     JsonNode check = client.get(node, "/api/v1/audit/check").expect(200).json().path("nodes");
     assertEquals(
@@ -138,7 +138,7 @@ class AuditIT {
     return check.path(0).path("fault").asText();
   }
 
-  /** What the auditors' script says of all that the node exports. */
+  /** Runs the auditor's script on the node's export and returns its output. */
   private String export(URI node) throws Exception {
     String lines = client.get(node, "/api/v1/audit/export").expect(200).text();
     return AuditorsScript.run(data, lines.lines().toList());
@@ -158,12 +158,12 @@ class AuditIT {
         .json();
   }
 
-  /** The same with what all nodes know: one that is busy for a moment is left out. */
+  /** Returns a page that includes every node. Retries, because a busy node is left out. */
   private JsonNode whole(URI node, String cursor) {
     AtomicReference<JsonNode> page = new AtomicReference<>();
     Await.until(
         Duration.ofSeconds(60),
-        () -> "all nodes have answered: " + page,
+        () -> "all nodes have responded: " + page,
         () -> {
           page.set(audit(node, cursor));
           return page.get().path("silentNodes").isEmpty();
@@ -171,7 +171,7 @@ class AuditIT {
     return page.get();
   }
 
-  /** Until the node is gone. */
+  /** Writes until the node is killed. */
   private void write(URI node, String prefix, Set<String> answered) {
     try {
       for (int i = 0; ; i++) {
@@ -181,7 +181,7 @@ class AuditIT {
         }
       }
     } catch (IOException gone) {
-      // As it shall.
+      // The test has killed the node.
     }
   }
 }

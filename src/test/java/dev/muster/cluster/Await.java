@@ -3,19 +3,21 @@ package dev.muster.cluster;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** Waits for conditions with a deadline; never sleeps for a guess. */
+/** Polls a condition until a deadline, so that tests need no fixed sleeps. */
 public final class Await {
   private static final long POLL_MILLIS = 20;
 
   private Await() {}
 
-  /** A condition that may fail while it is not yet true. */
+  /** A condition to poll. An exception counts as false. */
   @FunctionalInterface
   public interface Condition {
     boolean holds() throws Exception;
   }
 
-  /** Returns once the condition holds; fails with what it saw last when the deadline passes. */
+  /**
+   * Returns once the condition holds. At the deadline, fails with the last exception as the cause.
+   */
   public static void until(Duration deadline, Supplier<String> what, Condition condition) {
     long end = System.nanoTime() + deadline.toNanos();
     Exception last = null;
@@ -38,7 +40,7 @@ public final class Await {
     }
   }
 
-  /** The pause between two tries. */
+  /** Sleeps for one polling interval. */
   static void pause() {
     try {
       Thread.sleep(POLL_MILLIS);

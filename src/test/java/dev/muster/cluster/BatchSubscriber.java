@@ -7,7 +7,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** Follows many items by batch polls. */
+/** Watches several items with batch polls. */
 final class BatchSubscriber extends Subscriber {
   BatchSubscriber(Setting setting, String name, int home, boolean roams, List<String> items) {
     super(setting, name, home, roams, items);

@@ -29,21 +29,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whatever becomes of the leaders, a change request is published once, at its time, and nothing is
- * published that nobody has approved.
+ * Checks that, across leader failures, each change request is published once and on schedule, and
+ * that nothing is published without approval.
  */
 @Tag("extended")
 class ChangeRequestsIT {
   private static final String SHOP = "/api/v1/namespaces/shop";
   private static final String REQUESTS = SHOP + "/change-requests";
 
-  /** When the leader is killed, from the time that requests are to be published at. */
+  /** When each round kills the leader, relative to the scheduled publication time. */
   private static final List<Long> KILLED_AFTER_MILLIS = List.of(-600L, 0L, 150L, 300L, 600L);
 
   private static final int REQUESTS_A_ROUND = 8;
   private static final long APART_MILLIS = 100;
 
-  /** To get past the review, while there is another leader. */
+  /** Attempts to bypass the review that must be rejected after each leader kill. */
   private static final int TRIES_A_ROUND = 20;
 
   private static final int AUTHORS = 3;
@@ -70,7 +70,7 @@ class ChangeRequestsIT {
       for (int round = 0; round < KILLED_AFTER_MILLIS.size(); round++) {
         Instant killedAt;
         int seconds = 2;
-        do { // again with more time, where the time had come before all had been said
+        do { // Retry with a longer delay if the kill time passed while the requests were being scheduled.
           seconds *= 2;
           killedAt =
               schedule(cluster, "round" + round + "/" + seconds + "/", seconds, items)
@@ -85,11 +85,11 @@ class ChangeRequestsIT {
         }
         Await.until(
             SETTLED_WITHIN,
-            () -> tries + " tries to get past the review are refused",
+            () -> tries + " attempts to bypass the review are rejected",
             () -> refused.get() >= tries);
         cluster.start();
       }
-      // Whoever is told nothing asks again: at another node, while the next one leads.
+      // A client that gets no response retries on another node, under the next leader.
       String now = approved(cluster, "now");
       MusterProcess leader = cluster.leader();
       CompletableFuture<Void> killed = CompletableFuture.runAsync(leader::kill);
@@ -114,16 +114,15 @@ class ChangeRequestsIT {
       }
       assertEquals(items.size(), acts);
       Await.until(
-          SETTLED_WITHIN, () -> "all are recorded", () -> recorded(cluster) == items.size());
+          SETTLED_WITHIN, () -> "all publications are audited", () -> recorded(cluster) == items.size());
       assertEquals(1, cluster.digests().size());
     }
   }
 
   /**
-   * Has new items published at times that are a little apart.
+   * Schedules new items at slightly staggered times and returns the earliest time.
    *
-   * @param items gets those that were scheduled before their time
-   * @return the first of the times
+   * @param items receives the items that were scheduled in time
    */
   private Instant schedule(MusterCluster cluster, String prefix, int seconds, List<String> items)
       throws Exception {
@@ -144,7 +143,7 @@ class ChangeRequestsIT {
     return first;
   }
 
-  /** How many were published at their time, as the nodes' journals say. */
+  /** Counts the scheduled publications in the nodes' audit journals. */
   private int recorded(MusterCluster cluster) throws IOException {
     String query = "/api/v1/audit?action=change-request.publish&outcome=done&limit=1000";
     Set<Long> revisions = new TreeSet<>();
@@ -221,7 +220,7 @@ class ChangeRequestsIT {
       Set<String> rollouts = new TreeSet<>();
       for (JsonNode rollout : all(cluster, SHOP + "/rollouts", "rollouts", "cursor")) {
         rollouts.add(rollout.path("name").asText());
-        assertEquals(rollout.path("begun"), rollout.path("modified"), "it began twice");
+        assertEquals(rollout.path("begun"), rollout.path("modified"), "the rollout started twice");
       }
       assertNotEquals(Set.of(), begun);
       assertEquals(begun, rollouts);
@@ -235,20 +234,20 @@ class ChangeRequestsIT {
         SETTLED_WITHIN,
         () -> until + " pairs",
         () -> {
-          authors.forEach(author -> author.getNow(null)); // what went wrong there is the cause
+          authors.forEach(author -> author.getNow(null)); // Rethrows an author's failure.
           return done.size() >= until;
         });
   }
 
   /**
-   * Two requests for the same two items, of which the first is published and the second waits for
-   * its time.
+   * The numbers of two change requests for the same two items. The first is published and the
+   * second is scheduled.
    *
-   * @param rolledOut a third one, which has begun a rollout; 0 if there is none
+   * @param rolledOut a third request that started a rollout, or 0
    */
   private record Pair(long published, long scheduled, long rolledOut) {}
 
-  /** Makes pairs, and tries at each step what is not allowed. */
+  /** Creates pairs of requests, and checks at each step that forbidden actions are rejected. */
   private void work(
       MusterCluster cluster, String prefix, AtomicBoolean over, Map<String, Pair> done) {
     String tomorrow = Instant.now().plus(Duration.ofDays(1)).toString();
@@ -258,7 +257,7 @@ class ChangeRequestsIT {
       long first = make(cluster, changes);
       long second = first == 0 ? 0 : make(cluster, changes);
       if (second == 0) {
-        continue; // nobody knows whether it is there: the next item tells them apart
+        continue; // The request may or may not exist, so go on with a new item.
       }
       refused(cluster, first, "approve&version=1&author=ann", "own-change-request");
       refused(cluster, first, "publish", "review-needed");
@@ -275,7 +274,7 @@ class ChangeRequestsIT {
     }
   }
 
-  /** Begins a rollout of an item that is there, and publishes a new one with it. */
+  /** Starts a rollout of an existing item and publishes a new item in the same request. */
   private long rollOut(MusterCluster cluster, String item) {
     String rollout = ", \"rollout\": {\"steps\": \"5:1d,100\"}";
     long number = make(cluster, wish(item + "-new", "") + "," + wish(item + "-too", rollout));
@@ -290,7 +289,7 @@ class ChangeRequestsIT {
     return "{\"item\": \"%s\", \"content\": \"1\"%s}".formatted(item, more);
   }
 
-  /** The number of a request that ann makes; 0 if that was not answered. It is not tried again. */
+  /** Creates a request as ann and returns its number, or 0 on failure. Does not retry. */
   private long make(MusterCluster cluster, String changes) {
     String body = "{\"changes\": [" + changes + "]}";
     try {
@@ -320,10 +319,10 @@ class ChangeRequestsIT {
   }
 
   /**
-   * All pages of a listing.
+   * Returns the entries of all pages of a listing.
    *
-   * @param field that has what is listed
-   * @param parameter that takes where the next page begins
+   * @param field the response field that holds the entries
+   * @param parameter the query parameter that takes the cursor
    */
   private List<JsonNode> all(MusterCluster cluster, String path, String field, String parameter)
       throws IOException {
@@ -343,7 +342,7 @@ class ChangeRequestsIT {
     return names;
   }
 
-  /** Tries to publish without a request, at any node, all the time. */
+  /** Keeps trying to publish without a change request, on each node in turn. */
   private void intrude(
       MusterCluster cluster, AtomicBoolean over, AtomicInteger refused, Set<String> slipped) {
     for (int i = 0; !over.get(); i++) {
@@ -357,14 +356,14 @@ class ChangeRequestsIT {
         }
         Thread.sleep(20);
       } catch (IOException gone) {
-        // it was killed
+        // The test has killed this node.
       } catch (InterruptedException e) {
         return;
       }
     }
   }
 
-  /** A request of an item that does not exist yet, which somebody else has approved. */
+  /** Creates and approves a request for a new item, and returns the request's path. */
   private String approved(MusterCluster cluster, String item) throws Exception {
     String body = "{\"changes\": [" + wish(item, "") + "]}";
     long number =
@@ -389,7 +388,7 @@ class ChangeRequestsIT {
     return cluster.nodes().stream().filter(MusterProcess::isAlive).findFirst().orElseThrow();
   }
 
-  /** Asks until somebody knows what came of it. */
+  /** Retries a request until the status is below 500. */
   private Answer settled(MusterCluster cluster, String method, String path, String body) {
     List<Answer> answers = new ArrayList<>();
     Await.until(

@@ -17,10 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three real processes under work while one fault after the other strikes them. At the end: no
- * acknowledged write is lost, none was applied twice, the replicas are byte-identical, no watcher
- * missed a change or saw one twice or out of order, no reader went back, and the history of all
- * operations is linearizable.
+ * Injects faults into three server processes under load. Checks that no acknowledged write is lost
+ * or applied twice, the replicas are byte-identical, watchers see every change once and in order,
+ * reads are monotonic, and the history is linearizable.
  *
  * <p>Each fault is injected once, in an order set by {@code -Dmuster.seed}. With {@code -Psoak},
  * random faults follow for {@code -Dmuster.soak.minutes} (10).
@@ -66,7 +65,7 @@ class ClusterIT {
 
   private void run(Strikes strikes) throws Exception {
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
-      // So small that every node takes many snapshots, and lives from them after its restarts.
+      // A low threshold makes every node take many snapshots and restart from them.
       cluster.nodes().forEach(node -> node.set("muster.data.snapshot-log-bytes", "200000"));
       cluster.start();
       Workload workload = new Workload(cluster.uris(), seed);

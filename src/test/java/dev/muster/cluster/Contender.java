@@ -18,9 +18,8 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One who fights: claims something at random, writes behind its fence, and releases; now and then
- * it dies instead, or is as good as dead for longer than its ttl and then writes with the token it
- * had.
+ * A client that acquires a random resource, makes fenced writes and releases it. Sometimes it
+ * simulates a crash instead, or a pause beyond its TTL followed by writes with the stale token.
  */
 final class Contender implements Runnable {
   static final long TTL_SECONDS = 3;
@@ -42,14 +41,14 @@ final class Contender implements Runnable {
     this.random = new Random(seed);
   }
 
-  /** A session that is kept alive until it is not. */
+  /** A session and the task that renews it. */
   private record Presence(String id, String secret, ScheduledFuture<?> heartbeat) {
     void fallSilent() {
       heartbeat.cancel(false);
     }
   }
 
-  /** What to fight for. */
+  /** The resources to claim. */
   private record Target(String collection, List<String> names, String body) {
     String path(Presence presence) {
       String claims = collection.equals("elections") ? "/candidates/" : "/claims/";
@@ -71,7 +70,6 @@ final class Contender implements Runnable {
     }
   }
 
-  // ---- sessions
 
   private void open() {
     try {
@@ -97,12 +95,12 @@ final class Contender implements Runnable {
         return;
       }
     } catch (IOException e) {
-      // the next node
+      // Try the next node.
     }
     another();
   }
 
-  /** Answers where to send the next one. */
+  /** Renews the session and returns the node for the next heartbeat. */
   private URI heartbeat(URI at, String id, String secret) {
     try {
       int status = fight.client.put(at, "/api/v1/sessions/" + id, null, SECRET, secret).status();
@@ -110,13 +108,12 @@ final class Contender implements Runnable {
         return at;
       }
     } catch (IOException e) {
-      // the next node
+      // Try the next node.
     }
     List<URI> nodes = fight.nodes;
     return nodes.get((nodes.indexOf(at) + 1) % nodes.size());
   }
 
-  // ---- fighting
 
   private Target target() {
     int what = random.nextInt(100);
@@ -170,7 +167,7 @@ final class Contender implements Runnable {
     }
   }
 
-  /** Waits in vain, is granted, or learns that its session is over: null but for a grant. */
+  /** Waits for a grant. Returns null if the wait times out or the session has ended. */
   private Answer claim(Target target) {
     while (true) {
       try {
@@ -235,29 +232,29 @@ final class Contender implements Runnable {
           presence = null;
         }
         if (answer.status() != 503) {
-          return; // released now, or by an earlier try whose answer was lost
+          return; // Released now, or by an earlier attempt whose response was lost.
         }
       } catch (IOException e) {
-        // the next node
+        // Try the next node.
       }
       another();
     }
   }
 
-  /** Without a word, and with all that it holds. */
+  /** Simulates a crash: stops the heartbeats and releases nothing. */
   private void die() {
     presence.fallSilent();
     fight.deaths.add(new ContentionJudge.Death(presence.id, System.nanoTime()));
     presence = null;
   }
 
-  /** As a process that was stopped, or collected garbage for long: it notices nothing of it. */
+  /** Simulates a process pause: lets the session expire, then writes with the stale tokens. */
   private void sleepBeyondTheTtl(Map<String, Long> tokens) {
     String session = presence.id;
     die();
     Await.until(
         GONE_WITHIN,
-        () -> "session " + session + " ends, of which nothing is heard",
+        () -> "session " + session + " expires",
         () -> {
           another();
           return fight.client.get(uri(), "/api/v1/sessions/" + session).status() == 404;
@@ -265,7 +262,7 @@ final class Contender implements Runnable {
     tokens.forEach(this::write);
   }
 
-  /** Writes behind the fence, whether it holds or not. */
+  /** Makes a fenced write and records its outcome. The token may be stale. */
   private void write(String resource, long token) {
     String value = ContentionJudge.value(resource, token, number++) + "." + name;
     String item = resource.replace('/', '.');
@@ -288,7 +285,7 @@ final class Contender implements Runnable {
             surprise("a write", answer);
           }
         }
-        case 409 -> call.returned(new Outcome.Failed()); // contention: nothing happened
+        case 409 -> call.returned(new Outcome.Failed()); // Contention: nothing was written.
         case 503 ->
             call.returned(
                 answer.json().path("outcome").asText().equals("not-done")
@@ -306,7 +303,7 @@ final class Contender implements Runnable {
   }
 
   private void surprise(String what, Answer answer) {
-    fight.surprises.add(name + ": " + what + " was answered " + answer);
+    fight.surprises.add(name + ": " + what + " returned " + answer);
   }
 
   private URI uri() {

@@ -17,8 +17,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Contenders that fight for locks, elections and semaphores, write behind their fences, die without
- * a word and come back from pauses; and streams that see all of it.
+ * A workload of {@link Contender}s that compete for locks, elections and semaphores, with watches
+ * that record every grant and write.
  */
 final class Contention implements UnderWork, AutoCloseable {
   static final String NAMESPACE = "contention";
@@ -51,7 +51,7 @@ final class Contention implements UnderWork, AutoCloseable {
   private final WatchingClient writes;
   private volatile boolean working = true;
 
-  /** Makes the namespace and what is in it, and begins to watch. */
+  /** Creates the namespace and its resources, and starts the watches. */
   Contention(List<URI> nodes) throws IOException {
     this.nodes = nodes;
     URI first = nodes.get(0);
@@ -67,7 +67,7 @@ final class Contention implements UnderWork, AutoCloseable {
       capacities.put(semaphore, PERMITS);
       client.putJson(first, BASE + semaphore, Map.of("permits", PERMITS)).expect(200);
     }
-    // One of the locks is kept back for a while after its holder's death.
+    // One lock has a lock delay, which applies when its holder's session expires.
     Answer last =
         client
             .putJson(first, BASE + "locks/lock-0", Map.of("lockDelaySeconds", LOCK_DELAY_SECONDS))
@@ -89,7 +89,7 @@ final class Contention implements UnderWork, AutoCloseable {
     thread.start();
   }
 
-  /** Begins to fight. */
+  /** Starts the contenders. */
   void start(int many, long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < many; i++) {
@@ -129,25 +129,22 @@ final class Contention implements UnderWork, AutoCloseable {
   public void awaitProgress(int more, Duration within) {
     long target = grants() + more;
     Await.until(
-        within, () -> "grants go on: " + grants() + " of " + target, () -> grants() >= target);
+        within, () -> "more grants: " + grants() + " of " + target, () -> grants() >= target);
   }
 
-  /**
-   * Ends the fight, and waits until all have seen its end: every contender has got, or given up,
-   * what it waited for.
-   */
+  /** Stops the contenders and waits until the watches have received the last event. */
   void finish() throws IOException, InterruptedException {
     working = false;
     for (Thread contender : contenders) {
       contender.join(ENDED_WITHIN.toMillis());
       if (contender.isAlive()) {
-        throw new AssertionError(contender.getName() + " waits for ever");
+        throw new AssertionError(contender.getName() + " did not stop");
       }
     }
     heartbeats.shutdownNow();
     long revision = 0;
     for (GrantLog log : logs) {
-      // Whatever it is, it is the last that happens there.
+      // A settings change serves as the last event of this resource.
       Answer last =
           client
               .putJson(
@@ -168,12 +165,12 @@ final class Contention implements UnderWork, AutoCloseable {
     for (Thread listener : listeners) {
       listener.join(ENDED_WITHIN.toMillis());
       if (listener.isAlive()) {
-        throw new AssertionError(listener.getName() + " has not heard the end");
+        throw new AssertionError(listener.getName() + " did not receive the last event");
       }
     }
   }
 
-  /** What was broken of what is promised. After {@link #finish}. */
+  /** Returns the violated guarantees. Call it after {@link #finish}. */
   List<String> violations() {
     List<String> violations = new ArrayList<>(surprises);
     ContentionJudge judge =

@@ -17,11 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Twenty contenders, or fifty with {@code -Psoak}, fight for five locks, three elections and two
- * semaphores of three real processes while those are killed, stopped and started again. Never are
- * there two holders of one token; what is written behind a fence lands while its token holds or not
- * at all; the queue is fair; and in the end nobody waits for a dead one. Other clients check that
- * no acknowledged renewal is lost.
+ * Runs twenty contenders (fifty with {@code -Psoak}) for five locks, three elections and two
+ * semaphores, while three server processes are killed, paused and restarted. Checks that tokens are
+ * unique, fenced writes apply only while their token is valid, queues are fair, and crashed holders
+ * are evicted. Other clients check that no acknowledged renewal is lost.
  *
  * <p>Each fault is injected once, in an order set by {@code -Dmuster.seed}. With {@code -Psoak},
  * random faults follow for {@code -Dmuster.soak.minutes} (10).
@@ -33,7 +32,7 @@ class ContentionIT {
   private static final int GRANTS_OF_CONTROL = 300;
   private static final int RENEWALS_CHECKED = 20;
 
-  /** On a machine that is busy with other tests. */
+  /** Allows for a machine that is busy with other tests. */
   private static final Duration GRANTS_WITHIN = Duration.ofMinutes(2);
 
   private static final int VIOLATIONS_SHOWN = 20;
@@ -73,7 +72,7 @@ class ContentionIT {
         });
   }
 
-  /** The judge must not be one that finds nothing. */
+  /** A control that shows that the checker can fail. */
   @Test
   void aServerThatIgnoresFencesIsFoundOut() throws Exception {
     Path control = ControlBuild.with("dev.muster.coordination.sync.FencedStore", data);
@@ -87,7 +86,7 @@ class ContentionIT {
         List<String> violations = fight.violations();
         assertTrue(
             violations.stream().anyMatch(each -> each.contains("landed at revision")),
-            () -> "no write past a fence was found, only " + violations);
+            () -> "no write with a stale token was found, only " + violations);
       }
     }
   }

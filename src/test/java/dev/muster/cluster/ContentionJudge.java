@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Judges what contenders were granted and what they wrote behind their fences. The log's order is
- * all that it needs: tokens are revisions, and so are the moments of grants, ends and writes.
+ * Checks the grants and fenced writes of a {@link Contention} run. Tokens are revisions, so grants,
+ * releases and writes can all be compared in log order.
  */
 final class ContentionJudge {
-  /** In what a guarded write wrote: resource, token, and a number. */
+  /** Separates resource, token and sequence number in the value of a fenced write. */
   static final String SEPARATOR = "~";
 
-  /** What a machine that has much else to do may take for what should take no time. */
+  /** The delay that is tolerated on a busy machine for steps that should be immediate. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private static final List<String> ORDER = List.of("gone", "left", "queued");
@@ -28,7 +28,7 @@ final class ContentionJudge {
   private final List<Trouble> troubles;
   private final Map<String, Map<Long, Long>> ends = new HashMap<>();
 
-  /** When it was last heard that a session held something no more. */
+  /** When each session's latest release event arrived. */
   private final Map<String, Long> lastGoneNanos = new HashMap<>();
 
   ContentionJudge(
@@ -39,55 +39,59 @@ final class ContentionJudge {
   }
 
   /**
-   * What happened to a lock, an election or a semaphore.
+   * An event of a lock, an election or a semaphore.
    *
-   * @param type as the stream calls it
-   * @param token -1 of one that waits
-   * @param heardNanos when the stream told it, by {@link System#nanoTime}
+   * @param type the event type in the stream
+   * @param token the fencing token, or -1 for a waiter
+   * @param heardNanos when the event arrived, by {@link System#nanoTime}
    */
   record Happening(
       String type, String session, int permits, long token, long revision, long heardNanos) {}
 
-  /** That nothing is heard any more of a session that holds something. */
+  /** A holder that stopped renewing its session. */
   record Death(String session, long silentNanos) {}
 
-  /** A time in which nodes were hurt, until all was whole again. */
+  /** The time from the injection of a fault until the cluster recovered. */
   record Trouble(long struckNanos, long wholeNanos) {
     long within(long fromNanos, long toNanos) {
       return Math.max(0, Math.min(toNanos, wholeNanos) - Math.max(fromNanos, struckNanos));
     }
   }
 
-  /** A contender's view of being granted something that it did not have. */
+  /** A grant as the contender saw it. */
   record Acquisition(
       String resource, String session, long token, long askedNanos, long toldNanos) {}
 
-  /** What is written behind a fence; no slash, for it stands in a content type. */
+  /**
+   * Returns the value of a fenced write. It has no slash, because it is also put in a content type.
+   */
   static String value(String resource, long token, long number) {
     return resource.replace('/', '.') + SEPARATOR + token + SEPARATOR + number;
   }
 
-  /** What is wrong with the grants of one. */
+  /** Replays one resource's events and returns the violations. */
   List<String> grants(String resource, List<Happening> events) {
     return new Replay(resource).run(events);
   }
 
   /**
-   * Who was in the way for longer than its ttl. After all {@link #grants}. Times of trouble do not
-   * count; but who leads after one gives everybody a full ttl again.
+   * Reports crashed holders that kept a resource beyond their TTL. Call it after {@link #grants}.
+   *
+   * <p>Outages are not counted. After one, a second TTL is allowed, because a new leader restarts
+   * all leases.
    */
   List<String> deaths(List<Death> deaths, Duration ttl) {
     List<String> violations = new ArrayList<>();
     for (Death death : deaths) {
       Long gone = lastGoneNanos.get(death.session());
       if (gone == null) {
-        violations.add(death + ": what it held was never free again");
+        violations.add(death + ": its resources were never released");
         continue;
       }
       long calm = calmNanos(death.silentNanos(), gone);
       boolean troubled = calm < gone - death.silentNanos();
       if (calm > ttl.multipliedBy(troubled ? 2 : 1).plus(PATIENCE).toNanos()) {
-        violations.add(death + " was in the way for " + Duration.ofNanos(calm));
+        violations.add(death + " blocked others for " + Duration.ofNanos(calm));
       }
     }
     return violations;
@@ -98,7 +102,9 @@ final class ContentionJudge {
     return toNanos - fromNanos - troubled;
   }
 
-  /** What is wrong with the guarded writes. After all {@link #grants}. */
+  /**
+   * Reports fenced writes that were applied with an invalid token. Call it after {@link #grants}.
+   */
   List<String> writes(List<Watcher> watchers) {
     List<String> violations = new ArrayList<>();
     for (Watcher watcher : watchers) {
@@ -114,7 +120,7 @@ final class ContentionJudge {
           violations.add(value + " was written with a token that was never granted");
         } else if (sighting.revision() <= token || sighting.revision() >= end) {
           violations.add(
-              "%s landed at revision %d; its token held from %d to %d"
+              "%s landed at revision %d; its token was valid from %d to %d"
                   .formatted(value, sighting.revision(), token, end));
         }
       }
@@ -122,7 +128,7 @@ final class ContentionJudge {
     return violations;
   }
 
-  /** One resource's events from the first to the last. */
+  /** Replays one resource's events in order. */
   private final class Replay {
     private final String resource;
     private final List<String> violations = new ArrayList<>();
@@ -140,7 +146,7 @@ final class ContentionJudge {
 
     List<String> run(List<Happening> events) {
       List<Happening> inOrder = new ArrayList<>(events);
-      // What happens in one revision happens at once: who goes makes room for who comes.
+      // A revision is atomic, so apply its releases before its grants.
       inOrder.sort(
           Comparator.comparingLong(Happening::revision)
               .thenComparingInt(
@@ -157,7 +163,7 @@ final class ContentionJudge {
           case "granted", "elected" -> grant(event);
           case "gone" -> end(event);
           case "proclaimed", "settings" -> {}
-          default -> wrong(event, "is no event known");
+          default -> wrong(event, "has an unknown type");
         }
       }
       checkOrderInTime();
@@ -193,7 +199,7 @@ final class ContentionJudge {
       }
       long taken = holders.values().stream().mapToLong(Happening::permits).sum();
       if (taken > capacities.get(resource)) {
-        wrong(event, "makes it " + taken + " permits, held by " + holders.keySet());
+        wrong(event, "exceeds the capacity with " + taken + " permits, held by " + holders.keySet());
       }
       long since = leftNow.getOrDefault(event.session(), event.revision());
       checkSuccession(event, since);
@@ -205,12 +211,14 @@ final class ContentionJudge {
           });
     }
 
-    /** An election's next leader waits for nothing but the end of the one before. */
+    /**
+     * Checks that a waiting candidate is elected promptly after the previous leader's term ends.
+     */
     private void checkSuccession(Happening event, long since) {
       if (event.type().equals("elected") && lastEnd != null && since < lastEnd.revision()) {
         long calm = calmNanos(lastEnd.heardNanos(), event.heardNanos());
         if (calm > PATIENCE.toNanos()) {
-          wrong(event, "had to wait for " + Duration.ofNanos(calm) + " though nobody led");
+          wrong(event, "had to wait for " + Duration.ofNanos(calm) + " without a leader");
         }
       }
     }
@@ -225,7 +233,7 @@ final class ContentionJudge {
       ended.put(event.token(), event.revision());
     }
 
-    /** Whoever asks after another one was told is granted it later. */
+    /** Checks that a claim sent after another one was granted gets a higher token. */
     private void checkOrderInTime() {
       ends.put(resource, ended);
       List<Acquisition> mine =
@@ -247,7 +255,7 @@ final class ContentionJudge {
           newest = newest == null || before.token() > newest.token() ? before : newest;
         }
         if (newest != null && asking.token() <= newest.token()) {
-          violations.add(asking + " was asked for after " + newest + " was told");
+          violations.add(asking + " was requested after " + newest + " was granted");
         }
       }
     }

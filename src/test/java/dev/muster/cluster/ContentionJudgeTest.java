@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The judge of {@link ContentionIT} finds each broken promise, and nothing in kept ones. */
+/**
+ * Tests that the checker of {@link ContentionIT} detects each violation and accepts a valid run.
+ */
 class ContentionJudgeTest {
   private static final String LOCK = "locks/a";
   private static final String ELECTION = "elections/e";
@@ -30,7 +32,7 @@ class ContentionJudgeTest {
         Map.of(LOCK, Contention.WRITER, ELECTION, 1), acquisitions, List.of(troubles));
   }
 
-  /** One that the stream told so many seconds after the beginning. */
+  /** Returns an event that arrived at the given second. */
   private static Happening event(
       String type, String session, long token, long revision, long second) {
     int permits = type.equals("elected") ? 1 : Contention.WRITER;
@@ -71,7 +73,7 @@ class ContentionJudgeTest {
   @Test
   void twoHoldersAreFound() {
     finds(
-        "makes it",
+        "exceeds the capacity",
         judge()
             .grants(LOCK, List.of(event("granted", "one", 1, 1), event("granted", "two", 2, 2))));
   }
@@ -112,7 +114,7 @@ class ContentionJudgeTest {
             List.of(
                 new Acquisition(LOCK, "two", 3, 0, 10), new Acquisition(LOCK, "one", 1, 20, 30)));
     finds(
-        "was asked for after",
+        "was requested after",
         judge.grants(
             LOCK,
             List.of(
@@ -144,8 +146,8 @@ class ContentionJudgeTest {
 
     ContentionJudge calm = judge();
     calm.grants(LOCK, events);
-    finds("was in the way for PT38S", calm.deaths(deaths, TTL));
-    finds("never free again", calm.deaths(List.of(new Death("two", 0)), TTL));
+    finds("blocked others for PT38S", calm.deaths(deaths, TTL));
+    finds("never released", calm.deaths(List.of(new Death("two", 0)), TTL));
 
     ContentionJudge troubled = judge(new Trouble(3 * SECOND, 30 * SECOND));
     troubled.grants(LOCK, events);
@@ -155,7 +157,7 @@ class ContentionJudgeTest {
   @Test
   void anElectionThatNobodyWinsThoughSomebodyStandsIsFound() {
     finds(
-        "though nobody led",
+        "without a leader",
         judge()
             .grants(
                 ELECTION,

@@ -14,19 +14,17 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * A copy of the packaged server in which one class is another one: a server with a fault that a
- * test must find, for else it would find none in the real one either.
+ * Builds a copy of the packaged server with one class replaced by a deliberately broken version.
+ * Tests run it to show that their checker can fail.
  */
 final class ControlBuild {
   private ControlBuild() {}
 
   /**
-   * Builds one.
+   * Builds the copy and returns its jar.
    *
-   * @param type the class to replace, such as {@code dev.muster.coordination.sync.FencedStore}; its
-   *     other form is a resource of the tests, {@code /control/FencedStore.java.txt}
-   * @param directory where it is made
-   * @return the jar to start
+   * @param type the class to replace, such as {@code dev.muster.coordination.sync.FencedStore}. The
+   *     replacement is the test resource {@code /control/FencedStore.java.txt}.
    */
   static Path with(String type, Path directory) throws IOException {
     Path original = MusterProcess.jar().getParent();
@@ -78,7 +76,7 @@ final class ControlBuild {
                     source.toString())
                 .toArray(String[]::new));
     if (result != 0) {
-      throw new AssertionError(resource + " does not compile: the real one has changed");
+      throw new AssertionError(resource + " does not compile: the class that it replaces has changed");
     }
     return classes.resolve(type.replace('.', '/') + ".class");
   }

@@ -20,10 +20,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Items are published while very many clients follow them on three nodes, by batch polls, long
- * polls and streams; meanwhile a follower stands still for a while, and its clients go to other
- * nodes, and back to it the moment it goes on. Nobody may be told anything older than it knew, and
- * everybody must end up with the last value of each item.
+ * Publishes items while many clients watch them on three nodes with batch polls, long polls and
+ * streams. Midway a follower is paused; its clients move to other nodes and return as soon as it
+ * resumes. No client may receive an older value than it has, and all must end with each item's last
+ * value.
  */
 public final class Delivery {
   private static final String API = "/api/v1";
@@ -43,10 +43,8 @@ public final class Delivery {
   private final AtomicInteger published = new AtomicInteger();
   private volatile MusterProcess paused;
 
-  /** How large a run is. */
   public record Size(int clients, int publishes, int perSecond) {}
 
-  /** What a run showed. */
   public record Report(Collection<String> violations, String latencies) {}
 
   public Delivery(MusterCluster cluster, Size size) {
@@ -57,7 +55,7 @@ public final class Delivery {
     }
   }
 
-  /** Runs on a cluster that is ready. */
+  /** Runs the scenario. The cluster must be ready. */
   public Report run() throws Exception {
     client.putJson(cluster.uris().get(0), API + "/namespaces/delivery", Map.of()).expect(201);
     Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
@@ -73,7 +71,7 @@ public final class Delivery {
       publishThroughAPause(vertx);
       Await.until(
           DELIVERED_WITHIN,
-          () -> "everybody has the last value of each item; " + lacking(),
+          () -> "every client has the last value of each item; " + lacking(),
           () -> lacking().isEmpty());
       onLoop(vertx, () -> subscribers.forEach(Subscriber::end));
     } catch (AssertionError lost) {
@@ -88,7 +86,7 @@ public final class Delivery {
     return subscribers.stream().flatMap(each -> each.lacks(last).stream()).limit(20).toList();
   }
 
-  /** Of ten clients, four poll batches, three poll an item, three have streams. */
+  /** Creates the clients: 40% use batch polls, 30% long polls and 30% streams. */
   private void subscribe(Subscriber.Setting setting) {
     Random random = new Random(size.clients);
     for (int i = 0; i < size.clients; i++) {
@@ -97,7 +95,7 @@ public final class Delivery {
       int kind = i % 10;
       if (kind < 4) {
         List<String> some = new ArrayList<>();
-        for (int j = 0; j < BATCH_ITEMS - kind; j += 1) { // more than are waited for each, or less
+        for (int j = 0; j < BATCH_ITEMS - kind; j += 1) { // Batches are above or below the size up to which the server watches each item separately.
           some.add(items.get((i * 7 + j * (kind + 1)) % items.size()));
         }
         List<String> distinct = some.stream().distinct().limit(kind < 2 ? 99 : 10).toList();
@@ -155,7 +153,7 @@ public final class Delivery {
         () -> published.get() >= count || failed.get());
   }
 
-  /** The follower stands still; those with streams are told so, as a load balancer would. */
+  /** Pauses the follower and moves its streams to another node, as a load balancer would. */
   private void pause(Vertx vertx, int follower) {
     paused = cluster.nodes().get(follower);
     paused.pause();
@@ -167,7 +165,7 @@ public final class Delivery {
                 .forEach(each -> each.moveTo(follower + 1)));
   }
 
-  /** It goes on, and its clients come back before it can have caught up. */
+  /** Resumes the follower and moves its clients back before it can catch up. */
   private void resume(Vertx vertx, int follower) {
     cluster.nodes().get(follower).resume();
     paused = null;
@@ -193,7 +191,7 @@ public final class Delivery {
     }
   }
 
-  /** Publishes items that nobody else does, each with a number that counts up. */
+  /** Publishes increasing sequence numbers to the items that this publisher owns. */
   private void publish(int publisher, long startNanos) {
     Random random = new Random(publisher);
     Map<String, Long> revisions = new ConcurrentHashMap<>();
@@ -203,7 +201,7 @@ public final class Delivery {
       while (System.nanoTime() < dueNanos) {
         Await.pause();
       }
-      // Each item once at first, so that all are there.
+      // Publish each item once first, so that all of them exist.
       int of = items.size() / PUBLISHERS;
       int index = i < of ? i : random.nextInt(of);
       String item = items.get(index * PUBLISHERS + publisher);
@@ -242,7 +240,7 @@ public final class Delivery {
     last.put(item, revisions.get(item));
   }
 
-  /** Whether a write whose answer was none has happened. */
+  /** Checks whether an unacknowledged write was applied. */
   private boolean isWritten(
       String item, String content, Map<String, Long> revisions, Random random) {
     while (true) {
@@ -261,7 +259,7 @@ public final class Delivery {
     }
   }
 
-  /** Any that goes on. */
+  /** Returns a random node that is not paused. */
   private URI node(Random random) {
     MusterProcess stopped = paused;
     List<MusterProcess> going = cluster.nodes().stream().filter(node -> node != stopped).toList();

@@ -7,13 +7,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** When what was sent, how long until whom it reached, and what must not have happened. */
+/** Records the delivery latencies and violations of a {@link Delivery} run. */
 final class DeliveryBook {
   private final Map<String, Long> sentNanos = new ConcurrentHashMap<>();
   private final Queue<Long> nanos = new ConcurrentLinkedQueue<>();
   private final Queue<String> violations = new ConcurrentLinkedQueue<>();
 
-  /** A content of an item: each has its own number, counting up. */
+  /** Returns content that names the item and its sequence number. */
   static String content(String item, long sequence) {
     return item + " " + sequence;
   }
@@ -41,7 +41,7 @@ final class DeliveryBook {
     return violations;
   }
 
-  /** The latencies so far, from sending the write to having its content. */
+  /** Summarizes the latencies so far, from sending a write until a client has its content. */
   String latencies() {
     long[] sorted = nanos.stream().mapToLong(Long::longValue).toArray();
     Arrays.sort(sorted);

@@ -27,27 +27,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Ten thousand instances that heartbeat at three real processes, and thousands that cease to: who
- * lives is listed and passes without a break, whatever happens to the leader; who is silent is gone
- * in time.
+ * Runs ten thousand heartbeating instances against three server processes. Live instances must stay
+ * listed and passing through leader failures, and silent ones must be removed in time.
  */
 @Tag("extended")
 class DiscoveryIT {
   private static final Fleet.Size TOGETHER = new Fleet.Size(2, 20, 500, 0, 10, 0);
 
-  /** Beside the ttl: whoever hears with the paused one's clock finds all of them silent. */
+  /**
+   * How far the pause exceeds the TTL, so that every lease looks expired by the paused leader's
+   * clock.
+   */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
   /**
-   * How late the last one may go, beside its ttl and its grace. A heartbeat waits for 0.2 s until
-   * it is carried to the leader, and counts from the end of the leader's tick, 0.5 s later at most;
-   * ticks are 0.25 s apart, each decision waits for one, and 2,000 are marked and then removed by a
-   * dozen commands: that is 2 s. The rest is for a machine that is busy with other things: time in
-   * which the leader could not listen does not count.
+   * How long after TTL and grace period the last instance may be removed.
+   *
+   * <p>About 2 s are expected: a heartbeat is relayed to the leader within 0.2 s and counts from
+   * the end of the leader's tick, at most 0.5 s later; ticks are 0.25 s apart and each decision
+   * waits for one; a dozen commands mark and then remove 2,000 instances. The rest allows for a
+   * busy machine, because leases do not run while the leader is stalled.
    */
   private static final Duration REMOVED_WITHIN = Duration.ofSeconds(10);
 
-  /** As above, for ten times as many. */
+  /** The same limit for ten times as many instances. */
   private static final Duration ALL_REMOVED_WITHIN = Duration.ofSeconds(30);
 
   private static final Duration TOLD_WITHIN = Duration.ofSeconds(60);
@@ -88,7 +91,7 @@ class DiscoveryIT {
     fleet.awaitHeardAfter(System.nanoTime() + size.ttl().toNanos());
     assertNothingHappened(fleet, cluster, Set.of());
 
-    // A fifth of each service, so that none is protected.
+    // Silence only a fifth of each service, to stay below its protection threshold.
     Set<Member> silent = new HashSet<>(fleet.silence(member -> member.number % 5 == 0));
     assertEquals(2_000, silent.size());
     long since = System.nanoTime();
@@ -112,7 +115,7 @@ class DiscoveryIT {
       long silent = System.nanoTime();
       Await.until(
           TOGETHER.ttl().plus(ALL_REMOVED_WITHIN),
-          () -> "all leases are over",
+          () -> "all leases have expired",
           () -> cluster.uris().stream().allMatch(node -> sessions(node) == 0));
       System.out.printf("%s: gone %.1f s after the last heartbeat%n", TOGETHER, seconds(silent));
       writes.awaitSome();
@@ -134,7 +137,7 @@ class DiscoveryIT {
 
   private Fleet fleet(Fleet.Size size, MusterCluster cluster) {
     Fleet fleet = new Fleet(size, cluster.uris());
-    toClose.add(0, fleet); // before the cluster
+    toClose.add(0, fleet); // Close it before the cluster.
     return fleet;
   }
 
@@ -171,7 +174,7 @@ class DiscoveryIT {
     }
   }
 
-  /** Waits until all of them are gone; none of them may be so before its time. */
+  /** Waits until the instances are removed, and checks that none was removed early. */
   private void awaitRemoved(Set<Member> silent, Duration lives) {
     Map<String, Member> byName =
         silent.stream().collect(Collectors.toMap(DiscoveryIT::name, Function.identity()));
@@ -191,7 +194,7 @@ class DiscoveryIT {
     assertEquals(List.of(), shown(early), "removed before ttl and grace were over");
   }
 
-  /** When which instance was told to be gone. */
+  /** Returns when each instance's deletion event arrived. */
   private Map<String, Long> removed() {
     return watchers.stream()
         .flatMap(watcher -> watcher.seen().stream())
@@ -199,7 +202,9 @@ class DiscoveryIT {
         .collect(Collectors.toMap(DiscoveryIT::name, Seen::nanos, Math::min));
   }
 
-  /** All but these are as they were when they registered: listed by every node, never touched. */
+  /**
+   * Checks that every instance not in {@code gone} is listed by every node and has never changed.
+   */
   private void assertNothingHappened(Fleet fleet, MusterCluster cluster, Set<Member> gone)
       throws IOException {
     assertEquals(List.of(), shown(fleet.late()), "the test sent these heartbeats too late");
@@ -211,8 +216,8 @@ class DiscoveryIT {
             .filter(seen -> !expected.contains(name(seen)))
             .map(Seen::toString)
             .toList();
-    assertEquals(List.of(), shown(touched), "watchers were told of instances that live");
-    assertEquals(List.of(), shown(fleet.lost()), "were told that they are not registered");
+    assertEquals(List.of(), shown(touched), "watchers received events for live instances");
+    assertEquals(List.of(), shown(fleet.lost()), "heartbeats of live instances returned 404");
     assertEquals(1, cluster.digests().size(), "the replicas differ");
     Map<Service, Map<String, Long>> registered =
         fleet.members().stream()
@@ -229,7 +234,7 @@ class DiscoveryIT {
     }
   }
 
-  /** Changes each service in a way that all who follow are told; then nothing before is missing. */
+  /** Changes each service and waits for the event, so that all earlier events have arrived too. */
   private void awaitTold(MusterCluster cluster) throws IOException {
     for (ServiceWatcher watcher : watchers) {
       String settings = "{\"description\": \"%d\"}".formatted(System.nanoTime());
@@ -246,17 +251,17 @@ class DiscoveryIT {
       assertTrue(revision > 0);
       Await.until(
           TOLD_WITHIN,
-          () -> watcher.service() + " is told of " + revision,
+          () -> watcher.service() + " is watched up to revision " + revision,
           () -> watcher.heard() >= revision);
     }
   }
 
-  /** The passing instances of a service with the revisions that changed them last, as listed. */
+  /** Returns the modified revision of each passing instance of a service, by id. */
   private Map<String, Long> list(URI node, Service service) throws IOException {
     Map<String, Long> revisions = new TreeMap<>();
     JsonNode list =
         client.get(node, service.path() + "/instances?health=passing").expect(200).json();
-    assertTrue(list.path("next").isMissingNode(), "all of a service fit into one answer");
+    assertTrue(list.path("next").isMissingNode(), "the instances fit on one page");
     assertTrue(list.path("protected").isMissingNode(), () -> service + " is protected");
     list.path("instances")
         .forEach(

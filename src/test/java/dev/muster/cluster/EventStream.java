@@ -12,7 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** A stream of server-sent events, as the HTML standard says it is read. One thread at a time. */
+/** Reads server-sent events as the HTML standard specifies. Not thread-safe, except for closing. */
 final class EventStream implements AutoCloseable {
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(8);
   private static final HttpClient HTTP =
@@ -28,11 +28,11 @@ final class EventStream implements AutoCloseable {
   /**
    * One event.
    *
-   * @param id of this event, or of the last one before it that had one
+   * @param id the event's id, or the latest earlier id if it has none
    */
   record Event(String id, String type, String data) {}
 
-  /** The stream was refused. */
+  /** Thrown if the server responds with a status other than 200. */
   static final class RefusedException extends IOException {
     private static final long serialVersionUID = 1L;
     final int status;
@@ -46,13 +46,13 @@ final class EventStream implements AutoCloseable {
   /**
    * Opens a stream.
    *
-   * @param lastEventId resumes after it; null to begin
+   * @param lastEventId the event to resume after, or null
    */
   EventStream(URI uri, String lastEventId) throws IOException {
     HttpRequest.Builder request =
         MusterClient.request(uri)
             .header("Accept", "text/event-stream")
-            .timeout(ANSWER_WITHIN); // of its head; the stream itself may last
+            .timeout(ANSWER_WITHIN); // Limits only the wait for the headers.
     if (lastEventId != null) {
       request.header("Last-Event-ID", lastEventId);
     }
@@ -72,7 +72,7 @@ final class EventStream implements AutoCloseable {
     lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
   }
 
-  /** The next event; null once the other side has ended the stream. */
+  /** Returns the next event, or null once the server has ended the stream. */
   Event next() throws IOException {
     String type = "message";
     StringBuilder data = new StringBuilder();
@@ -99,20 +99,20 @@ final class EventStream implements AutoCloseable {
           any = true;
         }
         default -> {
-          // comments and what the standard does not know are ignored
+          // The standard says to ignore comments and unknown fields.
         }
       }
     }
     return null;
   }
 
-  /** Ends it; from any thread, even while another one waits for an event. */
+  /** Closes the stream. May be called while another thread waits for an event. */
   @Override
   public void close() {
     try {
       body.close();
     } catch (IOException e) {
-      // it was on its way to its end anyhow
+      // The stream is already broken.
     }
   }
 }

@@ -17,14 +17,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Three ports that answer like the nodes of a cluster out of one map, and lie now and then if told
- * to: shows that the clients and judges of the cluster tests notice.
+ * Three fake nodes backed by one map, which can be given an intermittent bug. They show that the
+ * checkers of the cluster tests detect such bugs.
  */
 final class FakeNodes implements AutoCloseable {
   private static final int HONEST_FOR = 60;
   private static final int LIE_ONE_IN = 10;
 
-  /** What a broken cluster might do. */
   enum Lie {
     NONE,
     STALE_READ,
@@ -132,7 +131,7 @@ final class FakeNodes implements AutoCloseable {
   }
 
   private void put(HttpExchange exchange, String key, String body) throws IOException {
-    // Not those that the workload waits for in the end.
+    // Spare the keys whose last write the workload waits for.
     if (!Workload.POLLED.contains(key) && lies(Lie.LOST_WRITE)) {
       answer(exchange, 200, ++revision, "{}");
       return;
@@ -192,7 +191,7 @@ final class FakeNodes implements AutoCloseable {
         }
         for (; next < events.size(); next++) {
           Event event = events.get(next);
-          // Not those that the workload waits for in the end.
+          // Spare the keys whose last write the workload waits for.
           boolean missed = !Workload.POLLED.contains(event.key) && lies(Lie.MISSED_EVENT);
           if (event.revision > after && !missed) {
             text.append(event(event));

@@ -21,17 +21,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
- * Many instances of services that register and then heartbeat, as agents of hosts do it for all
- * that run there: hundreds in one request; some do so for themselves. An agent stays with its node
- * until that fails it, and goes on with the next one then.
+ * Simulates many service instances that register and send heartbeats. Most are batched by agents,
+ * hundreds per request, and some send their own. An agent uses one node until a request fails, then
+ * moves to the next.
  */
 public final class Fleet implements AutoCloseable {
   private static final int BULK_MAX = 500;
 
-  /** Of a heartbeat: some more must fit into a ttl when a node is silent. */
+  /** Short enough for several retries within a TTL if a node does not respond. */
   private static final Duration HEARD_ANSWER_WITHIN = Duration.ofSeconds(3);
 
-  /** Of a registration, which is work for the nodes; more at a time would only wait there. */
+  /** Long, because bulk registrations are expensive and queue on the nodes. */
   private static final Duration REGISTERED_ANSWER_WITHIN = Duration.ofSeconds(30);
 
   private static final int REGISTERING_MAX = 6;
@@ -54,11 +54,11 @@ public final class Fleet implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * How many there are, and what of.
+   * The size of a fleet.
    *
-   * @param services of each namespace
-   * @param instances of each service
-   * @param alone how many of each service heartbeat for themselves
+   * @param services services per namespace
+   * @param instances instances per service
+   * @param alone instances per service that send their own heartbeats
    */
   public record Size(
       int namespaces, int services, int instances, int alone, int ttlSeconds, int graceSeconds) {
@@ -75,22 +75,22 @@ public final class Fleet implements AutoCloseable {
     }
   }
 
-  /** One instance, and what its agent knows of it; times are of this JVM's clock. */
+  /** One instance and its heartbeat history. Times are by {@link System#nanoTime}. */
   public static final class Member {
     final Service service;
     final String id;
     final int number;
 
-    /** Of its registration. */
+    /** The revision of the registration. */
     private volatile long revision;
 
-    /** When its newest sign of life was sent, whatever became of it. */
+    /** When the latest heartbeat was sent, whether or not it was acknowledged. */
     private volatile long sentNanos;
 
-    /** When the newest one was sent that was answered. */
+    /** When the latest acknowledged heartbeat was sent. */
     private volatile long heardNanos;
 
-    /** The longest that a node may have waited for the next one. */
+    /** An upper bound of the longest interval between two heartbeats, as a node saw it. */
     private volatile long gapNanos;
 
     private Member(Service service, int number) {
@@ -108,20 +108,19 @@ public final class Fleet implements AutoCloseable {
     }
   }
 
-  /** A service of a namespace. */
   public record Service(String namespace, String name) {
     public String path() {
       return "/api/v1/namespaces/" + namespace + "/services/" + name;
     }
   }
 
-  /** A fleet that is not there yet. */
+  /** Creates the fleet without registering it. */
   public Fleet(Size size, List<URI> nodes) {
     this.size = size;
     this.nodes = nodes;
     for (int n = 0; n < size.namespaces; n++) {
       List<Member> together = new ArrayList<>();
-      // One of each service in turn, so that an agent speaks for all of them.
+      // Interleave the services, so that each agent has instances of all of them.
       for (int i = 0; i < size.instances; i++) {
         for (int s = 0; s < size.services; s++) {
           Member member = new Member(new Service("fleet-" + n, "service-" + s), i);
@@ -148,7 +147,9 @@ public final class Fleet implements AutoCloseable {
     return members;
   }
 
-  /** The namespaces, and services that are set up like this, JSON; empty for nothing. */
+  /**
+   * Creates the namespaces, and applies the JSON settings to each service unless they are empty.
+   */
   public Fleet prepare(String settings) throws IOException {
     URI node = nodes.get(0);
     for (int n = 0; n < size.namespaces; n++) {
@@ -162,7 +163,7 @@ public final class Fleet implements AutoCloseable {
     return this;
   }
 
-  /** Registers all; each agent heartbeats from then on. */
+  /** Registers all instances and starts their heartbeats. */
   public Fleet start() {
     for (Agent agent : agents) {
       Thread thread = new Thread(agent, "agent-" + agent.home);
@@ -172,31 +173,32 @@ public final class Fleet implements AutoCloseable {
     }
     Await.until(
         REGISTERED_WITHIN,
-        () -> "all are registered; " + members.stream().filter(m -> m.revision == 0).count(),
+        () -> "all instances are registered; missing: " + members.stream().filter(m -> m.revision == 0).count(),
         () -> members.stream().allMatch(member -> member.revision > 0));
     return this;
   }
 
-  /** Waits until each of them has been heard of later than that. */
+  /**
+   * Waits until every instance has an acknowledged heartbeat that was sent after the given time.
+   */
   void awaitHeardAfter(long nanos) {
     Duration within = HEARD_WITHIN.plusNanos(Math.max(0, nanos - System.nanoTime()));
     Await.until(
         within,
-        () -> "heartbeats of all are acknowledged",
+        () -> "all heartbeats are acknowledged",
         () -> agents.stream().allMatch(agent -> agent.isHeardAfter(nanos)));
   }
 
   /**
-   * Some send no heartbeat any more; none of theirs is under way when this returns.
-   *
-   * @return those
+   * Stops the heartbeats of the matching instances and returns those instances. None of their
+   * heartbeats is in flight afterwards.
    */
   List<Member> silence(Predicate<Member> whom) {
     agents.forEach(agent -> agent.silence(whom));
     return members.stream().filter(whom).toList();
   }
 
-  /** All send one more heartbeat, at once, and none after it. */
+  /** Sends one last heartbeat for all instances at once, so that their leases expire together. */
   public void silenceTogether() throws InterruptedException {
     last.countDown();
     for (Thread thread : threads) {
@@ -204,12 +206,15 @@ public final class Fleet implements AutoCloseable {
     }
   }
 
-  /** Those of whom a node said that it knows them no more. */
+  /** Returns the instances for which a heartbeat returned 404. */
   List<String> lost() {
     return List.copyOf(lost);
   }
 
-  /** Those that heartbeat too seldom, by fault of this machine or of the nodes, to be kept. */
+  /**
+   * Returns the instances whose heartbeats were a TTL or more apart, because of the test or the
+   * nodes.
+   */
   List<String> late() {
     return members.stream()
         .filter(member -> member.gapNanos >= size.ttl().toNanos())
@@ -224,7 +229,7 @@ public final class Fleet implements AutoCloseable {
     threads.forEach(LockSupport::unpark);
   }
 
-  /** Speaks for some instances of one namespace. */
+  /** Registers and renews some instances of one namespace. */
   private final class Agent implements Runnable {
     private List<Member> mine;
     private int home;
@@ -262,7 +267,7 @@ public final class Fleet implements AutoCloseable {
       return mine.stream().allMatch(member -> member.heardNanos - nanos > 0);
     }
 
-    /** To one node after the other, until all of it is done. */
+    /** Tries the nodes in turn until the action has completed for every instance. */
     private synchronized void say(String action) {
       List<Member> left = mine;
       while (!left.isEmpty() && !closed) {
@@ -271,7 +276,7 @@ public final class Fleet implements AutoCloseable {
         try {
           left = send(action, left, sent);
         } catch (IOException failed) {
-          // it is down, or stopped
+          // The node is down or paused.
         }
         if (!left.isEmpty()) {
           home++;
@@ -280,7 +285,7 @@ public final class Fleet implements AutoCloseable {
       }
     }
 
-    /** Answers those for whom it was not done. */
+    /** Sends one request and returns the instances that need a retry. */
     private List<Member> send(String action, List<Member> some, long sent) throws IOException {
       URI node = nodes.get(home % nodes.size());
       if (some.size() == 1 && action.equals("renew")) {

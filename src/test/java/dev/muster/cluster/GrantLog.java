@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * All that happens to a lock, an election or a semaphore, by its stream; goes on elsewhere, from
- * where it was, when a node fails it. One thread.
+ * Records the event stream of a lock, an election or a semaphore. Resumes on the next node after a
+ * failure. Runs on one thread.
  */
 final class GrantLog implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,12 +34,12 @@ final class GrantLog implements AutoCloseable {
     return resource;
   }
 
-  /** What happened, in order. Read it when the thread has ended. */
+  /** Returns the events in order. Call it after the thread has ended. */
   List<Happening> events() {
     return events;
   }
 
-  /** Ends it once this revision, in which something happens here, has been heard of. */
+  /** Stops at this revision, which must have an event for this resource. */
   void endAt(long revision) {
     endRevision = revision;
   }
@@ -51,17 +51,17 @@ final class GrantLog implements AutoCloseable {
         open = stream;
         listen(stream);
       } catch (IOException e) {
-        Await.pause(); // down or stopped: the next one goes on
+        Await.pause(); // The node is down or paused. Resume on the next one.
       }
     }
   }
 
   private void listen(EventStream stream) throws IOException {
-    // The last event of a revision alone has its id: a stream that breaks within it tells it again.
+    // Only a revision's last event has an id, so a partly received revision is sent again.
     events.removeIf(event -> event.revision() > heard);
     for (EventStream.Event event = stream.next(); event != null; event = stream.next()) {
       if (event.type().equals("reset")) {
-        throw new AssertionError(resource + ": what happened is forgotten, " + event);
+        throw new AssertionError(resource + ": the server no longer has the events," + event);
       }
       if (!event.type().equals("bookmark")) {
         events.add(happening(event));

@@ -5,11 +5,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Kills the processes it was told of as soon as this JVM is gone, however it went: a shell that
- * reads our pipe sees its end even after a kill -9, which runs no shutdown hook.
+ * Kills the registered child processes when this JVM exits. A shell reads a pipe from the JVM and
+ * sees end-of-file even after SIGKILL, which runs no shutdown hook.
  */
 public final class Guardian {
-  // "+1" remembers a process, "-1" forgets it.
+  // The line "+1" registers process 1, and "-1" unregisters it.
   private static final String SCRIPT =
       """
       pids=' '
@@ -52,7 +52,7 @@ public final class Guardian {
                   try {
                     instance().tell("-" + ended.pid());
                   } catch (IOException e) {
-                    // There was a guardian to be told of the start, so there is one now.
+                    // Unreachable: the instance was created when the process was registered.
                     throw new IllegalStateException(e);
                   }
                 });

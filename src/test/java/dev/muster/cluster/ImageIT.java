@@ -50,7 +50,7 @@ class ImageIT {
       environment.put("PATH", path);
       environment.put("MUSTER_DATA_DIR", server.data().toString());
       environment.put("QUARKUS_HTTP_PORT", Integer.toString(server.httpPort()));
-      // Where it cannot use the file, it ends instead of doing without.
+      // Makes the JVM exit if it cannot use the AOT cache.
       environment.put("JDK_JAVA_OPTIONS", "-XX:AOTMode=on");
       List<String> command = new ArrayList<>(List.of("env", "--chdir=" + folder));
       environment.forEach((name, value) -> command.add(name + "=" + value));

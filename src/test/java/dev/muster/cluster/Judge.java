@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Holds all that the clients of a finished {@link Workload} saw against what was promised. */
+/** Checks the observations of a finished {@link Workload} against the server's guarantees. */
 final class Judge {
   private final Workload workload;
   private final List<Operation> operations;
@@ -35,7 +35,7 @@ final class Judge {
   }
 
   /**
-   * Everything that is wrong; empty if every promise was kept.
+   * Returns all violations.
    *
    * @param last the workload's last revision
    */
@@ -59,7 +59,7 @@ final class Judge {
     return violations;
   }
 
-  /** What every key holds on one node in the end. */
+  /** Reads the final value of every key from one node. */
   private Map<String, Sighting> content(URI node, long revision) throws IOException {
     MusterClient client = new MusterClient(Duration.ofSeconds(10));
     Set<String> keys =

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Damages the log of a node that is not running, as a failing disk or a power loss would. Knows of
- * the format only where records begin and end, see {@code dev.muster.store.raft.log.RecordFormat}.
+ * Corrupts the log of a stopped node, as a failing disk or a power loss would. It parses only the
+ * record boundaries; see {@code dev.muster.store.raft.log.RecordFormat}.
  */
 final class LogDamage {
   private static final int SEGMENT_HEADER_BYTES = 64;
@@ -38,7 +38,7 @@ final class LogDamage {
     }
   }
 
-  /** The newest segment below a data directory that has records. */
+  /** Opens the newest segment with records under a data directory. */
   static LogDamage of(Path data) throws IOException {
     try (Stream<Path> files = Files.walk(data)) {
       List<Path> segments =
@@ -57,8 +57,8 @@ final class LogDamage {
   }
 
   /**
-   * A power loss in the middle of one more append: the first part of a record after the last one.
-   * Nothing that was ever acknowledged is touched.
+   * Simulates a power loss during an append by adding a partial record. No acknowledged record
+   * changes.
    */
   void tearAppend() throws IOException {
     int last = records.get(records.size() - 1);
@@ -69,17 +69,17 @@ final class LogDamage {
     write(torn.flip(), end);
   }
 
-  /** The last record was forced, and its second half is zeros now. */
+  /** Zeroes the second half of the last record, which was already fsynced. */
   void tearLastRecord() throws IOException {
     int last = records.get(records.size() - 1);
     int from = last + (end - last) / 2;
     write(ByteBuffer.allocate(end - from), from);
   }
 
-  /** One bit in the middle of the log is another one. */
+  /** Flips one bit in the middle of the log. */
   void flipBit() throws IOException {
     int record = records.get(records.size() / 2);
-    int at = record + RECORD_HEADER_BYTES - 1 - Long.BYTES; // in its term
+    int at = record + RECORD_HEADER_BYTES - 1 - Long.BYTES; // Within the record's term.
     write(ByteBuffer.wrap(new byte[] {(byte) (bytes.get(at) ^ 4)}), at);
   }
 

@@ -3,8 +3,8 @@ package dev.muster.cluster;
 import dev.muster.cluster.MusterClient.Answer;
 
 /**
- * Values that stand in the item's content type as well: events tell the content type, not the
- * content; and what was written together must be read together.
+ * Copies an item's value into its content type. Events carry only the content type, so this reveals
+ * their value. It also detects reads that mix two writes.
  */
 final class Marked {
   private static final String TYPE = "text/plain;value=";
@@ -22,7 +22,7 @@ final class Marked {
     return type.substring(TYPE.length());
   }
 
-  /** The value of an answer whose content and content type were written by the same write. */
+  /** Returns the response's value. Fails if the content and the content type disagree. */
   static String value(Answer answer) {
     String value = value(answer.headers().firstValue("Content-Type").orElse(""));
     if (!value.equals(answer.text())) {

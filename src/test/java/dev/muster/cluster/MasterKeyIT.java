@@ -18,15 +18,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The master key is changed as the documentation says, from one of the nodes to one that a command
- * has, and those who read and write secrets notice nothing but that leaders fail.
+ * Rotates the master key as documented, from a configured key to one that a command supplies.
+ * Readers and writers of secrets must see no interruption other than leader failovers.
  */
 @Tag("extended")
 class MasterKeyIT {
   private static final String SECRET = "/api/v1/namespaces/shop/configs/db.yaml";
   private static final Duration REWRAPPED_WITHIN = Duration.ofSeconds(60);
 
-  /** With the start of a node beside it, on a machine that is busy with other things. */
+  /** Allows for a node that starts at the same time, on a busy machine. */
   private static final Duration FAILOVER_MAX = Duration.ofSeconds(15);
 
   private final MusterClient client = new MusterClient(Duration.ofSeconds(5));
@@ -59,8 +59,8 @@ class MasterKeyIT {
       restart(cluster, "new:command");
       for (SecretUser user : users) {
         Duration longest = user.end();
-        System.out.printf("secrets were out of reach for at most %d ms%n", longest.toMillis());
-        assertTrue(longest.compareTo(FAILOVER_MAX) < 0, () -> "not for " + longest);
+        System.out.printf("secrets were unavailable for at most %d ms%n", longest.toMillis());
+        assertTrue(longest.compareTo(FAILOVER_MAX) < 0, () -> "unavailable for " + longest);
       }
       assertEquals(Set.of(), wrong);
       for (URI node : cluster.uris()) {
@@ -69,7 +69,7 @@ class MasterKeyIT {
     }
   }
 
-  /** One node after the other; the leader is the last, and is killed. */
+  /** Restarts the nodes one at a time. The leader goes last and is killed. */
   private static void restart(MusterCluster cluster, String keys) {
     MusterProcess leader = cluster.leader();
     for (MusterProcess node : cluster.nodes()) {
@@ -95,7 +95,7 @@ class MasterKeyIT {
     Answer at(URI node, int number) throws IOException;
   }
 
-  /** Does one thing at the nodes in turn, and knows for how long it was not possible at any. */
+  /** Repeats an operation on the nodes in turn and measures the longest time without a success. */
   private static final class SecretUser extends Thread {
     private final List<URI> nodes;
     private final Set<String> wrong;
@@ -104,7 +104,9 @@ class MasterKeyIT {
     private long longestNanos;
 
     /**
-     * @param wrong gets what no node may answer, whatever it is about to do
+     * Creates the thread.
+     *
+     * @param wrong receives the key errors, which no node may ever return
      */
     SecretUser(List<URI> nodes, Set<String> wrong, Use use) {
       this.nodes = nodes;
@@ -126,14 +128,14 @@ class MasterKeyIT {
             wrong.add(answer.toString());
           }
         } catch (IOException restarting) {
-          // the next node is asked
+          // Try the next node.
         }
         Await.pause();
       }
       longestNanos = Math.max(longestNanos, System.nanoTime() - last);
     }
 
-    /** For how long at most nobody did it. */
+    /** Stops the thread and returns the longest time without a success. */
     Duration end() throws InterruptedException {
       ended = true;
       join();

@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Sends one request to one node and says what came back. It never repeats a request, since that
- * would be a second operation.
+ * Sends one request to one node and returns the response. It never retries, because a retry would
+ * be a second operation in the history.
  */
 public final class MusterClient {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -33,10 +33,10 @@ public final class MusterClient {
     this.timeout = timeout;
   }
 
-  /** An answer of a node, of any status. */
+  /** A node's response, with any status. */
   public record Answer(URI node, int status, HttpHeaders headers, String text) {
 
-    /** The revision of the state it was made from; -1 if it does not say. */
+    /** Returns the {@code Muster-Revision} header, or -1 if it is absent. */
     public long revision() {
       return headers.firstValueAsLong("Muster-Revision").orElse(-1);
     }
@@ -45,11 +45,11 @@ public final class MusterClient {
       return headers.firstValue("ETag").orElse(null);
     }
 
-    /** The revision in the ETag: when the content was modified. */
+    /** Returns the revision in the ETag, at which the content was last modified. */
     public long modifiedRevision() {
       String etag = etag();
       if (etag == null || !etag.matches("\"\\d+\"")) {
-        throw new AssertionError("the ETag is no revision in quotes: " + this);
+        throw new AssertionError("the ETag is not a quoted revision: " + this);
       }
       return Long.parseLong(etag.substring(1, etag.length() - 1));
     }
@@ -62,14 +62,14 @@ public final class MusterClient {
       }
     }
 
-    /** The code of a problem; empty for anything else. */
+    /** Returns the error code of a problem response, or an empty string. */
     public String code() {
       boolean problem =
           headers.firstValue("Content-Type").orElse("").startsWith("application/problem+json");
       return problem ? json().path("code").asText() : "";
     }
 
-    /** Itself, if it has this status. */
+    /** Returns this response if it has one of the statuses, and fails otherwise. */
     public Answer expect(int... statuses) {
       for (int expected : statuses) {
         if (status == expected) {
@@ -85,7 +85,7 @@ public final class MusterClient {
     }
   }
 
-  /** A request that shows the token which a URI may have in the place of a user. */
+  /** Starts a request. The URI's user info, if any, is sent as a bearer token. */
   static HttpRequest.Builder request(URI uri) {
     HttpRequest.Builder request = HttpRequest.newBuilder(uri);
     String token = uri.getUserInfo();
@@ -109,10 +109,10 @@ public final class MusterClient {
   }
 
   /**
-   * Sends a request and waits for the whole answer.
+   * Sends a request and waits for the whole response.
    *
-   * @throws java.net.ConnectException if nobody listened, so that nothing can have happened
-   * @throws IOException if no answer came in time or the connection broke: it may have happened
+   * @throws java.net.ConnectException if the connection failed, so the request had no effect
+   * @throws IOException on a timeout or a broken connection; the request may have taken effect
    */
   public Answer send(URI node, String method, String path, String body, String... headers)
       throws IOException {

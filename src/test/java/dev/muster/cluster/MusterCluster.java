@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Some nodes on this machine that know each other. One thread drives it. */
+/** A cluster of server processes on this machine. Not thread-safe. */
 public final class MusterCluster implements AutoCloseable {
   private static final Duration LEADER_WITHIN = Duration.ofSeconds(60);
   private static final Duration AGREED_WITHIN = Duration.ofSeconds(60);
@@ -18,12 +18,12 @@ public final class MusterCluster implements AutoCloseable {
   private final List<MusterProcess> nodes;
   private final MusterClient client = new MusterClient(Duration.ofSeconds(5));
 
-  /** Nodes that know each other already. */
+  /** Wraps nodes that are already configured as a cluster. */
   MusterCluster(List<MusterProcess> nodes) {
     this.nodes = nodes;
   }
 
-  /** Nodes that are not started yet; a single one has no network port of Raft. */
+  /** Configures the nodes without starting them. A single node has no Raft port. */
   public MusterCluster(int size, Path data, Path logs) {
     this(new ArrayList<>());
     for (int i = 1; i <= size; i++) {
@@ -43,7 +43,7 @@ public final class MusterCluster implements AutoCloseable {
     return this;
   }
 
-  /** Starts all that do not run, at once, and waits until all are ready. */
+  /** Starts all stopped nodes together and waits until every node is ready. */
   public MusterCluster start() {
     nodes.stream().filter(node -> !node.isAlive()).forEach(MusterProcess::start);
     nodes.forEach(MusterProcess::awaitReady);
@@ -58,9 +58,7 @@ public final class MusterCluster implements AutoCloseable {
     return nodes.stream().map(MusterProcess::uri).toList();
   }
 
-  /**
-   * The node that a majority of the running ones takes for the leader; waits until there is one.
-   */
+  /** Waits until a majority of the nodes report the same leader, and returns it. */
   public MusterProcess leader() {
     List<MusterProcess> found = new ArrayList<>();
     Await.until(
@@ -85,19 +83,19 @@ public final class MusterCluster implements AutoCloseable {
     try {
       return client.get(node.uri(), "/api/v1/cluster").json().path("leader").asText();
     } catch (IOException e) {
-      return ""; // it has just been started, or is about to go: it does not count
+      return ""; // The node is starting or stopping.
     }
   }
 
   /**
-   * Waits until all nodes have applied the same number of entries, and returns the different states
-   * that they report for it: one, if the replicas are byte-identical.
+   * Waits until all nodes have applied the same number of entries, and returns their distinct state
+   * digests. Identical replicas yield one digest.
    */
   public Set<String> digests() {
     List<Answer> answers = new ArrayList<>();
     Await.until(
         AGREED_WITHIN,
-        () -> "all nodes have applied the same: " + answers.stream().map(Answer::text).toList(),
+        () -> "all nodes have applied the same entries:" + answers.stream().map(Answer::text).toList(),
         () -> {
           answers.clear();
           for (MusterProcess node : nodes) {

@@ -20,17 +20,17 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One node of the packaged jar as a process of its own, that can be killed, stopped, continued and
- * started again on the same port and data. One thread drives it.
+ * A server process that runs the packaged jar. It can be killed, paused, resumed, and restarted
+ * with the same ports and data. Not thread-safe.
  */
 public final class MusterProcess implements AutoCloseable {
-  /** How long a start may take on a machine that is busy with other things. */
+  /** The startup timeout, which allows for a busy machine. */
   public static final Duration READY_WITHIN = Duration.ofSeconds(60);
 
   private static final Duration EXIT_WITHIN = Duration.ofSeconds(60);
   private static final int TAIL_LINES = 40;
 
-  /** For nodes that live for seconds, as the build names them; benchmarks have none. */
+  /** Options for short-lived nodes, set by the build. Benchmarks run without them. */
   private static final List<String> JVM_OPTIONS =
       new Scanner(System.getProperty("muster.jvm", "")).tokens().toList();
 
@@ -55,10 +55,10 @@ public final class MusterProcess implements AutoCloseable {
   private int starts;
 
   /**
-   * A node that is not started yet.
+   * Configures a node without starting it.
    *
-   * @param data its data directory; created where it does not exist
-   * @param logs where what it prints goes, one file for each start
+   * @param data the data directory, which is created if necessary
+   * @param logs the directory for the node's output, one file per start
    */
   public MusterProcess(String name, Path data, Path logs) {
     this.name = name;
@@ -73,30 +73,30 @@ public final class MusterProcess implements AutoCloseable {
     set("muster.zookeeper.port", Integer.toString(zooKeeperPort));
   }
 
-  /** Sets a configuration property for the starts to come. */
+  /** Sets a configuration property for later starts. */
   public MusterProcess set(String property, String value) {
     properties.put(property, value);
     return this;
   }
 
-  /** Starts another command from now on, which has to care for all that was set here. */
+  /** Replaces the command for later starts. The properties and JVM options are then ignored. */
   MusterProcess command(List<String> command) {
     otherCommand = command;
     return this;
   }
 
-  /** Says where another command makes it answer. */
+  /** Sets the address at which a custom command serves HTTP. */
   void answersAt(URI otherUri) {
     uri = otherUri;
   }
 
-  /** Starts another build from now on. */
+  /** Selects the jar for later starts. */
   MusterProcess build(Path otherJar) {
     jar = otherJar;
     return this;
   }
 
-  /** Sets options of the JVM for the starts to come. */
+  /** Replaces the JVM options for later starts. */
   public MusterProcess jvm(String... options) {
     jvmOptions.clear();
     jvmOptions.addAll(List.of(options));
@@ -158,7 +158,7 @@ public final class MusterProcess implements AutoCloseable {
     Await.until(READY_WITHIN, () -> name + " logs a line", () -> !isAlive() || Files.size(log) > 0);
   }
 
-  /** Waits until the node says that it is ready; fails at once if it ends instead. */
+  /** Waits until the node is ready. Fails at once if it exits. */
   public MusterProcess awaitReady() {
     Await.until(
         READY_WITHIN,
@@ -192,7 +192,7 @@ public final class MusterProcess implements AutoCloseable {
     }
   }
 
-  /** kill -9, and waits until the process is gone. */
+  /** Sends SIGKILL and waits for the process to exit. */
   public void kill() {
     if (process != null) {
       process.destroyForcibly();
@@ -200,13 +200,13 @@ public final class MusterProcess implements AutoCloseable {
     }
   }
 
-  /** SIGTERM, and waits until the process is gone. Returns its exit code. */
+  /** Sends SIGTERM, waits for the process to exit, and returns the exit code. */
   public int stop() {
     process.destroy();
     return awaitExit();
   }
 
-  /** Waits until the process has ended by itself; returns its exit code. */
+  /** Waits for the process to exit and returns the exit code. */
   public int awaitExit() {
     try {
       if (!process.waitFor(EXIT_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -220,17 +220,17 @@ public final class MusterProcess implements AutoCloseable {
     }
   }
 
-  /** SIGSTOP: the process is there, its sockets are open, and it does nothing. */
+  /** Sends SIGSTOP, which freezes the process and leaves its sockets open. */
   public void pause() {
     signal("STOP");
   }
 
-  /** SIGCONT: it goes on as if no time had passed. */
+  /** Sends SIGCONT. */
   public void resume() {
     signal("CONT");
   }
 
-  /** Takes all data away, as a new disk would. Only while the process is not running. */
+  /** Deletes all data, as a disk replacement would. The process must be stopped. */
   public void emptyData() {
     if (isAlive()) {
       throw new IllegalStateException(name + " is running");
@@ -259,7 +259,7 @@ public final class MusterProcess implements AutoCloseable {
     return data;
   }
 
-  /** What this start has printed so far. */
+  /** Returns the output since the latest start. */
   public String output() {
     try {
       return Files.readString(log);
@@ -272,12 +272,11 @@ public final class MusterProcess implements AutoCloseable {
     return httpPort;
   }
 
-  /** Where ZooKeeper's clients are served. */
   public int zooKeeperPort() {
     return zooKeeperPort;
   }
 
-  /** Where it answers, without a path. */
+  /** Returns the base URI, which has no path. */
   public URI uri() {
     return uri;
   }
@@ -287,7 +286,7 @@ public final class MusterProcess implements AutoCloseable {
     kill();
   }
 
-  /** The jar under test. */
+  /** Returns the jar under test. */
   public static Path jar() {
     Path jar =
         Path.of(System.getProperty("muster.jar", "target/quarkus-app/quarkus-run.jar"))
@@ -319,7 +318,7 @@ public final class MusterProcess implements AutoCloseable {
   private String tail() {
     List<String> lines = output().lines().toList();
     return String.join("\n", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()))
-        + "\n(all of it in "
+        + "\n(full log:"
         + log.toAbsolutePath()
         + ")";
   }

@@ -8,11 +8,11 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Hurts a cluster of three under work, one fault at a time, and demands that it is whole again in
- * bounded time.
+ * Injects one fault at a time into a three-node cluster under load, and requires it to recover in
+ * time.
  */
 final class Nemesis {
-  /** Longer than FD_ALL3's timeout, so that there is another view and another leader by then. */
+  /** Longer than FD_ALL3's timeout, so that the others install a new view and elect a leader. */
   private static final Duration LONG_PAUSE = Duration.ofSeconds(9);
 
   private static final Duration WRITES_WITHIN = Duration.ofSeconds(60);
@@ -34,7 +34,6 @@ final class Nemesis {
     this.random = new Random(seed);
   }
 
-  /** All that can be done to it. */
   enum Fault {
     KILL_LEADER,
     KILL_FOLLOWER,
@@ -48,12 +47,12 @@ final class Nemesis {
     FLIPPED_BIT
   }
 
-  /** What happened, a line each. */
+  /** Returns a log of the injected faults. */
   List<String> notes() {
     return notes;
   }
 
-  /** Strikes once; returns when all nodes are ready and writes are acknowledged. */
+  /** Injects a fault, and returns once all nodes are ready and writes are acknowledged again. */
   void strike(Fault fault) throws IOException {
     notes.add(fault + " begins");
     workload.nextPhase();
@@ -74,7 +73,7 @@ final class Nemesis {
     cluster.nodes().forEach(MusterProcess::awaitReady);
     workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
     workload.recovered(start);
-    notes.add("%s, whole after %d ms".formatted(fault, (System.nanoTime() - start) / 1_000_000));
+    notes.add("%s, recovered after %d ms".formatted(fault, (System.nanoTime() - start) / 1_000_000));
   }
 
   private MusterProcess follower() {
@@ -114,7 +113,7 @@ final class Nemesis {
     }
   }
 
-  /** A leader comes back from a freeze, and at that moment the one that took its place goes. */
+  /** Pauses the leader, and stops its successor just as the old leader resumes. */
   private void stopSuccessor(MusterProcess leader) {
     pause(leader);
     stop(cluster.leader());
@@ -122,7 +121,7 @@ final class Nemesis {
 
   private void stop(MusterProcess node) {
     int exit = node.stop();
-    // 143: the JVM's own for a SIGTERM that was heard.
+    // The JVM exits with 143 after handling SIGTERM.
     if (exit != 0 && exit != 143) {
       throw new AssertionError(node.name() + " ended with " + exit + " on SIGTERM");
     }
@@ -143,8 +142,8 @@ final class Nemesis {
   }
 
   /**
-   * The last record was forced and is damaged all the same: the node may have to give it back, but
-   * it may also see by its stored commit index that it lies, and refuse.
+   * Corrupts the last fsynced record. The node either truncates it, or sees from its stored commit
+   * index that a committed record is missing and refuses to start.
    */
   private void tearRecord(MusterProcess node) throws IOException {
     node.kill();
@@ -158,12 +157,14 @@ final class Nemesis {
     startOrRefuse(node);
   }
 
-  /** A node may start on a damaged log only if it is right; else it says so, and is emptied. */
+  /**
+   * Starts a node on a corrupt log. If it exits with the expected code, restarts it without data.
+   */
   private void startOrRefuse(MusterProcess node) {
     start(node);
     Await.until(
         MusterProcess.READY_WITHIN,
-        () -> node.name() + " is ready or has refused",
+        () -> node.name() + " is ready or has exited",
         () -> !node.isAlive() || node.isReady());
     if (node.isAlive()) {
       return;

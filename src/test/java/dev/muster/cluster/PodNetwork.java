@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A network for pods and this machine alone, with a name server: {@code network.sh} makes it. All
- * of it ends with its processes, however this JVM ends. One at a time.
+ * A private network with a DNS server, created by {@code network.sh}, that connects simulated pods
+ * to this machine. It disappears with its processes, however this JVM exits. A JVM can have only
+ * one at a time.
  */
 final class PodNetwork implements AutoCloseable {
   private static final Duration MADE_WITHIN = Duration.ofSeconds(60);
@@ -28,20 +29,20 @@ final class PodNetwork implements AutoCloseable {
       List.of("unshare", "nsenter", "setpriv", "chroot", "ip", "iptables", "dnsmasq");
 
   private final long outside = ProcessHandle.current().pid();
-  // No two JVMs that run at once have the same.
+  // Derived from the pid, so that concurrent JVMs use different subnets.
   private final String subnet = "10.%d.%d.".formatted(128 + outside / 256 % 128, outside % 256);
   private final Path records;
   private final Process process;
   private int last = FIRST_POD - 1;
 
-  /** What does not arrive any more. */
+  /** The direction of the traffic that a partition drops. */
   enum Cut {
     EVERYTHING,
     WHAT_OTHERS_SAY,
     WHAT_IT_SAYS
   }
 
-  /** Makes it; its name server knows nothing yet. */
+  /** Creates the network. Its DNS server has no records yet. */
   PodNetwork(Path folder) throws IOException {
     records = Files.createDirectories(folder.resolve("records"));
     Path log = folder.resolve("network.log");
@@ -59,24 +60,24 @@ final class PodNetwork implements AutoCloseable {
     Guardian.guard(process);
     Await.until(
         MADE_WITHIN,
-        () -> "there is a network; what went wrong is in " + log,
+        () -> "the network is up; see " + log,
         () -> {
           NetworkInterface made = NetworkInterface.getByName(name());
           return made != null && made.isUp();
         });
   }
 
-  /** Skips the test that asks where it cannot be had, and says so. */
+  /** Skips the calling test, and prints the reason, if this machine cannot create the network. */
   static void assumePossible() {
     List<String> missing = new ArrayList<>(TOOLS);
     String[] folders = System.getenv("PATH").split(File.pathSeparator, -1);
     missing.removeIf(
         tool -> Arrays.stream(folders).anyMatch(each -> Files.isExecutable(Path.of(each, tool))));
     if (!System.getProperty("user.name").equals("root")) {
-      missing.add("the rights of root");
+      missing.add("root privileges");
     }
     if (missing.isEmpty() && !mayUnshare()) {
-      missing.add("the right to make namespaces, which a container may lack");
+      missing.add("permission to create namespaces, which a container may lack");
     }
     String why = "SKIPPED: pods are simulated on Linux, which needs " + missing;
     if (!missing.isEmpty()) {
@@ -97,22 +98,22 @@ final class PodNetwork implements AutoCloseable {
     return Path.of("src", "test", "resources", "pods", name).toAbsolutePath().toString();
   }
 
-  /** The process that holds it, for those who join. */
+  /** Returns the pid of the process that owns the network namespace. */
   long pid() {
     return process.pid();
   }
 
-  /** Where those in it find this machine. */
+  /** Returns this machine's address on the network. */
   String here() {
     return subnet + 1;
   }
 
-  /** Where {@link #java} runs. */
+  /** Returns the address of the host on which {@link #java} runs. */
   String there() {
     return subnet + 2;
   }
 
-  /** Runs a class of the tests on another host than this machine; returns what it prints. */
+  /** Runs a main class of the tests inside the network namespace and returns its output. */
   String java(Class<?> main, Path log, List<String> arguments)
       throws IOException, InterruptedException {
     List<String> command =
@@ -136,21 +137,21 @@ final class PodNetwork implements AutoCloseable {
     return printed;
   }
 
-  /** An address that nobody has had yet. */
+  /** Allocates an address that has not been used before. */
   String nextAddress() {
     if (last == LAST_POD) {
-      throw new IllegalStateException("all addresses of " + subnet + " were given");
+      throw new IllegalStateException("all addresses of " + subnet + " are allocated");
     }
     return subnet + ++last;
   }
 
-  /** From now on the name server tells these addresses, and no others. */
+  /** Replaces all DNS records. */
   void tell(Map<String, String> addressesByName) {
     StringBuilder lines = new StringBuilder();
     addressesByName.forEach(
         (name, address) -> lines.append(address).append(' ').append(name).append('\n'));
     try {
-      // It reads what appears in the folder, but for names that begin with a dot.
+      // dnsmasq reads every new file in the folder unless its name starts with a dot.
       Path next = Files.writeString(records.resolve(".next"), lines);
       Files.move(next, records.resolve("pods"), StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
@@ -158,7 +159,7 @@ final class PodNetwork implements AutoCloseable {
     }
   }
 
-  /** Parts a pod from the others and the name server; this machine still reaches it. */
+  /** Partitions a pod from the other pods and the DNS server. This machine can still reach it. */
   void cut(MusterProcess pod, Cut what) {
     if (what != Cut.WHAT_IT_SAYS) {
       filter(pod, "-A", "INPUT", "-i", "eth0", "!", "-s", subnet + 1, "-j", "DROP");
@@ -198,10 +199,10 @@ final class PodNetwork implements AutoCloseable {
     return "muster-" + outside;
   }
 
-  /** After the pods, which are a part of it. */
+  /** Removes the network. Close the pods first. */
   @Override
   public void close() {
-    // At once, while the kernel takes its time over the rest: the next one has the same name.
+    // Delete the link now. The kernel cleans up lazily, and the next network reuses the name.
     run(List.of("ip", "link", "delete", name()));
     process.destroyForcibly();
   }

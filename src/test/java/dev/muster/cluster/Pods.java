@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The pods of the stateful set in {@code k8s/}, as processes with the command of the image and the
- * environment that they would have: each has its volume and its name for ever, and another address
- * whenever it is replaced. One thread drives them.
+ * Simulates the pods of the StatefulSet in {@code k8s/} as processes with the image's command and
+ * the manifest's environment. A pod keeps its name and volume, and gets a new address when it is
+ * replaced. Not thread-safe.
  */
 final class Pods implements AutoCloseable {
   private static final String JAVA_HOME = "/opt/java/openjdk";
@@ -41,7 +41,7 @@ final class Pods implements AutoCloseable {
   private final Map<MusterProcess, String> addresses = new LinkedHashMap<>();
   private String token = "";
 
-  /** Nothing is started yet, and the name server knows where all will be. */
+  /** Creates the network and the pods' DNS records without starting the pods. */
   Pods(Manifests manifests, Path folder, Path logs) throws IOException {
     this.manifests = manifests;
     this.network = new PodNetwork(folder);
@@ -60,7 +60,10 @@ final class Pods implements AutoCloseable {
     return processes;
   }
 
-  /** Where each answers to an administrator, wherever that is by the time somebody asks. */
+  /**
+   * Returns a live view of the pods' URIs, which include the admin token and follow address
+   * changes.
+   */
   List<URI> uris() {
     return new AbstractList<>() {
       @Override
@@ -75,12 +78,12 @@ final class Pods implements AutoCloseable {
     };
   }
 
-  /** Where something is here that pods have below {@code /tls}. */
+  /** Maps a path under {@code /tls} in the pods to the path on this machine. */
   Path secrets(String mounted) {
     return secrets.resolve(Path.of("/tls").relativize(Path.of(mounted)));
   }
 
-  /** Starts a pod where it is now. */
+  /** Starts a pod at its current address. */
   void start(MusterProcess pod) {
     String address = addresses.get(pod);
     PodSecurityContext user =
@@ -121,12 +124,12 @@ final class Pods implements AutoCloseable {
     return environment;
   }
 
-  /** Waits until all are ready, and uses the first token from then on. */
+  /** Waits until all pods are ready, and uses the bootstrap token from then on. */
   void awaitReady() {
     processes.forEach(MusterProcess::awaitReady);
     Await.until(
         MusterProcess.READY_WITHIN,
-        () -> "one of them has written the first token",
+        () -> "a pod has written the bootstrap token",
         () -> {
           for (MusterProcess pod : processes) {
             Path file = pod.data().resolve("admin-token");
@@ -144,7 +147,9 @@ final class Pods implements AutoCloseable {
     }
   }
 
-  /** Ends a pod and starts another one with its name and its volume, which all can look up. */
+  /**
+   * Replaces a pod with one that has the same name and volume and a new address, and updates DNS.
+   */
   void replace(MusterProcess pod) {
     pod.stop();
     addresses.put(pod, network.nextAddress());
@@ -152,12 +157,12 @@ final class Pods implements AutoCloseable {
     start(pod);
   }
 
-  /** The name server tells where all are. */
+  /** Publishes the pods' current addresses in DNS. */
   void tellAddresses() {
     tell(addresses);
   }
 
-  /** The name server tells where all were before: nobody is there any more. */
+  /** Publishes unused addresses in DNS, to simulate stale records. */
   void tellOldAddresses() {
     Map<MusterProcess, String> old = new LinkedHashMap<>();
     processes.forEach(pod -> old.put(pod, network.nextAddress()));

@@ -4,7 +4,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 
-/** Follows one item by long polls. */
+/** Watches one item with long polls. */
 final class PollSubscriber extends Subscriber {
   private final String item;
 

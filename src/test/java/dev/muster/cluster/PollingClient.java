@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
 
-/** Long-polls one item that always exists, on one node after the other. One thread. */
+/** Long-polls an item that always exists, on each node in turn. Runs on one thread. */
 final class PollingClient {
   private static final int WAIT_SECONDS = 5;
 
@@ -46,7 +46,7 @@ final class PollingClient {
     this.surprises = surprises;
   }
 
-  /** Polls until a poll has ended that began after the end was known and saw its revision. */
+  /** Polls until the workload is over and a response has reached the end revision. */
   void run(BooleanSupplier over) {
     while (!(over.getAsBoolean() && stateRevision >= endRevision)) {
       URI uri = nodes.get(node++ % nodes.size());
@@ -63,12 +63,12 @@ final class PollingClient {
                 "Muster-Min-Revision",
                 Long.toString(stateRevision)));
       } catch (IOException e) {
-        Await.pause(); // that node is down or stopped: the next one answers
+        Await.pause(); // The node is down or paused. Try the next one.
       }
     }
   }
 
-  /** Ends the polling once it has been told of a state of this revision. */
+  /** Stops polling once a response has reached this revision. */
   void endAt(long revision) {
     endRevision = revision;
   }
@@ -81,7 +81,7 @@ final class PollingClient {
     return key;
   }
 
-  /** What it was told, in order. Read it when the thread has ended. */
+  /** Returns the received values in order. Call it after the thread has ended. */
   List<Sighting> seen() {
     return seen;
   }
@@ -96,7 +96,7 @@ final class PollingClient {
       }
       case 304 -> {
         if (!etag.equals(answer.etag())) {
-          surprises.add(name + " asked with " + etag + " and got " + answer);
+          surprises.add(name + " polled with " + etag + " and got " + answer);
         }
         note(uri, answer, null);
       }

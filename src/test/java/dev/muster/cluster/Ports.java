@@ -14,9 +14,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Free ports of the loopback address, for processes that are started again on the same port: taken
- * below the range from which the kernel gives ports to outgoing connections, so that none of our
- * own clients sits on one while its owner is down. JVMs that run tests at once have different ones.
+ * Allocates loopback ports for processes that restart on the same port. They lie below the kernel's
+ * ephemeral range, so no outgoing connection takes one while its process is down. Concurrent test
+ * JVMs get different ports.
  */
 public final class Ports {
   private static final int FIRST = 15_000;

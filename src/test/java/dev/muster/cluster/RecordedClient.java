@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * A client of the config items of one namespace that writes down every operation. It stays with a
- * node until that fails it, then goes on to the next. One thread each.
+ * A client for one namespace's config items that records every operation in a history. It uses one
+ * node until a request fails, then moves to the next. Not thread-safe.
  */
 final class RecordedClient {
   private final String name;
@@ -31,10 +31,10 @@ final class RecordedClient {
   private int node;
 
   /**
-   * Makes a client.
+   * Creates a client.
    *
-   * @param firstNode which node it begins with
-   * @param surprises told of answers that no node should ever give
+   * @param firstNode the index of the node to start with
+   * @param surprises receives responses that no node should ever return
    */
   RecordedClient(
       String name,
@@ -57,7 +57,7 @@ final class RecordedClient {
     return name;
   }
 
-  /** A linearizable read. */
+  /** Reads a key linearizably. */
   Outcome read(String key) {
     return record(
         key,
@@ -139,7 +139,7 @@ final class RecordedClient {
     if (request instanceof Request.Read) {
       return new Found(answer.modifiedRevision(), Marked.value(answer));
     }
-    // A deleted item has no ETag any more; the state's revision is that of the deletion.
+    // A deleted item has no ETag. The response's revision is that of the deletion.
     boolean deleted = request instanceof Request.Delete;
     return new Done(deleted ? answer.revision() : answer.modifiedRevision());
   }
@@ -150,7 +150,7 @@ final class RecordedClient {
   }
 
   private Outcome surprise(Request request, Answer answer) {
-    surprises.add(name + " asked for " + request + " and got " + answer);
+    surprises.add(name + " sent " + request + " and got " + answer);
     return new Unknown();
   }
 

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A content that does harm is back at once though the leader is killed, and the delivery ledger has
- * what the clients themselves have logged.
+ * Checks that a harmful rollout is halted promptly although the leader is killed, and that the
+ * delivery status matches the clients' own logs.
  */
 @Tag("extended")
 class RolloutIT {
@@ -51,7 +51,6 @@ class RolloutIT {
     cluster.close();
   }
 
-  /** One that runs. */
   private URI anyNode() {
     return cluster.nodes().stream().filter(MusterProcess::isAlive).findFirst().orElseThrow().uri();
   }
@@ -71,17 +70,17 @@ class RolloutIT {
       begin(followers);
       Await.until(
           PATIENCE,
-          () -> "somebody is given it",
+          () -> "a client receives the bad content",
           () -> followers.stream().anyMatch(each -> each.isHarmed));
       cluster.leader().kill();
       Await.until(
           PATIENCE,
-          () -> "it is halted",
+          () -> "the rollout is halted",
           () -> {
             JsonNode shown = client.get(anyNode(), ROLLOUT).json().path("rollout");
             return shown.path("state").asText().equals("halted");
           });
-      Await.until(PATIENCE, () -> "all are back", () -> all(followers, "good"));
+      Await.until(PATIENCE, () -> "all clients have the good content again", () -> all(followers, "good"));
 
       stop(leaving);
       client.put(anyNode(), SHOP + "/configs/harm.txt", "better").expect(200);
@@ -96,24 +95,24 @@ class RolloutIT {
         harmed.size(),
         CLIENTS,
         harmed.stream().mapToLong(each -> each.harmedMillis).max().orElse(0));
-    assertTrue(harmed.size() < CLIENTS / 4, "a share");
+    assertTrue(harmed.size() < CLIENTS / 4, "only a fraction of the clients is affected");
     Map<String, List<String>> logged = new TreeMap<>();
     followers.forEach(each -> logged.put(each.name, each.logged()));
     leaving.forEach(each -> logged.get(each.name).add(0, BEHIND));
     assertEquals(logged, store());
   }
 
-  /** Gives the bad content to some of those who say what came of it. */
+  /** Starts a rollout of the bad content to a percentage of the clients that report results. */
   private void begin(List<Follower> followers) throws IOException {
     String begun = ROLLOUT + "?steps=5:1h,100&where=" + Follower.SPEAKS;
     client.put(anyNode(), begun, "bad").expect(201);
-    while (isForNobody(followers)) { // one time in a hundred
+    while (isForNobody(followers)) { // Happens about once in a hundred runs.
       client.delete(anyNode(), ROLLOUT).expect(200);
       client.put(anyNode(), begun, "bad").expect(201);
     }
   }
 
-  /** Whether it has begun, and none of the clients has its place in the first step. */
+  /** Checks whether the rollout is running and its first step selects none of the clients. */
   private boolean isForNobody(List<Follower> followers) throws IOException {
     for (Follower each : followers) {
       String asked = ROLLOUT + "?client=" + each.name + "&labels=" + each.labels();
@@ -126,11 +125,11 @@ class RolloutIT {
     return true;
   }
 
-  /** Waits until they have the newest content, and the cluster knows that of each of them. */
+  /** Waits until the clients have the content and the delivery status counts all of them. */
   private void awaitKnown(List<Follower> followers, String content) {
     Await.until(
         PATIENCE,
-        () -> "all have what is " + content,
+        () -> "all clients have the content " + content,
         () -> {
           JsonNode newest = client.get(anyNode(), REPORTS).json().path("revisions").path(0);
           return all(followers, content) && newest.path("received").asInt() == followers.size();
@@ -141,7 +140,7 @@ class RolloutIT {
     return followers.stream().allMatch(each -> each.content.equals(content));
   }
 
-  /** Ends them, and what they have asked the nodes for. */
+  /** Stops the clients and waits for their requests to finish. */
   private static void stop(List<Follower> followers) throws InterruptedException {
     followers.forEach(each -> each.over = true);
     for (Follower each : followers) {
@@ -149,7 +148,7 @@ class RolloutIT {
     }
   }
 
-  /** What became of which revisions at each client, the newest first, as the cluster has it. */
+  /** Returns each client's results by revision, newest first, from the delivery status. */
   private Map<String, List<String>> store() throws IOException {
     Map<String, List<String>> known = new TreeMap<>();
     String cursor = "";
@@ -178,11 +177,11 @@ class RolloutIT {
   }
 
   /**
-   * Waits for the item, on one node after the other, and says what came of each content; one of ten
-   * never says anything.
+   * Long-polls the item and reports the result of applying each value. One client in ten never
+   * reports.
    */
   private final class Follower implements Runnable {
-    /** What those who say something have for a label, as in a query. */
+    /** The URL-encoded label of the clients that report. */
     static final String SPEAKS = "speaks%3Dyes";
 
     private static final int WAIT_SECONDS = 2;
@@ -199,10 +198,10 @@ class RolloutIT {
     volatile boolean isHarmed;
     volatile long harmedMillis;
 
-    /** What became of each revision, in the order in which it had them last. */
+    /** The result of each revision, ordered by when the client last received it. */
     private final LinkedHashMap<Long, String> log = new LinkedHashMap<>();
 
-    /** What it has, and has said so if it does; empty in between. */
+    /** The current content. Empty from receiving new content until its report is acknowledged. */
     volatile String content = "";
 
     volatile boolean over;
@@ -236,7 +235,7 @@ class RolloutIT {
       }
     }
 
-    /** Newest first; after its end. */
+    /** Returns the results, newest first. Call it after the thread has ended. */
     List<String> logged() {
       List<String> logged = new ArrayList<>(log.values());
       Collections.reverse(logged);
@@ -262,7 +261,7 @@ class RolloutIT {
       }
     }
 
-    /** Whether it was heard before its end. */
+    /** Reports a result. Returns false if the client was stopped before an acknowledgement. */
     private boolean say(long revision, boolean isBad) {
       String report = "/reports/harm.txt?revision=" + revision + (isBad ? "&failed=" + HARM : "");
       while (!over) {
@@ -274,7 +273,7 @@ class RolloutIT {
       return false;
     }
 
-    /** The answer of a node; absent if it gave none that is of use. */
+    /** Returns the response, or null after switching nodes if the node is unavailable. */
     private Answer send(String method, String path, String... headers) {
       List<String> all = new ArrayList<>(List.of(headers));
       all.addAll(List.of("Muster-Client", name));
@@ -288,7 +287,7 @@ class RolloutIT {
           return answer.expect(200, 304);
         }
       } catch (IOException down) {
-        // the next one, then
+        // Try the next node.
       }
       node++;
       Await.pause();

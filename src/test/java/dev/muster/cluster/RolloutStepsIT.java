@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whatever becomes of the leaders, a rollout takes each of its steps once, for the same clients,
- * and is halted once and for good.
+ * Checks that, across leader failures, a rollout takes each step once and keeps its selected
+ * clients, and that it is halted once and stays halted.
  */
 @Tag("extended")
 class RolloutStepsIT {
@@ -40,10 +40,10 @@ class RolloutStepsIT {
   private static final int STEP_SECONDS = 5;
   private static final long APART_MILLIS = 100;
 
-  /** When the leader is killed, from the time that the first of the rollouts is to go on at. */
+  /** When the leader is killed, relative to the time at which the first rollout's step is due. */
   private static final List<Long> KILLED_AFTER_MILLIS = List.of(-300L, 300L, 500L, 800L);
 
-  /** The same from the time that the first client says that it has failed. */
+  /** When the leader is killed, relative to the first failure report. */
   private static final List<Long> KILLED_AFTER_FAILURE_MILLIS = List.of(200L, 500L, 800L);
 
   @TempDir static Path data;
@@ -85,14 +85,14 @@ class RolloutStepsIT {
       Instant first = Instant.now().plusSeconds(STEP_SECONDS);
       for (String item : items) {
         client.send(anyNode(), "POST", rollout(item) + "?steps=" + plan, null).expect(200);
-        Thread.sleep(APART_MILLIS); // so that a leader is killed between them
+        Thread.sleep(APART_MILLIS); // Stagger the steps, so that the kill falls between them.
       }
       MusterProcess leader = cluster.leader();
       Instant killedAt = first.plusMillis(KILLED_AFTER_MILLIS.get(step - 1));
       sleepUntil(killedAt); // The assertions hold wherever the kill lands.
       leader.kill();
       for (String item : items) {
-        Await.until(PATIENCE, () -> item + " is for " + next, () -> share(item) == next);
+        Await.until(PATIENCE, () -> item + " reaches percentage " + next, () -> share(item) == next);
         if (next < 100) {
           assertEquals(2 * step, changes(item), "one change for each plan and each step");
         }
@@ -151,7 +151,7 @@ class RolloutStepsIT {
     Thread.sleep(Math.max(0, Duration.between(Instant.now(), time).toMillis()));
   }
 
-  /** Those who are given the new content: the same by each node, also one that was just started. */
+  /** Returns the clients selected for the new content, and checks that all nodes agree on them. */
   private Set<String> given(String item) throws IOException {
     Set<Set<String>> byNode = new HashSet<>();
     for (URI node : cluster.uris()) {
@@ -168,7 +168,6 @@ class RolloutStepsIT {
     return byNode.iterator().next();
   }
 
-  /** One that runs. */
   private static URI anyNode() {
     return cluster.nodes().stream().filter(MusterProcess::isAlive).findFirst().orElseThrow().uri();
   }
@@ -181,13 +180,13 @@ class RolloutStepsIT {
     return SHOP + "/rollouts/" + item;
   }
 
-  /** Returns the revision of the new content. */
+  /** Starts a rollout and returns the revision of the new content. */
   private long begin(String item, String audience) throws IOException {
     client.put(anyNode(), SHOP + "/configs/" + item, "old").expect(201);
     return client.put(anyNode(), rollout(item) + "?" + audience, "new").expect(201).revision();
   }
 
-  /** Says that a client could not apply it, until that is heard. */
+  /** Reports that a client failed to apply the revision. Retries until it is acknowledged. */
   private void fail(String item, long revision) {
     String report = SHOP + "/reports/" + item + "?failed=harm&revision=" + revision;
     Await.until(
@@ -202,14 +201,14 @@ class RolloutStepsIT {
     return answer.json().path("rollout").path("state").asText().equals("halted");
   }
 
-  /** How many percent are given the new content: all, once it is published. */
+  /** Returns the rollout's percentage, which is 100 once it is promoted. */
   private int share(String item) throws IOException {
     Answer answer =
         client.get(anyNode(), rollout(item) + "?consistency=linearizable").expect(200, 404);
     return answer.status() == 404 ? 100 : answer.json().path("rollout").path("percent").asInt();
   }
 
-  /** How often its plan was changed. */
+  /** Counts the changes of the rollout's plan. */
   private int changes(String item) throws IOException {
     String plan = "/api/v1/tree/muster/rollouts/shop/" + item + "?stat=true";
     Answer answer = client.get(anyNode(), plan + "&consistency=linearizable").expect(200);
@@ -231,7 +230,7 @@ class RolloutStepsIT {
         });
   }
 
-  /** How often it was done to each rollout: records of one revision are of one act. */
+  /** Counts the action's audit events per rollout. Records with the same revision are one event. */
   private Map<String, Integer> recorded(String action) throws IOException {
     String query = "/api/v1/audit?outcome=done&limit=1000&action=" + action;
     Set<String> acts = new HashSet<>();

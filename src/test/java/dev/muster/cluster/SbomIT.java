@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is packaged is listed for those who look for known vulnerabilities. */
+/** Checks that the software bills of materials list every shipped library. */
 class SbomIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path PACKAGE = Path.of(System.getProperty("muster.jar")).getParent();

@@ -34,36 +34,35 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A secret is published, changed, compared, rolled out and back, deleted, restored and exported;
- * and then looked for, in clear and in the codings that could hide it, in all that a node tells and
- * wherever the nodes have left anything.
+ * Takes a secret through its life cycle, then searches all responses and all of the nodes' files
+ * for it, in plain text and in common encodings.
  */
 @Tag("extended")
 class SecretsIT {
   private static final String PASSWORD = "s3cr/t+horse battery-staple";
 
-  /** Looked for in the same way, and found: else it would say nothing that the secret is not. */
+  /** A control that is not secret. The same search must find it. */
   private static final String PLAIN = "pl41n/t+donkey cushion-paper";
 
   private static final String SHOP = "/api/v1/namespaces/shop";
   private static final String DB = SHOP + "/configs/db.yaml";
 
-  /** What takes JSON, by a part of its path. */
+  /** Path fragments of the endpoints that take JSON. */
   private static final List<String> JSON =
       List.of("/access/", "/metadata/", "/change-requests", "/effective/", "/poll");
 
-  /** What follows the secret. */
+  /** The event streams that cover the secret. */
   private static final List<String> STREAMS =
       List.of(SHOP + "/configs?content=true", DB + "?content=true", "/api/v1/tree?recursive=true");
 
-  /** A change of an item that anybody may read, so that it says what is secret. */
+  /** A proposed change that would copy the secret into an item that is not secret. */
   private static final String TAKEN_OVER =
       """
       {"changes": [{"item": "web/application.yaml",
         "content": "muster.include: db.yaml\\nseen: x-${password}"}]}
       """;
 
-  /** With these, whoever may reveal a secret is told it. */
+  /** The endpoints that return the secret to a caller with the reveal permission. */
   private static final List<String> REVEALING =
       List.of(
           "/configs/{item}",
@@ -77,7 +76,7 @@ class SecretsIT {
   private final MusterClient client = new MusterClient(Duration.ofSeconds(20));
   private MusterCluster cluster;
 
-  /** The one that is asked. */
+  /** The node that receives the requests. */
   private MusterProcess node;
 
   private String admin;
@@ -117,7 +116,7 @@ class SecretsIT {
       awaitSnapshots();
       assertEquals("password: " + PASSWORD + "\n", as(admin, DB).expect(200).text());
 
-      cluster.nodes().forEach(MusterProcess::kill); // what is left is what a backup has
+      cluster.nodes().forEach(MusterProcess::kill); // The files that remain are what a disk backup would contain.
       assertEquals(List.of(), whereIs(PASSWORD, folder));
       assertEquals(List.of(), whereIs(PASSWORD, logs));
       List<String> plain = whereIs(PLAIN, folder);
@@ -147,7 +146,7 @@ class SecretsIT {
   private void awaitKnown(String token) {
     Await.until(
         MusterProcess.READY_WITHIN,
-        () -> "it counts",
+        () -> "the token is accepted",
         () -> {
           try {
             return as(token, "/api/v1/ping").status() == 200;
@@ -166,7 +165,9 @@ class SecretsIT {
     return client.get(node.uri(), path, "Authorization", "Bearer " + token);
   }
 
-  /** As the administrator; no answer to a change tells what is secret. */
+  /**
+   * Sends a write as the administrator and checks that the response does not contain the secret.
+   */
   private Answer send(String method, String path, String body) throws IOException {
     Answer answer = send(admin, method, path, body);
     assertEquals(List.of(), found(PASSWORD, answer.text()), () -> path + ": " + answer);
@@ -189,7 +190,7 @@ class SecretsIT {
                 : path.contains("/properties/") ? "text/plain" : "application/octet-stream");
   }
 
-  /** All that can happen to a secret. */
+  /** Applies every kind of change to the secret. */
   private void live() throws IOException {
     send("PUT", SHOP + "/configs/plain.yaml", "text: " + PLAIN).expect(201);
     send("PUT", SHOP + "/configs/web/application.yaml", "muster.include: db.yaml").expect(201);
@@ -210,7 +211,7 @@ class SecretsIT {
     send("POST", "/api/v1/namespaces/other/copy?from=shop", "").expect(200);
   }
 
-  /** As a program does whose parser quotes what it cannot read. */
+  /** Reports a failure that quotes the secret, as a parser's error message might. */
   private void failToApply() throws IOException {
     Answer given = as(admin, SHOP + "/rollouts/db.yaml").expect(200);
     long revision = given.json().path("rollout").path("revision").asLong();
@@ -221,7 +222,7 @@ class SecretsIT {
         .expect(200);
     Await.until(
         Duration.ofSeconds(60),
-        () -> "it is halted",
+        () -> "the rollout is halted",
         () -> as(admin, SHOP + "/rollouts/db.yaml").text().contains("The reason is not stored"));
   }
 
@@ -230,7 +231,7 @@ class SecretsIT {
         URI.create("http://" + token + "@127.0.0.1:" + node.httpPort() + path), null);
   }
 
-  /** Reads what streams have told while the secret was changed. */
+  /** Checks the events that the streams delivered while the secret was changed. */
   private void everyEvent(List<EventStream> streams) throws IOException {
     long last = as(admin, DB).expect(200).modifiedRevision();
     StringBuilder told = new StringBuilder();
@@ -248,7 +249,7 @@ class SecretsIT {
     assertNotEquals(List.of(), found(PLAIN, told.toString()));
   }
 
-  /** Reads all that the administrator is shown as a client of ZooKeeper. */
+  /** Checks every znode that the administrator can read over the ZooKeeper protocol. */
   private void everyNodeOfZooKeeper() throws Exception {
     ByteArrayOutputStream shown = new ByteArrayOutputStream();
     try (ZooKeeperClient connected =
@@ -277,7 +278,7 @@ class SecretsIT {
     assertNotEquals(List.of(), found(PLAIN, shown.toString(StandardCharsets.ISO_8859_1)));
   }
 
-  /** Asks all that can be asked, as the API's own document lists it. */
+  /** Checks every GET endpoint in the OpenAPI document, except the excluded ones. */
   private void everyAnswer(String token, List<String> but) throws IOException {
     JsonNode paths = as(token, "/q/openapi?format=json").expect(200).json().get("paths");
     int answered = 0;
@@ -291,10 +292,10 @@ class SecretsIT {
         assertEquals(List.of(), found(PASSWORD, answer.text()), () -> asked + ": " + answer);
       }
     }
-    assertTrue(answered > 30, "answered: " + answered);
+    assertTrue(answered > 30, "successful responses: " + answered);
   }
 
-  /** What is asked by a POST, for one who may do all but reveal; the other one is told by most. */
+  /** Checks the POST queries. A caller without the reveal permission must never get the secret. */
   private void everyQuestionWithABody(String editor) throws IOException {
     Map<String, String> revealing =
         Map.of(
@@ -329,7 +330,7 @@ class SecretsIT {
     String asked = path.replace("{namespace}", "shop").replace("{item}", "db.yaml");
     List<String> all = new ArrayList<>();
     if (path.endsWith("/stream") || path.endsWith("/sign-on")) {
-      return all; // which keeps a session alive, or leads elsewhere
+      return all; // These keep a session alive or redirect.
     }
     if (path.contains("/tree/")) {
       for (String node :
@@ -360,14 +361,14 @@ class SecretsIT {
     return all;
   }
 
-  /** Publishes until the logs are long enough. */
+  /** Writes until every node has taken a snapshot. */
   private void awaitSnapshots() {
     String filling = "x".repeat(200_000);
     for (MusterProcess each : cluster.nodes()) {
       Await.until(
           SNAPSHOT_WITHIN,
           () -> each.name() + " has a snapshot",
-          () -> { // fails if a file is renamed while it is looked for
+          () -> { // Throws, and is retried, if a file is renamed during the search.
             if (whereIs(PLAIN, each.data()).stream().anyMatch(SecretsIT::isSnapshot)) {
               return true;
             }
@@ -381,7 +382,7 @@ class SecretsIT {
     return file.contains(".snap");
   }
 
-  /** The files that have a text. */
+  /** Returns the files that contain the text in any encoding. */
   private static List<String> whereIs(String text, Path folder) throws IOException {
     List<String> where = new ArrayList<>();
     List<Path> files;
@@ -395,7 +396,7 @@ class SecretsIT {
     return where;
   }
 
-  /** How a text is in another: as it is, or in a coding. */
+  /** Returns the encodings of {@code text}, including the plain one, that occur in {@code in}. */
   private static List<String> found(String text, String in) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     TreeSet<String> ways = new TreeSet<>();
@@ -404,7 +405,7 @@ class SecretsIT {
     ways.add(URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20"));
     ways.add(text.replace("/", "\\/"));
     ways.add(HexFormat.of().formatHex(bytes));
-    for (int skipped = 0; skipped < 3; skipped++) { // wherever it begins in what is coded
+    for (int skipped = 0; skipped < 3; skipped++) { // Base64 output depends on the offset modulo 3.
       byte[] rest = Arrays.copyOfRange(bytes, skipped, bytes.length);
       String coded = Base64.getEncoder().withoutPadding().encodeToString(rest);
       ways.add(coded.substring(0, coded.length() - 2));

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that know each other by certificates, and others who would like to be members. */
+/**
+ * Tests mutual TLS between members: CA rotation, and the rejection of nodes without a member
+ * certificate.
+ */
 @Tag("extended")
 class SecureClusterIT {
   private static final Duration PROGRESS_WITHIN = Duration.ofSeconds(60);
@@ -76,7 +79,7 @@ class SecureClusterIT {
     workload.start();
 
     TestAuthority next = new TestAuthority("members");
-    renew(1, ca, ca, next); // the new one is trusted before anybody shows its certificates
+    renew(1, ca, ca, next); // Trust the new CA before any node presents its certificates.
     renew(2, next, ca, next);
     renew(3, next, next);
     workload.awaitProgress(50, PROGRESS_WITHIN);
@@ -97,7 +100,7 @@ class SecureClusterIT {
     for (MusterProcess node : cluster.nodes()) {
       Await.until(
           RENEWED_WITHIN,
-          () -> node.name() + " has taken its certificate for the " + time + ". time",
+          () -> node.name() + " has loaded certificate renewal " + time,
           () ->
               node.output().split("Cluster TLS switched to the certificate", -1).length
                   == time + 1);
@@ -116,7 +119,7 @@ class SecureClusterIT {
       for (MusterProcess pod : pods.all()) {
         Await.until(
             MusterProcess.READY_WITHIN,
-            () -> pod.name() + " is ready; it says\n" + pod.output(),
+            () -> pod.name() + " is ready; its output:\n" + pod.output(),
             () -> isReady(pod));
         assertTrue(pod.output().contains("Cluster TLS uses the certificate"), pod::output);
       }
@@ -127,7 +130,7 @@ class SecureClusterIT {
     URL url = URI.create("https://" + pod.uri().getAuthority() + "/q/health/ready").toURL();
     HttpsURLConnection connection = (HttpsURLConnection) url.openConnection();
     connection.setSSLSocketFactory(ca.trusted().getSocketFactory());
-    connection.setHostnameVerifier((address, session) -> true); // it has no name here
+    connection.setHostnameVerifier((address, session) -> true); // The test connects by address.
     try {
       return connection.getResponseCode() == 200;
     } catch (IOException notYet) {
@@ -159,11 +162,11 @@ class SecureClusterIT {
       }
       assertTrue(
           cluster.nodes().stream().anyMatch(node -> node.output().contains("TLS handshake with /")),
-          "somebody says so");
+          "a node logs the failed handshake");
     }
   }
 
-  /** So the test above would see one that does. */
+  /** A control that shows that the previous test would notice an outsider joining. */
   @Test
   void withoutTlsAStrangerOfAnotherHostGetsIn() throws Exception {
     PodNetwork.assumePossible();
@@ -173,12 +176,12 @@ class SecureClusterIT {
       cluster.start();
       Await.until(
           PROGRESS_WITHIN,
-          () -> "a stranger has joined",
+          () -> "the outsider has joined",
           () -> stranger(host, hosts, null).equals(Stranger.JOINED));
     }
   }
 
-  /** Returns where the members are. */
+  /** Binds the members to the address and returns their endpoints. */
   private String listenOn(String address) {
     List<String> hosts = new ArrayList<>();
     cluster.nodes().forEach(node -> hosts.add(address + ":" + Ports.free()));

@@ -9,8 +9,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Follows the instances of one service by a stream of events, and goes on elsewhere, from where it
- * was, when a node fails it. Writes down what becomes of whom. One thread runs it, any may look.
+ * Records the event stream of one service's instances. Resumes on the next node after a failure.
+ * One thread runs it, and any thread may read the results.
  */
 final class ServiceWatcher implements Runnable, AutoCloseable {
   private static final int GONE = 410;
@@ -27,10 +27,10 @@ final class ServiceWatcher implements Runnable, AutoCloseable {
   private volatile String failure;
 
   /**
-   * What was told of an instance.
+   * An event of an instance.
    *
-   * @param what {@code created} or {@code deleted}, or else its health
-   * @param nanos when, by this JVM's clock
+   * @param what {@code created}, {@code deleted}, or the new health status
+   * @param nanos when the event arrived, by {@link System#nanoTime}
    */
   record Seen(Fleet.Service service, String id, String what, long nanos) {
     @Override
@@ -39,9 +39,7 @@ final class ServiceWatcher implements Runnable, AutoCloseable {
     }
   }
 
-  /**
-   * @param after the revision of a state in which all is as it should be
-   */
+  /** Creates a watcher for the changes after the given revision. */
   ServiceWatcher(Fleet.Service service, List<URI> nodes, int firstNode, long after) {
     this.service = service;
     this.nodes = nodes;
@@ -53,15 +51,15 @@ final class ServiceWatcher implements Runnable, AutoCloseable {
     return service;
   }
 
-  /** All that it was told, in order. */
+  /** Returns the received events in order. */
   List<Seen> seen() {
     return List.copyOf(seen);
   }
 
-  /** The revision up to which nothing can have escaped it. */
+  /** Returns the revision up to which all events were received. Fails if the watch has failed. */
   long heard() {
     if (failure != null) {
-      throw new AssertionError(service + " cannot be followed: " + failure);
+      throw new AssertionError(service + " cannot be watched: " + failure);
     }
     return heard;
   }
@@ -77,7 +75,7 @@ final class ServiceWatcher implements Runnable, AutoCloseable {
         missed(e.status == GONE, e.getMessage());
         Await.pause();
       } catch (IOException e) {
-        Await.pause(); // down or stopped: the next one goes on
+        Await.pause(); // The node is down or paused. Resume on the next one.
       }
     }
   }
@@ -91,7 +89,7 @@ final class ServiceWatcher implements Runnable, AutoCloseable {
     }
   }
 
-  /** What none of the nodes can tell any more was not watched. */
+  /** Fails the watch once no node retains the events that it needs. */
   private void missed(boolean isGone, String why) {
     gone = isGone ? gone + 1 : gone;
     if (gone > nodes.size()) {
@@ -106,7 +104,7 @@ final class ServiceWatcher implements Runnable, AutoCloseable {
         case "created", "deleted" -> told(data, event.type());
         case "changed" -> told(data, data.path("health").asText());
         case "service", "bookmark" -> {
-          // tells of no instance
+          // These concern no instance.
         }
         case "reset" -> {
           missed(true, event.toString());

@@ -8,10 +8,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Queue;
 
-/**
- * Reads from one node after the other, each time asking for nothing older than it has seen. One
- * thread.
- */
+/** Reads from each node in turn, with its latest revision as the minimum. Not thread-safe. */
 final class SessionReader {
   private final String name;
   private final List<URI> nodes;
@@ -57,7 +54,7 @@ final class SessionReader {
       readings.add(new Reading(name, uri.toString(), answer.revision(), key, item));
       seen = Math.max(seen, answer.revision());
     } catch (IOException e) {
-      Await.pause(); // that node is down or stopped: the next one answers
+      Await.pause(); // The node is down or paused. The next read uses another one.
     }
   }
 }

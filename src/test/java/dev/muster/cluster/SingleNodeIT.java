@@ -33,7 +33,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first day of use, on one node with no configuration, kill -9 included. */
+/** Tests a single node with default settings, including recovery from SIGKILL. */
 class SingleNodeIT {
   private static final String ITEM = "/api/v1/namespaces/shop/configs/checkout/application.yaml";
   private static final String INSTANCES = "/api/v1/namespaces/shop/services/payment/instances";
@@ -87,7 +87,7 @@ class SingleNodeIT {
       int acknowledged = writeUntilKilled("k" + round);
       node.start().awaitReady();
       String value = client.get(uri, item("k" + round)).expect(200).text();
-      // One more may have been under way, and made it without an answer.
+      // One more write may have been in flight and applied without a response.
       assertTrue(
           Set.of(Integer.toString(acknowledged), Integer.toString(acknowledged + 1))
               .contains(value),
@@ -95,7 +95,7 @@ class SingleNodeIT {
     }
   }
 
-  /** 6,000 items and a release of each are more than a revision may delete. */
+  /** 6,000 items with a release each are more than one revision may delete. */
   @Test
   @Tag("extended")
   void theNameOfADeletedNamespaceIsFreeOnceItsHistoriesAreGone() throws Exception {
@@ -159,7 +159,7 @@ class SingleNodeIT {
       stream.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       Await.until(
           Duration.ofSeconds(60),
-          () -> "both wait",
+          () -> "the poll and the stream are connected",
           () ->
               List.of("true", "true")
                   .equals(
@@ -272,7 +272,7 @@ class SingleNodeIT {
     void make() throws IOException;
   }
 
-  /** Polls, changes something once the node says that somebody waits, and returns the answer. */
+  /** Starts a long poll, makes the change, and returns the poll's response. */
   private Answer pollWhile(String etag, Change change) throws Exception {
     CompletableFuture<Answer> poll =
         CompletableFuture.supplyAsync(
@@ -306,7 +306,7 @@ class SingleNodeIT {
     return Map.of("address", "10.0.0.1", "port", 8080, "ttlSeconds", 3600, "tags", List.of("blue"));
   }
 
-  /** The TCP ports that a process listens on, as Linux tells them. */
+  /** Reads a process's listening TCP ports from {@code /proc}. */
   private static final class ListeningPorts {
     private static final String LISTEN = "0A";
 

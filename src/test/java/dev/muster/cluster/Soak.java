@@ -14,7 +14,7 @@ final class Soak {
 
   private Soak() {}
 
-  /** How often something is tried. */
+  /** Returns the count for a normal run or for a soak run. */
   static int times(int everyDay, int soak) {
     return IS_ON ? soak : everyDay;
   }

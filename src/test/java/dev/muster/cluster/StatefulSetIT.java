@@ -19,14 +19,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of a cluster whose members are pods, each with a network of its own. */
+/** Tests a cluster of simulated pods, each in its own network namespace. */
 @Tag("extended")
 class StatefulSetIT {
   private static final int SOME_WRITES = 50;
   private static final Duration WRITES_WITHIN = Duration.ofSeconds(60);
 
   /**
-   * The others have closed their connections to a silent member by then, and try to open new ones.
+   * By then the other members have closed their connections to a silent member and are
+   * reconnecting.
    */
   private static final Duration MISSED_AFTER = Duration.ofSeconds(7);
 
@@ -80,7 +81,7 @@ class StatefulSetIT {
       workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
       MusterProcess leader = cluster.leader();
       pods.cut(leader, cut);
-      assertFalse(acknowledges(leader.uri()), () -> leader.name() + " alone, cut: " + cut);
+      assertFalse(acknowledges(leader.uri()), () -> leader.name() + " acknowledged a write in partition " + cut);
       Await.until(WRITES_WITHIN, () -> leader.name() + " is not ready", () -> !leader.isReady());
       workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
       pods.heal(leader);
@@ -94,7 +95,7 @@ class StatefulSetIT {
     for (MusterProcess pod : pods.all()) {
       Await.until(
           MusterProcess.READY_WITHIN,
-          () -> pod.name() + " has looked for the others in vain:\n" + pod.output(),
+          () -> pod.name() + " reports missing members:\n" + pod.output(),
           () -> pod.output().contains("waiting for all members, missing"));
       assertFalse(pod.isReady());
     }

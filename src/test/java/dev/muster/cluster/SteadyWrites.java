@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** Writers that publish a configuration item each, again and again, at all nodes in turn. */
+/** Writers that each keep publishing one config item, on all nodes in turn. */
 final class SteadyWrites implements AutoCloseable {
   private static final String NAMESPACE = "/api/v1/namespaces/writes";
   private static final Duration SOME_WITHIN = Duration.ofSeconds(60);
@@ -51,16 +51,16 @@ final class SteadyWrites implements AutoCloseable {
     }
   }
 
-  /** Waits until some more are acknowledged. */
+  /** Waits until another hundred writes are acknowledged. */
   void awaitSome() {
     int until = acknowledged.get() + SOME;
     Await.until(
         SOME_WITHIN,
-        () -> until + " writes are acknowledged; refused were " + refused,
+        () -> until + " writes are acknowledged; failures:" + refused,
         () -> acknowledged.get() >= until);
   }
 
-  /** Those that were not acknowledged, and why. */
+  /** Returns the writes that were not acknowledged, with the reasons. */
   List<String> refused() {
     return List.copyOf(refused);
   }

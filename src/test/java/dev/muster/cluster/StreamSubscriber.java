@@ -7,9 +7,9 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.parsetools.RecordParser;
 import java.util.List;
 
-/** Follows all items of a folder by a stream of events, with their contents. */
+/** Watches the items of a folder, with their contents, through an event stream. */
 final class StreamSubscriber extends Subscriber {
-  /** Longer than a stream is ever silent. */
+  /** Longer than any gap between events on a healthy stream. */
   private static final long SILENT_MILLIS_MAX = 20_000;
 
   private final String folder;
@@ -124,10 +124,10 @@ final class StreamSubscriber extends Subscriber {
         return;
       }
       case "bookmark", "" -> {
-        // tells of no item
+        // These concern no item.
       }
       default -> {
-        setting.book().violation(name + " was told " + event);
+        setting.book().violation(name + " received " + event);
         elsewhere(stream);
         return;
       }

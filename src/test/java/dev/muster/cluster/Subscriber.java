@@ -13,22 +13,21 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * One of very many clients that follow items, and goes on elsewhere with what it has when a node
- * fails it. It holds no thread: everything in it happens on the one event loop of its {@link
- * Delivery}.
+ * A client that watches items and resumes on another node after a failure. It has no thread of its
+ * own and runs on the event loop of its {@link Delivery}.
  */
 abstract class Subscriber {
   static final int WAIT_SECONDS = 4;
   private static final long ANSWER_WITHIN_MILLIS = 6_000;
   private static final long PAUSE_MILLIS = 50;
 
-  /** What all of them share. */
+  /** The resources that all subscribers share. */
   record Setting(Vertx vertx, HttpClient http, List<URI> nodes, DeliveryBook book, String api) {}
 
   final Setting setting;
   final String name;
 
-  /** Of each item that it follows, the revision that it was told last. */
+  /** The latest received revision of each watched item. */
   final Map<String, Long> known = new ConcurrentHashMap<>();
 
   private final Map<String, Long> sequences = new ConcurrentHashMap<>();
@@ -41,10 +40,10 @@ abstract class Subscriber {
   private boolean over;
 
   /**
-   * A client that has nothing yet.
+   * Creates a subscriber that has received nothing.
    *
-   * @param home the node that it prefers
-   * @param roams whether it asks another node each time
+   * @param home the index of its preferred node
+   * @param roams whether each request goes to the next node
    */
   Subscriber(Setting setting, String name, int home, boolean roams, List<String> items) {
     this.setting = setting;
@@ -55,16 +54,15 @@ abstract class Subscriber {
     items.forEach(item -> known.put(item, 0L));
   }
 
-  /** Asks for what is newer than what it has. */
+  /** Requests the changes since the latest received revision. */
   abstract void ask();
 
-  // ---- driven by the test, on the event loop
 
   final int home() {
     return home;
   }
 
-  /** Drops what is under way and asks this node. */
+  /** Cancels the request in flight and continues on the given node. */
   final void moveTo(int newNode) {
     node = newNode;
     again(0);
@@ -76,7 +74,7 @@ abstract class Subscriber {
     drop();
   }
 
-  /** What it lacks of these revisions by item; from any thread. */
+  /** Describes the items that are not at the given revisions. May be called from any thread. */
   final List<String> lacks(Map<String, Long> last) {
     return known.entrySet().stream()
         .filter(item -> !item.getValue().equals(last.get(item.getKey())))
@@ -84,9 +82,8 @@ abstract class Subscriber {
         .toList();
   }
 
-  // ---- for what it is made of
 
-  /** What happens with an answer; only as long as it is that of the newest request. */
+  /** Handles a response. It must ignore the response unless the attempt is the newest. */
   interface Taker {
     void take(HttpClientResponse response, int attempt);
   }
@@ -127,12 +124,12 @@ abstract class Subscriber {
             });
   }
 
-  /** If this is still the newest attempt then, the node is taken for dead. */
+  /** Fails over to the next node if the attempt is still the newest after the timeout. */
   final void answerWithin(long millis, int mine) {
     setting.vertx.setTimer(millis, fired -> elsewhere(mine));
   }
 
-  /** The answer goes on for long: the time for it does not count any more. */
+  /** Cancels the response timeout of a stream by giving it a new attempt number. */
   final int keepAttempt() {
     return ++attempt;
   }
@@ -141,27 +138,27 @@ abstract class Subscriber {
     return mine == attempt;
   }
 
-  /** The revision of the newest state that it was told of. */
+  /** Returns the highest store revision received so far. */
   final long state() {
     return state;
   }
 
-  /** The answer or event is made from a state of this revision. */
+  /** Records the store revision of a response or an event, and checks that it does not decrease. */
   final void toldOfState(long revision) {
     if (revision < state) {
-      setting.book.violation(name + " knew revision " + state + " and was shown " + revision);
+      setting.book.violation(name + " had revision " + state + " and received " + revision);
     }
     state = Math.max(state, revision);
   }
 
-  /** It was told of an item's content. */
+  /** Records an item's content, and checks that it is newer than the previous one. */
   final void told(String item, long revision, String content) {
     long before = known.getOrDefault(item, 0L);
     long sequence = DeliveryBook.sequence(content);
     long sequenceBefore = sequences.getOrDefault(item, -1L);
     if (revision <= before || sequence <= sequenceBefore || !content.startsWith(item + " ")) {
       setting.book.violation(
-          "%s had %s at %d (number %d) and was told of %d: %s"
+          "%s had %s at %d (number %d) and received %d: %s"
               .formatted(name, item, before, sequenceBefore, revision, content));
     }
     known.put(item, Math.max(before, revision));
@@ -176,7 +173,7 @@ abstract class Subscriber {
     again(0);
   }
 
-  /** The node failed it: the next one, unless something else was begun meanwhile. */
+  /** Retries on the next node, unless a newer attempt has started. */
   final void elsewhere(int mine) {
     if (mine == attempt && !over) {
       node++;
@@ -186,7 +183,7 @@ abstract class Subscriber {
 
   final void surprise(HttpClientResponse response, int mine) {
     if (response.statusCode() != 503) {
-      setting.book.violation(name + " was answered " + response.statusCode());
+      setting.book.violation(name + " received status " + response.statusCode());
     }
     elsewhere(mine);
   }
@@ -214,7 +211,7 @@ abstract class Subscriber {
     HttpClientRequest dropped = underWay;
     underWay = null;
     if (dropped != null) {
-      dropped.reset(); // an answer that has come as a whole is not touched by it
+      dropped.reset(); // Has no effect on a response that is already complete.
     }
   }
 }

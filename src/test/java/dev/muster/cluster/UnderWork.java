@@ -2,9 +2,9 @@ package dev.muster.cluster;
 
 import java.time.Duration;
 
-/** Clients that keep a cluster busy, for whoever hurts it meanwhile. */
+/** A workload that keeps the cluster busy while {@link Nemesis} injects faults. */
 interface UnderWork {
-  /** Another fault begins. */
+  /** Called before each fault. */
   void nextPhase();
 
   /** Runs an action, during which the clients may slow down to leave it CPU time. */
@@ -12,13 +12,13 @@ interface UnderWork {
     action.run();
   }
 
-  /** Waits until so much more has been acknowledged. */
+  /** Waits until the given number of further operations are acknowledged. */
   void awaitProgress(int more, Duration within);
 
   /**
-   * A fault is over, and all is whole again.
+   * Called when the cluster has recovered from a fault.
    *
-   * @param struckNanos since when it was not, by {@link System#nanoTime}
+   * @param struckNanos when the fault was injected, by {@link System#nanoTime}
    */
   default void recovered(long struckNanos) {}
 }

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Watches all items of a namespace by server-sent events, and goes on elsewhere, from where it was,
- * when a node fails it. One thread.
+ * Watches all items of a namespace through server-sent events. Resumes on the next node after a
+ * failure. Runs on one thread.
  */
 final class WatchingClient {
   private static final int GONE = 410;
@@ -51,7 +51,7 @@ final class WatchingClient {
     return name;
   }
 
-  /** Watches until it has heard of the end's revision. */
+  /** Watches until it reaches the end revision. */
   void run() {
     while (heard < endRevision) {
       URI uri = nodes.get(node++ % nodes.size()).resolve(path);
@@ -62,7 +62,7 @@ final class WatchingClient {
         gone += e.status == GONE ? 1 : 0;
         Await.pause();
       } catch (IOException e) {
-        Await.pause(); // down or stopped: the next one goes on
+        Await.pause(); // The node is down or paused. Resume on the next one.
       }
       if (gone >= nodes.size()) {
         readAgain(uri);
@@ -70,7 +70,7 @@ final class WatchingClient {
     }
   }
 
-  /** Nobody knows any more what happened since: begins anew, from a state that has it all. */
+  /** Restarts the watch from the current revision, because no node retains the missed events. */
   private void readAgain(URI uri) {
     try {
       MusterClient.Answer answer =
@@ -87,17 +87,17 @@ final class WatchingClient {
     }
   }
 
-  /** Ends the watching once this revision has been heard of. */
+  /** Stops the watch once it reaches this revision. */
   void endAt(long revision) {
     endRevision = revision;
     EventStream stream = open;
     if (heard >= revision && stream != null) {
-      stream.close(); // nothing more will come that would make it look
+      stream.close(); // No further event would wake the reader.
     }
   }
 
   /**
-   * What it was told: more than one where it had to begin anew in between. Read it when the thread
+   * Returns the received events, in one entry per restart of the watch. Call it after the thread
    * has ended.
    */
   List<Watcher> watched() {
@@ -116,7 +116,7 @@ final class WatchingClient {
           gone++;
           return;
         }
-        default -> throw new AssertionError(name + " was told " + event);
+        default -> throw new AssertionError(name + " received " + event);
       }
       if (heard >= endRevision) {
         return;

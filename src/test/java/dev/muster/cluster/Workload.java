@@ -18,9 +18,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clients of one namespace that work on while the cluster is hurt: writers, compare-and-set
- * clients, counters, readers, pollers and watchers, each at home on another node. Everything they
- * see is recorded.
+ * Runs writers, compare-and-set clients, counters, readers, pollers and watchers in one namespace
+ * while faults are injected. The clients are spread over the nodes and record everything that they
+ * observe.
  */
 final class Workload implements UnderWork {
   static final String NAMESPACE = "cluster-it";
@@ -60,7 +60,7 @@ final class Workload implements UnderWork {
     this.random = new Random(seed);
   }
 
-  /** Makes the namespace and the keys that always exist, then lets everybody begin. */
+  /** Creates the namespace and the permanent keys, then starts the clients. */
   void start() throws Exception {
     URI first = nodes.get(0);
     long created =
@@ -96,7 +96,10 @@ final class Workload implements UnderWork {
     }
   }
 
-  /** Goes on to fresh keys, so that what got no answer in one phase does not burden the next. */
+  /**
+   * Switches to new keys, so that operations with unknown outcomes do not slow the check of later
+   * phases.
+   */
   @Override
   public void nextPhase() {
     phase.incrementAndGet();
@@ -112,12 +115,10 @@ final class Workload implements UnderWork {
     }
   }
 
-  /** How many writes were acknowledged so far. */
   long acknowledged() {
     return acknowledged.get();
   }
 
-  /** Waits until so many more writes have been acknowledged. */
   @Override
   public void awaitProgress(int writes, Duration within) {
     long target = acknowledged() + writes;
@@ -128,8 +129,8 @@ final class Workload implements UnderWork {
   }
 
   /**
-   * Ends the work, writes a last value to every key that somebody listens to, and waits until all
-   * who listen have heard it. Returns the last revision.
+   * Stops the clients, writes a final value to each polled key, and waits until all pollers and
+   * watchers have received it. Returns the last revision.
    */
   long finish() throws InterruptedException {
     working = false;
@@ -152,7 +153,7 @@ final class Workload implements UnderWork {
     for (Thread listener : listeners) {
       listener.join(Math.max(1, (deadline - System.nanoTime()) / 1_000_000));
       if (listener.isAlive()) {
-        surprises.add(listener.getName() + " had not heard of revision " + last + " in the end");
+        surprises.add(listener.getName() + " never received revision " + last);
       }
     }
     return last;
@@ -213,7 +214,7 @@ final class Workload implements UnderWork {
 
   private static void must(Outcome outcome) {
     if (!(outcome instanceof Done)) {
-      throw new AssertionError("the cluster is whole, and a write got " + outcome);
+      throw new AssertionError("a write to a healthy cluster got " + outcome);
     }
   }
 

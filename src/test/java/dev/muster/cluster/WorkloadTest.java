@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The cluster test could fail: its clients and judges notice every lie of a fake cluster. */
+/** A control for the cluster tests: their checkers must detect every bug of a fake cluster. */
 @Tag("extended")
 class WorkloadTest {
   private static final int WRITES = 240;

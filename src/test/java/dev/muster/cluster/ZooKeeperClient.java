@@ -9,7 +9,7 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 
-/** ZooKeeper's own client, and what it has heard. */
+/** Wraps the official ZooKeeper client and records its events. */
 final class ZooKeeperClient implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -17,13 +17,13 @@ final class ZooKeeperClient implements AutoCloseable {
   private final ZooKeeperRoute route;
   private final ZooKeeper client;
 
-  /** A client with a session of its own; connected. */
+  /** Connects with a new session. */
   ZooKeeperClient(ZooKeeperRoute route, int timeoutMillis) throws IOException {
     this(route, timeoutMillis, false);
     awaitConnected();
   }
 
-  /** A client that is content with reading; connected to a node without a majority. */
+  /** Connects in read-only mode to a node that has no quorum. */
   static ZooKeeperClient reader(ZooKeeperRoute route, int timeoutMillis) throws IOException {
     ZooKeeperClient reader = new ZooKeeperClient(route, timeoutMillis, true);
     reader.await(KeeperState.ConnectedReadOnly);
@@ -36,7 +36,7 @@ final class ZooKeeperClient implements AutoCloseable {
     this.client = new ZooKeeper("by.route", timeoutMillis, events::add, canBeReadOnly, route);
   }
 
-  /** A client that goes on with a session; connected. */
+  /** Connects with an existing session. */
   ZooKeeperClient(ZooKeeperRoute route, int timeoutMillis, long session, byte[] password)
       throws IOException {
     this.route = route;
@@ -57,7 +57,7 @@ final class ZooKeeperClient implements AutoCloseable {
     await(KeeperState.Disconnected);
   }
 
-  /** Waits for what the client was told last; what it says of itself may be older. */
+  /** Waits until the latest event has this state. The client's own state getter may lag behind. */
   private void await(KeeperState state) {
     Await.until(
         PATIENCE,
@@ -68,7 +68,7 @@ final class ZooKeeperClient implements AutoCloseable {
                   ? KeeperState.Disconnected
                   : events.get(events.size() - 1).getState();
           if (last == KeeperState.Expired) {
-            throw new AssertionError("the session is over: " + events);
+            throw new AssertionError("the session has expired: " + events);
           }
           return last == state;
         });

@@ -26,7 +26,7 @@ import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.proto.SetWatches;
 import org.apache.zookeeper.proto.WatcherEvent;
 
-/** A session that says nothing by itself: neither that it lives nor goodbye. */
+/** A raw ZooKeeper connection that sends no pings and never closes its session. */
 final class ZooKeeperConnection implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 60_000;
 
@@ -53,7 +53,10 @@ final class ZooKeeperConnection implements AutoCloseable {
     return opened.getPasswd();
   }
 
-  /** Creates an ephemeral node; {@link java.io.EOFException} if the connection ends instead. */
+  /**
+   * Creates an ephemeral node. Throws {@link java.io.EOFException} if the server closes the
+   * connection.
+   */
   void createEphemeral(String path) throws IOException {
     send(
         new RequestHeader(1, ZooDefs.OpCode.create),
@@ -62,7 +65,7 @@ final class ZooKeeperConnection implements AutoCloseable {
     ReplyHeader header = new ReplyHeader();
     receive(header);
     if (header.getErr() != 0) {
-      throw new IOException("refused with " + header.getErr());
+      throw new IOException("rejected with " + header.getErr());
     }
   }
 
@@ -113,7 +116,7 @@ final class ZooKeeperConnection implements AutoCloseable {
     out.flush();
   }
 
-  /** Reads what a frame begins with. */
+  /** Reads a frame and deserializes the records at its start. */
   private void receive(Record... records) throws IOException {
     byte[] frame = new byte[in.readInt()];
     in.readFully(frame);

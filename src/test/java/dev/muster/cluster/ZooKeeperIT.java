@@ -59,7 +59,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** ZooKeeper's own client and Curator, with three real processes that are killed under them. */
+/**
+ * Runs the official ZooKeeper client and Curator against three server processes while nodes are
+ * killed.
+ */
 @Tag("extended")
 class ZooKeeperIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -84,7 +87,7 @@ class ZooKeeperIT {
     cluster.nodes().forEach(node -> node.set("muster.zookeeper.sasl.jaas-file", jaas.toString()));
   }
 
-  /** All nodes run, also those that the test before has killed. */
+  /** Restarts the nodes that the previous test killed. */
   @BeforeEach
   void start() {
     cluster.start();
@@ -136,13 +139,13 @@ class ZooKeeperIT {
       assertEquals(session, client.exists(top + "/alive", false).getEphemeralOwner());
       Set<String> written = Set.copyOf(client.getChildren(top + "/log", false));
       assertTrue(written.containsAll(acknowledged), "an acknowledged write is lost");
-      assertEquals(names(written.size()), written, "a write was done and one before it was not");
+      assertEquals(names(written.size()), written, "a write was applied but an earlier one was not");
       others.setData().forPath(top + "/kept", text("later"));
       survivor.awaitEvent(EventType.NodeDataChanged, top + "/kept");
     }
   }
 
-  /** Sends all at once; returns the names of those that were acknowledged, which become more. */
+  /** Sends all writes asynchronously. The returned set grows as they are acknowledged. */
   private static Set<String> writeMany(ZooKeeper client, String parent) {
     Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     for (String name : names(WRITES).stream().sorted().toList()) {
@@ -243,7 +246,7 @@ class ZooKeeperIT {
       other.awaitEvent(EventType.NodeCreated, path);
       other.awaitEvent(EventType.NodeDeleted, path);
       long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastWord);
-      assertTrue(millis >= timeoutMillis, "it was given " + millis + " ms");
+      assertTrue(millis >= timeoutMillis, "the session expired after " + millis + " ms");
       assertNull(other.client().exists(path + "-too", false));
     }
   }
@@ -319,7 +322,7 @@ class ZooKeeperIT {
       InterProcessMutex mutex = new InterProcessMutex(client, "/mutex/lock");
       for (int i = 0; i < TURNS; i++) {
         mutex.acquire();
-        // Fails if there is another one's.
+        // Fails if another client holds the mutex too.
         client.create().idempotent().forPath("/mutex/holder", text(node.name() + i));
         client.delete().idempotent().forPath("/mutex/holder");
         turns.incrementAndGet();
@@ -341,28 +344,28 @@ class ZooKeeperIT {
         CuratorCache cache = CuratorCache.build(hit, "/cached")) {
       LeaderLatch first = new LeaderLatch(hit, "/latch", "first");
       first.start();
-      Await.until(PATIENCE, () -> "the first leads", first::hasLeadership);
+      Await.until(PATIENCE, () -> "the first latch has leadership", first::hasLeadership);
       second.start();
       cache.start();
       node.start();
       assertTrue(node.waitForInitialCreate(PATIENCE.toSeconds(), TimeUnit.SECONDS));
-      Await.until(PATIENCE, () -> "it is cached", () -> cache.get("/cached/node").isPresent());
-      Await.until(PATIENCE, () -> "two contend", () -> first.getParticipants().size() == 2);
+      Await.until(PATIENCE, () -> "the node is cached", () -> cache.get("/cached/node").isPresent());
+      Await.until(PATIENCE, () -> "the latch has two participants", () -> first.getParticipants().size() == 2);
 
       killed.kill();
       Await.until(
-          PATIENCE, () -> "one leads", () -> first.hasLeadership() != second.hasLeadership());
+          PATIENCE, () -> "exactly one latch has leadership", () -> first.hasLeadership() != second.hasLeadership());
       first.close();
-      Await.until(PATIENCE, () -> "the second leads", second::hasLeadership);
+      Await.until(PATIENCE, () -> "the second latch has leadership", second::hasLeadership);
       spared.delete().idempotent().forPath("/cached/node");
       Await.until(
           PATIENCE,
-          () -> "the node is there again",
+          () -> "the node is recreated",
           () -> spared.checkExists().forPath("/cached/node") != null);
       spared.create().idempotent().forPath("/cached/more", text("news"));
       Await.until(
           PATIENCE,
-          () -> "the cache is told",
+          () -> "the cache is updated",
           () ->
               cache.get("/cached/more").stream()
                   .anyMatch(more -> Arrays.equals(text("news"), more.getData())));
@@ -382,22 +385,22 @@ class ZooKeeperIT {
       registered.registerService(instance);
       Await.until(
           PATIENCE,
-          () -> "it is found",
+          () -> "the instance is listed",
           () -> List.of(instance).equals(List.copyOf(seen.queryForInstances("payment"))));
       cluster.leader().kill();
       AsyncStage<String> created =
           AsyncCuratorFramework.wrap(consumer)
               .create()
-              .withOptions(Set.of(CreateOption.setDataIfExists)) // it may be sent twice
+              .withOptions(Set.of(CreateOption.setDataIfExists)) // The request may be retried.
               .forPath("/async");
       assertEquals(
           "/async", created.toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
       Await.until(
-          PATIENCE, // it may register again
-          () -> "it is still found",
+          PATIENCE, // The provider may have to register again.
+          () -> "the instance is still listed",
           () -> List.of(instance).equals(List.copyOf(seen.queryForInstances("payment"))));
       registered.unregisterService(instance);
-      Await.until(PATIENCE, () -> "it is gone", () -> seen.queryForInstances("payment").isEmpty());
+      Await.until(PATIENCE, () -> "the instance is removed", () -> seen.queryForInstances("payment").isEmpty());
     }
   }
 
@@ -424,7 +427,7 @@ class ZooKeeperIT {
     }
   }
 
-  /** A client that tries this node first, and goes on until it succeeds. */
+  /** Starts a client that tries this node first and retries forever. */
   private static CuratorFramework curator(MusterProcess node) {
     ZooKeeperRoute route = new ZooKeeperRoute(cluster, node);
     CuratorFramework client =

@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.client.HostProvider;
 
-/** The nodes that a client of ZooKeeper tries, one after the other; it can be held up. */
+/** Gives a ZooKeeper client the nodes in a fixed order, and can block it from reconnecting. */
 final class ZooKeeperRoute implements HostProvider {
   private static final long HELD_SECONDS_MAX = 60;
 
@@ -17,7 +17,7 @@ final class ZooKeeperRoute implements HostProvider {
   private volatile CountDownLatch free = new CountDownLatch(0);
   private int tried;
 
-  /** Tries all nodes, and this one first. */
+  /** Lists all nodes, starting with the given one. */
   ZooKeeperRoute(MusterCluster cluster, MusterProcess first) {
     add(first);
     cluster.nodes().stream().filter(node -> node != first).forEach(this::add);
@@ -27,7 +27,7 @@ final class ZooKeeperRoute implements HostProvider {
     nodes.add(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.zooKeeperPort()));
   }
 
-  /** From now on, a client that has lost its connection gets no other one. */
+  /** Blocks reconnection until {@link #release} is called. */
   void hold() {
     free = new CountDownLatch(1);
   }
@@ -45,7 +45,7 @@ final class ZooKeeperRoute implements HostProvider {
   public InetSocketAddress next(long ignored) {
     try {
       if (!free.await(HELD_SECONDS_MAX, TimeUnit.SECONDS)) {
-        throw new IllegalStateException("nobody lets the client go on");
+        throw new IllegalStateException("the route was never released");
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();

@@ -1,5 +1,5 @@
 /**
- * Real processes of the packaged jar, hurt in every way a machine can hurt them, under clients that
- * write down all they see.
+ * Integration tests that run the packaged server as real processes, inject faults, and check what
+ * the clients observe.
  */
 package dev.muster.cluster;

@@ -14,29 +14,29 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a file such as {@code Dockerfile.jvm} says; the last of its stages is the image. */
+/** A parsed Dockerfile. Its last stage is the image. */
 public record Dockerfile(List<Stage> stages) {
   private static final Pattern COPY =
       Pattern.compile("(?:--from=(\\S+) +)?(?:--\\S+ +)*(\\S+) +(\\S+)");
 
-  /** One line, with those that continue it. */
+  /** An instruction, with its continuation lines joined. */
   public record Instruction(String name, String arguments) {}
 
   /**
-   * What is copied where.
+   * A COPY instruction.
    *
-   * @param from the stage that has the source, or nothing if the project has it
+   * @param from the source stage, or empty for the build context
    */
   public record Copy(String from, String source, String target) {}
 
   /**
-   * What is done on top of another image.
+   * A build stage.
    *
-   * @param name what later stages call it, or nothing
+   * @param name the name after AS, or empty
    */
   public record Stage(String from, String name, List<Instruction> instructions) {
 
-    /** The arguments of all instructions of a name, in their order. */
+    /** Returns the arguments of all instructions with this name, in order. */
     public List<String> all(String name) {
       return instructions.stream()
           .filter(each -> each.name().equals(name))
@@ -44,7 +44,10 @@ public record Dockerfile(List<Stage> stages) {
           .toList();
     }
 
-    /** The arguments of the only instruction of a name. */
+    /**
+     * Returns the arguments of the only instruction with this name, and fails unless there is
+     * exactly one.
+     */
     public String only(String name) {
       List<String> all = all(name);
       if (all.size() != 1) {
@@ -53,12 +56,11 @@ public record Dockerfile(List<Stage> stages) {
       return all.get(0);
     }
 
-    /** What it copies, in its order. */
     public List<Copy> copies() {
       return all("COPY").stream().map(Stage::copy).toList();
     }
 
-    /** Reads the arguments of one COPY. */
+    /** Parses the arguments of a COPY instruction. */
     public static Copy copy(String arguments) {
       Matcher copy = COPY.matcher(arguments);
       if (!copy.matches()) {
@@ -67,7 +69,7 @@ public record Dockerfile(List<Stage> stages) {
       return new Copy(Objects.requireNonNullElse(copy.group(1), ""), copy.group(2), copy.group(3));
     }
 
-    /** What it sets for all its processes. */
+    /** Returns the variables that the ENV instructions set. */
     public Map<String, String> environment() {
       Map<String, String> environment = new LinkedHashMap<>();
       for (String line : all("ENV")) {
@@ -79,17 +81,16 @@ public record Dockerfile(List<Stage> stages) {
       return environment;
     }
 
-    /** The command and its arguments. */
+    /** Returns the entry point, which must be in exec form. */
     public List<String> entryPoint() {
       try {
         return new ObjectMapper().readValue(only("ENTRYPOINT"), new TypeReference<>() {});
       } catch (JsonProcessingException e) {
-        throw new AssertionError("a shell would stand between it and SIGTERM", e);
+        throw new AssertionError("ENTRYPOINT must be in exec form to receive SIGTERM", e);
       }
     }
   }
 
-  /** Reads a file of the project's. */
   public static Dockerfile of(String file) throws IOException {
     List<Stage> stages = new ArrayList<>();
     StringBuilder line = new StringBuilder();
@@ -113,7 +114,6 @@ public record Dockerfile(List<Stage> stages) {
     return new Dockerfile(stages);
   }
 
-  /** The stage that others call so. */
   public Stage stage(String name) {
     return stages.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
   }

@@ -19,12 +19,17 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The images are built from what the project has, and are what the manifests expect. */
+/**
+ * Checks that the Dockerfiles are consistent with the project and with the Kubernetes manifests.
+ */
 class ImagesTest {
   private static final Pattern JAVA = Pattern.compile("(?:temurin:|:jdk-)(\\d+)");
   private static final Pattern NODE = Pattern.compile("/node:(\\d+)");
 
-  /** The first whose JVM both writes and reads what {@code src/main/dist/jvm/train} makes. */
+  /**
+   * The first Java version that can create and use the AOT cache of {@code
+   * src/main/dist/jvm/train}.
+   */
   private static final int JAVA_WITH_AOT_CACHE = 25;
 
   @ParameterizedTest
@@ -49,7 +54,7 @@ class ImagesTest {
     assertTrue(versions.iterator().next() >= needed, versions + " is older than " + needed);
   }
 
-  /** What comes out of the build is copied by {@code ImageIT}. */
+  /** {@code ImageIT} covers the files that the build produces. */
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
   void whatIsCopiedIsThere(String file) throws IOException {
@@ -67,7 +72,7 @@ class ImagesTest {
     }
   }
 
-  /** With just these options, so that no name in them is wrong. */
+  /** CI must use the same options, so that a misspelled one is noticed. */
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
   void itsBuildIsTriedInCi(String file) throws IOException {
@@ -133,7 +138,7 @@ class ImagesTest {
     assertEquals(data, image.only("VOLUME"));
     assertEquals(data, image.environment().get("MUSTER_DATA_DIR"));
     assertEquals(data, manifests.environment("muster-0", "10.0.0.1").get("MUSTER_DATA_DIR"));
-    // A volume that nobody mounts has the owner of the folder below it.
+    // An anonymous volume inherits the owner of its directory in the image.
     String owner = Long.toString(context.getRunAsUser());
     assertTrue(
         image.instructions().stream()

@@ -33,9 +33,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What is in {@code k8s/}, as kustomize renders it, read strictly: no field may be unknown. */
+/**
+ * The manifests in {@code k8s/}, rendered by kustomize and parsed strictly: unknown fields fail.
+ */
 public final class Manifests {
-  /** Where tests have them applied. */
+  /** The namespace that the tests assume. */
   public static final String NAMESPACE = "muster-system";
 
   private static final List<Class<? extends HasMetadata>> KINDS =
@@ -62,7 +64,7 @@ public final class Manifests {
     this.objects = objects;
   }
 
-  /** The types keep what they do not know for those who talk to newer servers; here it is wrong. */
+  /** Disables the model's catch-all setters, which would accept unknown fields. */
   private static final class Strict extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1;
 
@@ -73,7 +75,7 @@ public final class Manifests {
   }
 
   /**
-   * Renders a folder of {@code k8s/}, such as {@code overlays/dev}. Skips the test that asks where
+   * Renders a folder of {@code k8s/}, such as {@code overlays/dev}. Skips the calling test if
    * kustomize is missing.
    */
   public static Manifests of(String folder) throws IOException, InterruptedException {
@@ -124,7 +126,6 @@ public final class Manifests {
     return List.of();
   }
 
-  /** All objects of a type. */
   public <T extends HasMetadata> List<T> all(Class<T> type) {
     return objects.stream().filter(type::isInstance).map(type::cast).toList();
   }
@@ -133,12 +134,12 @@ public final class Manifests {
     return all(StatefulSet.class).get(0);
   }
 
-  /** The server's. */
+  /** Returns the server's container. */
   public Container container() {
     return statefulSet().getSpec().getTemplate().getSpec().getContainers().get(0);
   }
 
-  /** What the server of a pod finds in its environment. */
+  /** Returns the environment variables of the server in the given pod. */
   public Map<String, String> environment(String pod, String address) {
     Map<String, String> environment = new LinkedHashMap<>();
     for (EnvVar variable : container().getEnv()) {

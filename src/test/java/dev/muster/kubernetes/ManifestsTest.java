@@ -38,7 +38,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The manifests say nothing that Kubernetes does not know, or that the server does not have. */
+/**
+ * Checks that the manifests are valid and use only ports, paths and settings that the server has.
+ */
 @QuarkusTest
 class ManifestsTest {
   private static final Pattern PROPERTY = Pattern.compile("`((?:muster|quarkus)\\.[a-z.-]+)`");
@@ -94,7 +96,7 @@ class ManifestsTest {
         .map(Endpoint::getPath)
         .forEach(paths::add);
     for (String path : paths) {
-      Await.until(path + " is answered well", () -> given().get(path).statusCode() == 200);
+      Await.until(path + " returns 200", () -> given().get(path).statusCode() == 200);
     }
   }
 
@@ -189,7 +191,7 @@ class ManifestsTest {
                     each -> Boolean.TRUE.equals(each.getSpec().getPublishNotReadyAddresses()))));
   }
 
-  /** What cert-manager writes is mounted where the server looks for it. */
+  /** The server's TLS paths must point into mounted cert-manager secrets. */
   @Test
   void everyFileOfTheServerIsOneOfACertificate() throws Exception {
     Manifests manifests = Manifests.of("overlays/tls");
@@ -231,7 +233,7 @@ class ManifestsTest {
         .forEach(each -> assertTrue(issuers.contains(each.getSpec().getIssuerRef().getName())));
   }
 
-  /** Of the properties that a page tells of, as variables. */
+  /** Returns the properties that a page documents, as environment variable names. */
   private static Set<String> variables(Path page) throws IOException {
     return PROPERTY
         .matcher(Files.readString(page))

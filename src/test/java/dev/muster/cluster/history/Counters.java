@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A counter whose clients read it and then write one more by compare-and-set counts exactly the
- * increments: all that were acknowledged, and perhaps some of those that got no answer.
+ * Checks a counter that clients increment by compare-and-set. Its final value must include every
+ * acknowledged increment, and may include those with unknown outcomes.
  */
 public final class Counters {
   private Counters() {}
 
   /**
-   * What is wrong; empty if all is well.
+   * Returns the violations.
    *
-   * @param key the counter's; it started at 0, created by an operation of the same history
-   * @param end what it held at the end
+   * @param key the counter's key, which an operation in the history created with the value 0
+   * @param end the counter's final value
    */
   public static List<String> violations(Collection<Operation> operations, String key, long end) {
     Map<String, Operation> acknowledged = new TreeMap<>();

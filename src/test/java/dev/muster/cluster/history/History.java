@@ -9,20 +9,20 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Records operations as they happen. Any thread may record; read it when the clients have stopped.
+ * Records operations as they happen. Any thread may record. Read it after the clients have stopped.
  */
 public final class History {
   private final long startNanos = System.nanoTime();
   private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
 
-  /** Notes that a client is about to send a request. An outcome never told counts as unknown. */
+  /** Records that a client is about to send a request. The outcome is unknown until it is set. */
   public Call invoke(String client, String key, Request request) {
     Call call = new Call(client, key, request);
     calls.add(call);
     return call;
   }
 
-  /** Everything that says something: what failed for certain and unknown reads are left out. */
+  /** Returns the operations, without definite failures and reads with unknown outcomes. */
   public List<Operation> operations() {
     List<Operation> operations = new ArrayList<>();
     for (Call call : calls) {
@@ -37,7 +37,9 @@ public final class History {
     return operations;
   }
 
-  /** One line for each operation, the failed ones too, times in microseconds since the start. */
+  /**
+   * Writes one line per operation, including failed ones. Times are microseconds since the start.
+   */
   public void writeTo(Path file) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
     Files.write(file, calls.stream().map(call -> call.operation.toString()).toList());
@@ -47,7 +49,7 @@ public final class History {
     return System.nanoTime() - startNanos;
   }
 
-  /** A request under way. */
+  /** A request in flight. */
   public final class Call {
     private volatile Operation operation;
 
@@ -56,7 +58,7 @@ public final class History {
           new Operation(client, key, request, new Outcome.Unknown(), nanos(), Long.MAX_VALUE);
     }
 
-    /** Notes the answer, and returns it. */
+    /** Records the outcome and returns it. */
     public <T extends Outcome> T returned(T outcome) {
       Operation invoked = operation;
       operation =

@@ -13,18 +13,20 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Is there an order of the operations, each between its call and its return, in which a {@link
- * Register} gives every client the answer it got? The search is Wing and Gong's with Lowe's
- * memoisation ("Testing for linearizability", 2017; the same as in Porcupine and Knossos), each key
- * by itself. An operation of unknown outcome may take effect at any time after its call, or never.
+ * Checks that the operations can be ordered, each between its call and its return, so that a {@link
+ * Register} produces the responses that the clients got.
+ *
+ * <p>Each key is searched separately, with Wing and Gong's algorithm and Lowe's memoisation
+ * ("Testing for linearizability", 2017), as in Porcupine and Knossos. An operation with an unknown
+ * outcome may take effect at any time after its call, or never.
  */
 public final class Linearizability {
-  /** Beyond this many configurations of one key the search gives up and says so. */
+  /** The search reports a key as undecided after this many configurations. */
   private static final int CONFIGURATIONS_MAX = 1_000_000;
 
   private Linearizability() {}
 
-  /** What is wrong, one text for each key that no order explains; empty if all is well. */
+  /** Returns one message for each key whose history is not linearizable. */
   public static List<String> violations(List<Operation> history) {
     Map<String, List<Operation>> byKey =
         history.stream()
@@ -40,10 +42,12 @@ public final class Linearizability {
     return violations;
   }
 
-  /** What has been ordered so far, and what it led to. Two alike have the same future. */
+  /**
+   * The operations ordered so far and the resulting state. Equal configurations are searched once.
+   */
   private record Configuration(int firstOpen, BitSet laterDone, BitSet taken, Register register) {}
 
-  /** One step of the search: what may come next here, and how many of those were tried. */
+  /** One level of the search: the candidate operations and the next one to try. */
   private static final class Frame {
     final Register register;
     final List<Step> steps;
@@ -61,8 +65,8 @@ public final class Linearizability {
 
   /** The search through one key's operations. */
   private static final class Search {
-    // What is told of the same revision belongs together, its writer first; so the first path tried
-    // is nearly always the right one. The order is a guess only: the search tries all.
+    // A heuristic: order by revision, with the writer first. The first path is then nearly always
+    // right, and the search still tries all others.
     private static final Comparator<Step> LIKELY_FIRST =
         Comparator.comparingLong((Step step) -> step.operation.outcome().revision())
             .thenComparing(step -> !step.operation.isAcknowledgedWrite());
@@ -81,14 +85,14 @@ public final class Linearizability {
       unknown = operations.stream().filter(Operation::isUnknown).sorted(byCall).toList();
     }
 
-    /** Null if an order was found, else why not. */
+    /** Returns null if a valid order exists, and otherwise the reason. */
     String run() {
       Deque<Frame> path = new ArrayDeque<>();
       path.push(frame(Register.INITIAL));
       while (done.cardinality() < completed.size()) {
         Frame frame = path.peek();
         if (frame == null) {
-          return "no order of the operations explains the answers; got as far as " + stuck;
+          return "no order of the operations explains the responses; got as far as " + stuck;
         }
         if (frame.current != null) {
           frame.current.marks.clear(frame.current.index);
@@ -107,7 +111,7 @@ public final class Linearizability {
       return null;
     }
 
-    /** Takes the next step that is possible and leads to something new; null if there is none. */
+    /** Takes the next valid step to an unvisited configuration. Returns null if there is none. */
     private Register advance(Frame frame) {
       while (frame.next < frame.steps.size()) {
         Step step = frame.steps.get(frame.next++);
@@ -131,7 +135,7 @@ public final class Linearizability {
       return new Configuration(firstOpen, later, (BitSet) taken.clone(), register);
     }
 
-    /** Everything that no other operation has to precede: called before the first open return. */
+    /** Collects the candidates: the operations called before the earliest pending one returned. */
     private Frame frame(Register register) {
       List<Step> steps = new ArrayList<>();
       long firstReturn = Long.MAX_VALUE;
@@ -147,7 +151,7 @@ public final class Linearizability {
       }
       steps.sort(LIKELY_FIRST);
       explain(register, steps);
-      // Last, since most of what got no answer need not have happened to explain what comes next.
+      // Try unknown outcomes last, because most of them are not needed to explain the history.
       for (int index = taken.nextClearBit(0);
           index < unknown.size();
           index = taken.nextClearBit(index + 1)) {

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Good histories pass, and each kind of lie is caught. Times are small numbers, in order. */
+/**
+ * Tests that valid histories pass and each anomaly is detected. Times are small logical timestamps.
+ */
 class LinearizabilityTest {
   private static final Outcome UNKNOWN = new Unknown();
 
@@ -160,7 +162,7 @@ class LinearizabilityTest {
         of(2, 3, new Read(), new Missing()),
         of(4, 5, new Write("b"), new Done(1)),
         of(6, 7, new Read(), new Found(2, "a")));
-    // But not before it was sent, and once it was there it does not vanish.
+    // It cannot take effect before it was sent, or vanish after it was read.
     assertBad(of(1, 2, new Read(), new Found(1, "a")), of(3, 0, new Write("a"), UNKNOWN));
     assertBad(lost, of(2, 3, new Read(), new Found(1, "a")), of(4, 5, new Read(), new Missing()));
   }

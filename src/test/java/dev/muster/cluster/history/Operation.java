@@ -1,11 +1,12 @@
 package dev.muster.cluster.history;
 
 /**
- * One request of one client and what came of it.
+ * A client's request and its outcome.
  *
- * @param client the process that asked; it asks one thing at a time
- * @param invokedNanos monotonic time just before it was sent
- * @param returnedNanos monotonic time just after the answer; {@link Long#MAX_VALUE} when unknown
+ * @param client the client's name; a client has one request in flight at a time
+ * @param invokedNanos monotonic time just before the request was sent
+ * @param returnedNanos monotonic time just after the response, or {@link Long#MAX_VALUE} if the
+ *     outcome is unknown
  */
 public record Operation(
     String client,
@@ -19,12 +20,11 @@ public record Operation(
     return outcome instanceof Outcome.Unknown;
   }
 
-  /** Whether it is a write that the cluster acknowledged. */
   public boolean isAcknowledgedWrite() {
     return request.isWrite() && outcome instanceof Outcome.Done;
   }
 
-  /** The value it would have written, or null for reads and deletes. */
+  /** Returns the value to write, or null for reads and deletes. */
   public String value() {
     if (request instanceof Request.Write write) {
       return write.value();

@@ -1,18 +1,21 @@
 package dev.muster.cluster.history;
 
-/** How a request ended, as its client knows it. */
+/** The result of a request, as far as the client knows. */
 public sealed interface Outcome {
 
   /** The revision is not known to the client. */
   long NO_REVISION = -1;
 
-  /** A read's answer: the value and the revision that wrote it. */
+  /** A read returned this value, which was written at this revision. */
   record Found(long revision, String value) implements Outcome {}
 
   /** The key did not exist. */
   record Missing() implements Outcome {}
 
-  /** A write took effect at this revision (or found the value there already, written by it). */
+  /**
+   * A write took effect at this revision, or changed nothing because this revision wrote the same
+   * value.
+   */
   record Done(long revision) implements Outcome {}
 
   /**
@@ -23,13 +26,13 @@ public sealed interface Outcome {
    */
   record Conflict(long actualRevision) implements Outcome {}
 
-  /** Certainly without effect, now and later: the history forgets it. */
+  /** The request definitely had no effect. The checkers ignore it. */
   record Failed() implements Outcome {}
 
-  /** It may have taken effect, may yet do so at any later time, or never. */
+  /** The request may have taken effect, may do so later, or may never do so. */
   record Unknown() implements Outcome {}
 
-  /** The revision that this outcome tells of, or {@link #NO_REVISION}. */
+  /** Returns the revision that the response reported, or {@link #NO_REVISION}. */
   default long revision() {
     if (this instanceof Found found) {
       return found.revision;

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Each checker passes what is right and catches each way of being wrong. */
+/**
+ * Tests that the watch, read, revision and counter checkers accept valid runs and detect each
+ * anomaly.
+ */
 class PromisesTest {
   private static final List<Operation> WRITES =
       List.of(
@@ -36,7 +39,7 @@ class PromisesTest {
 
   @Test
   void catchesAWatcherThatMissedOne() {
-    assertEquals(List.of("w was never told 4 a/1 = 'four'"), watched(ONE, THREE, GONE, FIVE));
+    assertEquals(List.of("w never received 4 a/1 = 'four'"), watched(ONE, THREE, GONE, FIVE));
   }
 
   @Test
@@ -44,7 +47,7 @@ class PromisesTest {
     Watcher all = new Watcher("all", "a/", 0, 6, List.of(ONE, THREE, FOUR, GONE, FIVE));
     Watcher some = new Watcher("some", "a/", 0, 6, List.of(ONE, FOUR, GONE, FIVE));
     assertEquals(
-        List.of("some was never told 3 a/2 = 'three'"),
+        List.of("some never received 3 a/2 = 'three'"),
         new Timeline(WRITES, List.of(all, some)).violations());
   }
 

@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A reader that goes from node to node never goes back: neither the state's revision nor an item's
- * gets smaller, an item is not newer than the state it is in, and a revision has one content.
+ * Checks monotonic reads across nodes: a reader never sees the store's or an item's revision
+ * decrease, no item is newer than the store that it was read from, and each revision has one
+ * content.
  */
 public final class Readers {
   private Readers() {}
 
-  /** What is wrong; the readings of each reader are in its order. */
+  /** Returns the violations. Each reader's reads must be in the order in which it made them. */
   public static List<String> violations(Collection<Reading> readings) {
     List<String> violations = new ArrayList<>();
     Map<String, Reading> latest = new HashMap<>();
@@ -22,18 +23,18 @@ public final class Readers {
     for (Reading reading : readings) {
       Reading before = latest.put(reading.reader(), reading);
       if (before != null && reading.stateRevision() < before.stateRevision()) {
-        violations.add("went back: " + reading + " after " + before);
+        violations.add("the store revision decreased: " + reading + " after " + before);
       }
       if (reading.item() == null) {
         continue;
       }
       if (reading.item().revision() > reading.stateRevision()) {
-        violations.add("newer than its state: " + reading);
+        violations.add("an item is newer than the store: " + reading);
       }
       String readerAndKey = reading.reader() + '\0' + reading.key();
       Reading beforeOfKey = latestOfKey.put(readerAndKey, reading);
       if (beforeOfKey != null && reading.item().revision() < beforeOfKey.item().revision()) {
-        violations.add("an item went back: " + reading + " after " + beforeOfKey);
+        violations.add("an item's revision decreased: " + reading + " after " + beforeOfKey);
       }
       Reading same = firstOfRevision.putIfAbsent(reading.item().revision(), reading);
       if (same != null && !same.item().equals(reading.item())) {

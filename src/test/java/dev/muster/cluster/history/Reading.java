@@ -1,10 +1,10 @@
 package dev.muster.cluster.history;
 
 /**
- * One answer that a reader got; it asked for nothing older than the answer before.
+ * The response to a read whose minimum revision was that of the reader's previous response.
  *
- * @param node who answered
- * @param stateRevision the revision of the state that the answer was made from
- * @param item what the key held; null when it did not exist
+ * @param node the node that responded
+ * @param stateRevision the store revision at which the read was served
+ * @param item the key's value, or null if it did not exist
  */
 public record Reading(String reader, String node, long stateRevision, String key, Sighting item) {}

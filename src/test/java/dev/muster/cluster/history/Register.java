@@ -11,19 +11,21 @@ import dev.muster.cluster.history.Request.Read;
 import dev.muster.cluster.history.Request.Write;
 
 /**
- * What one key may hold: the model that a history is judged by. A write of unknown outcome that
- * took effect leaves a revision that nobody knows yet; the next operation that names one pins it.
+ * The sequential model of one key. After a write with an unknown outcome, the revision is unknown
+ * until a later operation reports it.
  *
  * @param value null while the key does not exist
- * @param revision the revision that wrote the value, where exact; else one that it is newer than
+ * @param revision the revision that wrote the value if exact, and otherwise an exclusive lower
+ *     bound
  * @param exact whether the revision is known; always true while the key does not exist
  */
 record Register(String value, long revision, boolean exact) {
   static final Register INITIAL = new Register(null, 0, true);
 
   /**
-   * The register after the operation took effect here; null if it cannot have, with this outcome.
-   * For an operation of unknown outcome: after it took effect, null where it would have none.
+   * Returns the state after the operation, or null if the outcome is impossible in this state. An
+   * operation with an unknown outcome is assumed to take effect, and yields null if it would change
+   * nothing.
    */
   Register step(Request request, Outcome outcome) {
     if (request instanceof Read) {
@@ -51,7 +53,7 @@ record Register(String value, long revision, boolean exact) {
   private Register written(String newValue, Outcome outcome) {
     boolean unchanged = newValue.equals(value);
     if (outcome instanceof Done done) {
-      // A write of what is there already changes nothing and answers with the revision that did.
+      // Writing the current value changes nothing and returns the existing revision.
       return unchanged ? at(done.revision()) : replacedBy(newValue, done.revision());
     }
     if (outcome instanceof Outcome.Unknown) {
@@ -101,7 +103,7 @@ record Register(String value, long revision, boolean exact) {
     if (outcome instanceof Done done) {
       return done.revision() > revision ? new Register(null, done.revision(), true) : null;
     }
-    // Newer than the value by at least one; its own revision is never told to anybody.
+    // The deletion's revision is higher, but no response ever reports it.
     return outcome instanceof Outcome.Unknown ? new Register(null, revision, true) : null;
   }
 

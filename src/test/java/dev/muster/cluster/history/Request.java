@@ -1,6 +1,6 @@
 package dev.muster.cluster.history;
 
-/** What a client asks of one key. Values should be unique, so that every read names its writer. */
+/** An operation on one key. Values should be unique, so that each read identifies its writer. */
 public sealed interface Request {
 
   record Read() implements Request {}
@@ -15,7 +15,7 @@ public sealed interface Request {
 
   record Delete() implements Request {}
 
-  /** Whether it can change anything; a read of unknown outcome says nothing and is dropped. */
+  /** Returns whether the request can change the key. */
   default boolean isWrite() {
     return !(this instanceof Read);
   }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Revisions count the changes of the whole cluster: whatever was acknowledged before a write was
- * even sent has a smaller one, over all keys.
+ * Checks that revisions follow real time across all keys: a write has a higher revision than every
+ * write that was acknowledged before it was sent.
  */
 public final class RevisionOrder {
   private RevisionOrder() {}
@@ -31,7 +31,7 @@ public final class RevisionOrder {
         }
       }
       if (newest != null && operation.outcome().revision() <= newest.outcome().revision()) {
-        violations.add("revisions against time:\n  " + newest + "\n  " + operation);
+        violations.add("revisions contradict real time:\n  " + newest + "\n  " + operation);
       }
       open.add(operation);
     }

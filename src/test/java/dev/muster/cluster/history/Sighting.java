@@ -1,9 +1,9 @@
 package dev.muster.cluster.history;
 
 /**
- * One key at one revision, as a watcher or a reader was told of it.
+ * A key's value at one revision, as a watcher or a reader received it.
  *
- * @param value null when the revision deleted the key
+ * @param value null if the revision deleted the key
  */
 public record Sighting(long revision, String key, String value) {
 

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Clients of a store that keeps its promises, by seed: twelve at a time over five keys, each
- * operation taking effect somewhere between its call and its return; some never hear of it.
+ * Generates a seeded, linearizable history of twelve concurrent clients on five keys. Some writes
+ * get no response.
  */
 final class SimulatedClients {
   private static final int CLIENTS = 12;
@@ -36,8 +36,7 @@ final class SimulatedClients {
   List<Operation> run(int count) {
     List<Operation> history = new ArrayList<>();
     long[] free = new long[CLIENTS];
-    // Effects happen in the order of this loop, at times that grow; calls lie before, returns
-    // after.
+    // Operations take effect in loop order, each between its call and its return.
     for (int i = 0; i < count; i++) {
       int client = i % CLIENTS;
       long effect = 1_000L * (i + 1);

@@ -11,16 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Every change by its revision: those that were acknowledged, and those of unknown outcome that
- * watchers proved to have happened. Expects writes that change something, one a revision. The
- * promises about watching and about keeping are judged against it:
+ * All changes by revision: the acknowledged writes, and the writes with unknown outcomes that a
+ * watcher observed. Every write must change something and have its own revision.
  *
- * <ul>
- *   <li>a watcher sees every change of its prefix once, in order, none missing, nothing else;
- *   <li>a poller of one key sees some of them, in order, the last one for certain;
- *   <li>a change happens once, however often the cluster was hurt while it was under way;
- *   <li>what was acknowledged is there at the end, unless it was replaced by something newer.
- * </ul>
+ * <p>Checks that a watcher sees exactly the changes under its prefix, once and in order; that a
+ * poller sees some of its key's changes, in order and including the last; that no change is applied
+ * twice; and that the final state has the latest change of each key.
  */
 public final class Timeline {
   private final NavigableMap<Long, Sighting> changes = new TreeMap<>();
@@ -32,32 +28,32 @@ public final class Timeline {
     watchers.forEach(this::judge);
   }
 
-  /** What is wrong, about watchers and the changes themselves; empty if all is well. */
+  /** Returns the violations among the changes and the watchers' events. */
   public List<String> violations() {
     return List.copyOf(violations);
   }
 
-  /** What a poller of one key got, in its order, up to the end; empty if all is well. */
+  /** Returns the violations among the values that a poller of one key received, given in order. */
   public List<String> violationsOfPoller(String name, String key, List<Sighting> seen) {
     List<String> found = new ArrayList<>();
     long before = 0;
     for (Sighting each : seen) {
       if (each.revision() <= before) {
-        found.add("poller " + name + " was told " + each + " after revision " + before);
+        found.add("poller " + name + " received " + each + " after revision " + before);
       }
       if (each.value() != null && !each.equals(changes.get(each.revision()))) {
-        found.add("poller " + name + " was told " + each + ", which nobody wrote");
+        found.add("poller " + name + " received " + each + ", which no client wrote");
       }
       before = each.revision();
     }
     Sighting last = last(key);
     if (last != null && (seen.isEmpty() || !endsAlike(seen.get(seen.size() - 1), last))) {
-      found.add("poller " + name + " was never told the last change: " + last);
+      found.add("poller " + name + " never received the last change: " + last);
     }
     return found;
   }
 
-  /** What the keys held at the end, against what they must hold; empty if all is well. */
+  /** Returns the differences between a node's final state and the expected one. */
   public List<String> violationsOfEnd(String node, Map<String, Sighting> end) {
     Map<String, Sighting> demanded = new TreeMap<>();
     changes.values().forEach(change -> demanded.put(change.key(), change));
@@ -73,7 +69,7 @@ public final class Timeline {
     end.forEach(
         (key, held) -> {
           if (!demanded.containsKey(key)) {
-            found.add("node " + node + " ended with " + held + ", which nobody wrote");
+            found.add("node " + node + " ended with " + held + ", which no client wrote");
           }
         });
     return found;
@@ -86,7 +82,7 @@ public final class Timeline {
         .orElse(null);
   }
 
-  /** A poller is told that the key is gone, but not by which revision. */
+  /** Compares two values. A poller learns of a deletion but not of its revision. */
   private static boolean endsAlike(Sighting told, Sighting last) {
     return last.value() == null ? told.value() == null : told.equals(last);
   }
@@ -104,7 +100,10 @@ public final class Timeline {
     }
   }
 
-  /** What nobody was acknowledged must be the work of an operation that got no answer, once. */
+  /**
+   * Adds the unacknowledged changes that watchers saw. Each must match its own write with an
+   * unknown outcome.
+   */
   private void addProven(Collection<Operation> operations, Collection<Watcher> watchers) {
     Map<String, Integer> unproven = new HashMap<>();
     operations.stream()
@@ -120,11 +119,11 @@ public final class Timeline {
         if (left < 0) {
           violations.add(
               watcher.name()
-                  + " was told "
+                  + " received "
                   + seen
-                  + ", which nobody wrote or which was applied twice");
+                  + ", which no client wrote or which was applied twice");
         }
-        add(seen, "told to " + watcher.name());
+        add(seen, "received by " + watcher.name());
       }
     }
   }
@@ -135,17 +134,17 @@ public final class Timeline {
     for (Sighting seen : watcher.seen()) {
       if (seen.revision() <= before) {
         violations.add(
-            watcher.name() + " was told " + seen + " after revision " + before + ": again or late");
+            watcher.name() + " received " + seen + " after revision " + before + ": duplicate or out of order");
       }
       before = Math.max(before, seen.revision());
       told.add(seen.revision());
       if (!seen.key().startsWith(watcher.prefix())) {
-        violations.add(watcher.name() + " was told " + seen + ", not below " + watcher.prefix());
+        violations.add(watcher.name() + " received " + seen + ", not below " + watcher.prefix());
       }
     }
     changes.subMap(watcher.after(), false, watcher.upTo(), true).values().stream()
         .filter(change -> change.key().startsWith(watcher.prefix()))
         .filter(change -> !told.contains(change.revision()))
-        .forEach(change -> violations.add(watcher.name() + " was never told " + change));
+        .forEach(change -> violations.add(watcher.name() + " never received " + change));
   }
 }

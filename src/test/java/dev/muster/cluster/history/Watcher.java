@@ -3,10 +3,10 @@ package dev.muster.cluster.history;
 import java.util.List;
 
 /**
- * All that one watcher of a prefix was told, in the order it was told.
+ * The events that one watcher of a prefix received, in order.
  *
- * @param after it asked for the changes after this revision
- * @param upTo it was still listening when the cluster passed this revision, and was told of it
+ * @param after the revision after which the watch started
+ * @param upTo the revision up to which the watcher must have received every event
  */
 public record Watcher(String name, String prefix, long after, long upTo, List<Sighting> seen) {
   public Watcher {

@@ -1,5 +1,5 @@
 /**
- * What clients saw while the cluster was being hurt, and the judges of it: a linearizability
- * checker and one checker for each promise about watchers, readers and counters.
+ * Histories of client operations under faults, and their checkers: one for linearizability and one
+ * for each guarantee about watchers, readers and counters.
  */
 package dev.muster.cluster.history;

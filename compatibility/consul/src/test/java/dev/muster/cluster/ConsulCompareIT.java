@@ -20,7 +20,7 @@ class ConsulCompareIT {
   private final URI muster = Servers.muster();
 
   @Test
-  void findsWhatDiffersOrIsMissingOnEitherSide() throws IOException {
+  void reportsChangedAndMissingEntries() throws IOException {
     HTTP.put(muster, "/api/v1/namespaces/default", "").expect(200, 201);
     try {
       for (URI server : List.of(consul, muster)) {

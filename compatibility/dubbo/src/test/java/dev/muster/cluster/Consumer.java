@@ -8,10 +8,13 @@ import org.apache.dubbo.config.ReferenceConfig;
 import org.apache.dubbo.config.bootstrap.DubboBootstrap;
 import org.apache.dubbo.rpc.RpcException;
 
-/** A program that always wants to be greeted, and keeps the answer: {@code FILE REGISTRY MODE}. */
+/**
+ * Calls the greeter in a loop and writes the latest result to a file. Arguments: {@code FILE
+ * REGISTRY MODE}.
+ */
 final class Consumer {
-  /** The answer when the registry says that there are no providers, not just when none answers. */
-  static final String NOBODY = "nobody";
+  /** The result when the registry lists no providers, as opposed to a failed call. */
+  static final String NO_PROVIDERS = "no providers";
 
   private Consumer() {}
 
@@ -40,7 +43,7 @@ final class Consumer {
     try {
       return greeter.greet("Ada");
     } catch (RpcException e) {
-      return e.getCode() == RpcException.FORBIDDEN_EXCEPTION ? NOBODY : e.toString();
+      return e.getCode() == RpcException.FORBIDDEN_EXCEPTION ? NO_PROVIDERS : e.toString();
     }
   }
 }

@@ -21,13 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Consumers find providers through Muster. */
+/** Checks that Dubbo consumers discover providers through Muster. */
 @EnabledIfSystemProperty(
     named = "muster.soak",
     matches = "true",
     disabledReason = "Run .ci/release")
 class DubboIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final List<String> OPTIONS =
       List.of(
           "-Xmx256m",
@@ -52,23 +52,23 @@ class DubboIT {
     programs.values().forEach(JavaProgram::close);
   }
 
-  /** Providers register each interface, or themselves as a whole; consumers look for the same. */
+  /** Covers both interface-level and application-level registration. */
   @ParameterizedTest
   @CsvSource({"1, interface", "1, instance", "3, interface", "3, instance"})
-  void consumersHearOfProvidersThatComeAndGo(int nodes, String mode) throws Exception {
+  void consumersTrackProviderChanges(int nodes, String mode) throws Exception {
     try (Ensemble muster = new Ensemble(nodes, data)) {
       String registry = "zookeeper://" + muster.connectString().replaceFirst(",", "?backup=");
-      start("consumer", Consumer.class, data.resolve("heard").toString(), registry, mode);
+      start("consumer", Consumer.class, data.resolve("greeting").toString(), registry, mode);
       provide("first", registry, mode);
-      awaitAnswer("first greets Ada");
+      awaitGreeting("first greets Ada");
 
       muster.killLeader();
       provide("second", registry, mode);
-      awaitAnswer("second greets Ada");
+      awaitGreeting("second greets Ada");
 
       programs.get("first").close();
       programs.get("second").close();
-      awaitAnswer(Consumer.NOBODY);
+      awaitGreeting(Consumer.NO_PROVIDERS);
     }
   }
 
@@ -81,9 +81,9 @@ class DubboIT {
       URI node = cluster.leader().uri();
       String registry =
           "nacos://" + node.getAuthority() + "?namespace=dubbo&register-consumer-url=true";
-      start("consumer", Consumer.class, data.resolve("heard").toString(), registry, mode);
+      start("consumer", Consumer.class, data.resolve("greeting").toString(), registry, mode);
       provide("first", registry, mode);
-      awaitAnswer("first greets Ada");
+      awaitGreeting("first greets Ada");
       if (mode.equals("interface")) {
         assertEquals(
             56,
@@ -93,17 +93,17 @@ class DubboIT {
 
       programs.get("first").close();
       provide("second", registry, mode);
-      awaitAnswer("second greets Ada");
+      awaitGreeting("second greets Ada");
     }
   }
 
   private static JsonNode awaitHost(URI node, String category) throws IOException {
-    var rest = new MusterClient(PATIENCE);
+    var rest = new MusterClient(TIMEOUT);
     String path =
         "/nacos/v1/ns/instance/list?namespaceId=dubbo&serviceName=%s:%s::"
             .formatted(category, Greeter.class.getName());
     Await.until(
-        PATIENCE,
+        TIMEOUT,
         () -> category + " are registered",
         () -> rest.get(node, path).json().get("hosts").has(0));
     return rest.get(node, path).json().at("/hosts/0");
@@ -120,10 +120,10 @@ class DubboIT {
     programs.put(name, new JavaProgram(name, options, main, arguments));
   }
 
-  private void awaitAnswer(String expected) {
+  private void awaitGreeting(String expected) {
     Await.until(
-        PATIENCE,
-        () -> "the consumer hears: " + expected,
-        () -> Files.readString(data.resolve("heard")).equals(expected));
+        TIMEOUT,
+        () -> "the consumer receives: " + expected,
+        () -> Files.readString(data.resolve("greeting")).equals(expected));
   }
 }

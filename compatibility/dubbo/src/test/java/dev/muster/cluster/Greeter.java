@@ -2,7 +2,7 @@ package dev.muster.cluster;
 
 /** The service that is provided and consumed. Dubbo lists its 56 methods in one metadata value. */
 public interface Greeter {
-  /** Says who greets. */
+  /** Returns a greeting that names the provider. */
   String greet(String guest);
 
   default void findOrdersOfCustomer() {}

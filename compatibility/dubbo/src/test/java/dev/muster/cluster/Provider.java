@@ -8,7 +8,7 @@ import org.apache.dubbo.config.RegistryConfig;
 import org.apache.dubbo.config.ServiceConfig;
 import org.apache.dubbo.config.bootstrap.DubboBootstrap;
 
-/** A program that provides greetings: {@code NAME PORT REGISTRY MODE}. */
+/** Serves the greeter. Arguments: {@code NAME PORT REGISTRY MODE}. */
 final class Provider {
   private static final int SESSION_MILLIS = 10_000;
 
@@ -32,7 +32,7 @@ final class Provider {
         .await();
   }
 
-  /** Without files in the home directory and ports that nobody asked for. */
+  /** Configures an application without a file cache in the home directory or a QoS port. */
   static ApplicationConfig application(String name) {
     ApplicationConfig application = new ApplicationConfig(name);
     application.setEnableFileCache(false);

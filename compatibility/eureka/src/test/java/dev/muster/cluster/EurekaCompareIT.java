@@ -22,7 +22,7 @@ class EurekaCompareIT {
       """;
 
   @Test
-  void findsWhatDiffersOrIsMissingOnEitherSide(@TempDir Path data) throws IOException {
+  void reportsChangedAndMissingInstances(@TempDir Path data) throws IOException {
     try (var node = new MusterProcess("compare", data, Path.of("target", "muster")).start();
         var server = SpringApps.server(Ports.free())) {
       URI eureka =

@@ -16,9 +16,9 @@ import org.apache.hadoop.yarn.server.resourcemanager.ResourceManager;
 import org.apache.hadoop.yarn.server.resourcemanager.recovery.ZKRMStateStore;
 import org.apache.hadoop.yarn.server.resourcemanager.scheduler.fifo.FifoScheduler;
 
-/** The resource managers {@code rm1} and {@code rm2} of YARN, in processes of their own. */
+/** Runs the YARN resource managers {@code rm1} and {@code rm2} as separate processes. */
 final class ResourceManagers implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final List<String> IDS = List.of("rm1", "rm2");
   private static final List<String> ADDRESSES =
       List.of(
@@ -51,7 +51,7 @@ final class ResourceManagers implements AutoCloseable {
     }
   }
 
-  /** What one of them is given; clients take that of any. */
+  /** Returns a resource manager's configuration. Clients can use either one. */
   Configuration configuration(String id) {
     Configuration configuration = new YarnConfiguration(shared);
     configuration.set(YarnConfiguration.RM_HA_ID, id);
@@ -73,16 +73,16 @@ final class ResourceManagers implements AutoCloseable {
             file.toString()));
   }
 
-  /** kill -9. */
+  /** Kills a resource manager with SIGKILL. */
   void kill(String id) {
     running.remove(id).close();
   }
 
-  /** The one that the election has made active; waits until there is one. */
+  /** Waits until a resource manager is active and returns its id. */
   String awaitActive() {
     List<String> active = new ArrayList<>();
     Await.until(
-        PATIENCE,
+        TIMEOUT,
         () -> "an active resource manager",
         () -> {
           for (String id : running.keySet()) {

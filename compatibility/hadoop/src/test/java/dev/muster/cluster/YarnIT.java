@@ -20,7 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two resource managers elect the active one in Muster, and keep their applications there. */
+/**
+ * Checks that two YARN resource managers can use Muster for leader election and application state.
+ */
 @EnabledIfSystemProperty(
     named = "muster.soak",
     matches = "true",

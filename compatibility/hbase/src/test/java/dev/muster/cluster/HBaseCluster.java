@@ -15,7 +15,7 @@ import org.apache.hadoop.hbase.ServerName;
 import org.apache.hadoop.hbase.master.HMaster;
 import org.apache.hadoop.hbase.regionserver.HRegionServer;
 
-/** Masters and region servers of HBase, in processes of their own, that share a local folder. */
+/** Runs HBase masters and region servers as separate processes that share a local directory. */
 final class HBaseCluster implements AutoCloseable {
   private static final int SESSION_MILLIS = 10_000;
   private static final String HOST = "127.0.0.1";
@@ -31,7 +31,7 @@ final class HBaseCluster implements AutoCloseable {
     shared.setBoolean(HConstants.CLUSTER_DISTRIBUTED, true);
     shared.set(HConstants.HBASE_DIR, data.resolve("hbase").toUri().toString());
     shared.set("hbase.tmp.dir", data.resolve("tmp").toString());
-    // The one with checksums keeps back what is written last, which a kill -9 would lose.
+    // The default checksumming file system buffers the latest writes, which SIGKILL would lose.
     shared.set("fs.file.impl", RawLocalFileSystem.class.getName());
     shared.set("hbase.master.hostname", HOST);
     shared.set("hbase.master.ipc.address", HOST);
@@ -41,12 +41,14 @@ final class HBaseCluster implements AutoCloseable {
     shared.setInt(HConstants.REGIONSERVER_INFO_PORT, -1);
   }
 
-  /** What clients are given. */
+  /** Returns the configuration for clients. */
   Configuration configuration() {
     return shared;
   }
 
-  /** Whichever is first in ZooKeeper is the master, the others are its backups. */
+  /**
+   * Starts a master. The first to register in ZooKeeper becomes active, and the others are backups.
+   */
   void startMaster() throws IOException {
     start(HMaster.class, HConstants.MASTER_PORT);
   }
@@ -74,7 +76,7 @@ final class HBaseCluster implements AutoCloseable {
             "start"));
   }
 
-  /** kill -9. */
+  /** Kills a server with SIGKILL. */
   void kill(ServerName server) {
     byPort.remove(server.getPort()).close();
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Masters, region servers and clients of HBase find each other in Muster. */
+/** Checks that HBase masters, region servers and clients coordinate through Muster. */
 @EnabledIfSystemProperty(
     named = "muster.soak",
     matches = "true",
@@ -36,7 +36,7 @@ class HBaseIT {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void othersTakeOverFromTheMasterAndFromRegionServers(int nodes) throws Exception {
+  void survivesMasterAndRegionServerFailover(int nodes) throws Exception {
     try (Ensemble muster = new Ensemble(nodes, data);
         HBaseCluster hbase = new HBaseCluster(muster.connectString(), data)) {
       hbase.startMaster();
@@ -65,7 +65,7 @@ class HBaseIT {
     }
   }
 
-  /** A table that has its name in its only row. */
+  /** Creates a table with one row that holds the table's name. */
   private static TableName write(Connection connection, String name) throws Exception {
     TableName tableName = TableName.valueOf(name);
     try (Admin admin = connection.getAdmin();

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import kafka.Kafka;
 
-/** A broker of Kafka in ZooKeeper mode, in a process of its own. */
+/** Runs a Kafka broker in ZooKeeper mode as a separate process. */
 final class Broker implements AutoCloseable {
   private final int id;
   private final int port = Ports.free();
@@ -47,7 +47,7 @@ final class Broker implements AutoCloseable {
             properties.toAbsolutePath().toString());
   }
 
-  /** kill -9. */
+  /** Kills the broker with SIGKILL. */
   @Override
   public void close() {
     if (program != null) {

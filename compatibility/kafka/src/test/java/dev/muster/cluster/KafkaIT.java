@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two brokers keep what they know of each other, of topics and of their controller in Muster. */
+/**
+ * Checks that two Kafka brokers can use Muster for membership, topic metadata and controller
+ * election.
+ */
 @EnabledIfSystemProperty(
     named = "muster.soak",
     matches = "true",
@@ -28,7 +31,7 @@ class KafkaIT {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void brokersGoOnWithoutTheirControllerAndWithoutMustersLeader(int nodes) throws Exception {
+  void survivesLossOfControllerAndMusterLeader(int nodes) throws Exception {
     try (Ensemble muster = new Ensemble(nodes, data);
         Broker first = new Broker(1, muster.connectString(), data);
         Broker second = new Broker(2, muster.connectString(), data)) {

@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A main class of this class path in a process of its own. */
+/** Runs a main class from this class path as a separate process. */
 final class JavaProgram implements AutoCloseable {
   private final Process process;
 
-  /** Starts it and returns at once. What it prints is added to {@code target/NAME.log}. */
+  /** Starts the process without waiting. Its output is appended to {@code target/NAME.log}. */
   JavaProgram(String name, List<String> options, Class<?> main, String... arguments)
       throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-XX:TieredStopAtLevel=1"); // it starts sooner, and is not there for long
+    command.add("-XX:TieredStopAtLevel=1"); // Starts faster, which suits a short-lived process.
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:MetaspaceSize=256m"));
     command.addAll(options);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
@@ -29,7 +29,7 @@ final class JavaProgram implements AutoCloseable {
     Guardian.guard(process);
   }
 
-  /** kill -9, and waits until the process is gone. */
+  /** Sends SIGKILL and waits for the process to exit. */
   @Override
   public void close() {
     process.destroyForcibly().onExit().join();

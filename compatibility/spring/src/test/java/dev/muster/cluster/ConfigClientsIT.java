@@ -331,14 +331,14 @@ class ConfigClientsIT {
     assertEquals(parse(path, HTTP.get(reference, path)), parse(path, spring(path, "*/*")));
   }
 
-  private static Object parse(String path, Answer answer) throws IOException {
-    String text = answer.expect(200).text();
+  private static Object parse(String path, Answer response) throws IOException {
+    String text = response.expect(200).text();
     if (path.endsWith(".properties")) {
       Properties properties = new Properties();
       properties.load(new StringReader(text));
       return properties;
     }
-    return path.endsWith(".json") ? answer.json() : new Yaml().load(text);
+    return path.endsWith(".json") ? response.json() : new Yaml().load(text);
   }
 
   @ParameterizedTest

@@ -14,7 +14,7 @@ import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.api.errors.GitAPIException;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** The real Config Server on a Git repository, and the settings that make Muster its equal. */
+/** Runs the real Config Server on a Git repository, and provides the equivalent Muster settings. */
 final class ConfigServer implements AutoCloseable {
   private static final String SEARCH_PATHS = "{application},teams/**,env/{profile},on_{label}*";
   private static final String PASSWORD = "test-only";

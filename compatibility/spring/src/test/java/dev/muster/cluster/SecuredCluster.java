@@ -124,7 +124,7 @@ final class SecuredCluster implements AutoCloseable {
 
   /** Sends a write, and returns once every running node has applied it. */
   Answer admin(String method, String path, String body) throws IOException {
-    Answer answer =
+    Answer response =
         HTTP.send(
                 uri(),
                 method,
@@ -136,7 +136,7 @@ final class SecuredCluster implements AutoCloseable {
                 body.startsWith("{") ? "application/json" : "text/plain")
             .expect(200, 201);
     awaitQuorum();
-    return answer;
+    return response;
   }
 
   void killLeader() throws IOException {
