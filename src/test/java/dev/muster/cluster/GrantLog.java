@@ -61,7 +61,7 @@ final class GrantLog implements AutoCloseable {
     events.removeIf(event -> event.revision() > heard);
     for (EventStream.Event event = stream.next(); event != null; event = stream.next()) {
       if (event.type().equals("reset")) {
-        throw new AssertionError(resource + ": the server no longer has the events," + event);
+        throw new AssertionError(resource + ": the server no longer has the events, " + event);
       }
       if (!event.type().equals("bookmark")) {
         events.add(happening(event));

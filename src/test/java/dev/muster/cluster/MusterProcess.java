@@ -318,7 +318,7 @@ public final class MusterProcess implements AutoCloseable {
   private String tail() {
     List<String> lines = output().lines().toList();
     return String.join("\n", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()))
-        + "\n(full log:"
+        + "\n(full log: "
         + log.toAbsolutePath()
         + ")";
   }

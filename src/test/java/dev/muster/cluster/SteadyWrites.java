@@ -56,7 +56,7 @@ final class SteadyWrites implements AutoCloseable {
     int until = acknowledged.get() + SOME;
     Await.until(
         SOME_WITHIN,
-        () -> until + " writes are acknowledged; failures:" + refused,
+        () -> until + " writes are acknowledged; failures: " + refused,
         () -> acknowledged.get() >= until);
   }
 
