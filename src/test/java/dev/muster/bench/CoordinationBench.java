@@ -118,7 +118,8 @@ public final class CoordinationBench {
     List<Buffer> release = new ArrayList<>();
     for (int i = 0; i < IN_FLIGHT; i++) {
       Client client = open(cluster.uris().get(i % cluster.uris().size()), HOUR_SECONDS);
-      String lock = "lock-" + locks++; // Use new locks, because the previous round may have left some held.
+      String lock =
+          "lock-" + locks++; // Use new locks, because the previous round may have left some held.
       acquire.add(client.claim("PUT", lock));
       release.add(client.claim("DELETE", lock));
     }

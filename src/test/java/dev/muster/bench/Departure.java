@@ -69,7 +69,9 @@ final class Departure {
   }
 
   private void killed(Latencies firstKnows, Latencies allKnow) throws Exception {
-    String id = "killed-" + numbers.incrementAndGet(); // Use a new id, because flapping instances are held back.
+    String id =
+        "killed-"
+            + numbers.incrementAndGet(); // Use a new id, because flapping instances are held back.
     register(id, TTL_SECONDS);
     List<Connection> connections = load.connect(nodes, SUBSCRIBERS);
     String known = tag();

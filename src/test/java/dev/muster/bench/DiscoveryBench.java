@@ -109,7 +109,6 @@ public final class DiscoveryBench {
     return Runtime.version().feature();
   }
 
-
   /** Warms up the nodes with registrations, heartbeats and reads. */
   private void warmUp(Load load, MusterCluster cluster, Instances instances) throws Exception {
     List<Connection> connections = load.connect(cluster.uris(), IN_FLIGHT);
@@ -190,7 +189,6 @@ public final class DiscoveryBench {
         each * 1e6 / median(results, Measured::nodesMicros));
   }
 
-
   private void registrations(Load load, MusterCluster cluster, Instances instances)
       throws Exception {
     List<Measured> single = new ArrayList<>();
@@ -252,7 +250,6 @@ public final class DiscoveryBench {
     instances.demandRenewed(from);
   }
 
-
   private static Requests gets(List<URI> nodes, String path, String... headers) {
     return Load.same(nodes, i -> Connection.encode("GET", nodes.get(i), path, null, headers));
   }
@@ -310,7 +307,6 @@ public final class DiscoveryBench {
     load.close(connections);
     results.forEach((name, all) -> row(name, all, 1));
   }
-
 
   /**
    * Measures the cost of subscriber tracking with polls that return 304: tracked by address,

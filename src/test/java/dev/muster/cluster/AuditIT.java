@@ -50,7 +50,10 @@ class AuditIT {
         String prefix = "w" + i + "-";
         writers.add(CompletableFuture.runAsync(() -> write(killed.uri(), prefix, answered)));
       }
-      Await.until(Duration.ofSeconds(60), () -> "100 writes are acknowledged", () -> answered.size() >= 100);
+      Await.until(
+          Duration.ofSeconds(60),
+          () -> "100 writes are acknowledged",
+          () -> answered.size() >= 100);
       killed.kill();
       CompletableFuture.allOf(writers.toArray(CompletableFuture[]::new)).get(60, TimeUnit.SECONDS);
 

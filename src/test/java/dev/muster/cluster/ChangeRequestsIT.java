@@ -70,7 +70,8 @@ class ChangeRequestsIT {
       for (int round = 0; round < KILLED_AFTER_MILLIS.size(); round++) {
         Instant killedAt;
         int seconds = 2;
-        do { // Retry with a longer delay if the kill time passed while the requests were being scheduled.
+        do { // Retry with a longer delay if the kill time passed while the requests were being
+             // scheduled.
           seconds *= 2;
           killedAt =
               schedule(cluster, "round" + round + "/" + seconds + "/", seconds, items)
@@ -114,7 +115,9 @@ class ChangeRequestsIT {
       }
       assertEquals(items.size(), acts);
       Await.until(
-          SETTLED_WITHIN, () -> "all publications are audited", () -> recorded(cluster) == items.size());
+          SETTLED_WITHIN,
+          () -> "all publications are audited",
+          () -> recorded(cluster) == items.size());
       assertEquals(1, cluster.digests().size());
     }
   }

@@ -70,7 +70,6 @@ final class Contender implements Runnable {
     }
   }
 
-
   private void open() {
     try {
       Answer opened =
@@ -113,7 +112,6 @@ final class Contender implements Runnable {
     List<URI> nodes = fight.nodes;
     return nodes.get((nodes.indexOf(at) + 1) % nodes.size());
   }
-
 
   private Target target() {
     int what = random.nextInt(100);

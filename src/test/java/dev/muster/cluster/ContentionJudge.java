@@ -199,7 +199,8 @@ final class ContentionJudge {
       }
       long taken = holders.values().stream().mapToLong(Happening::permits).sum();
       if (taken > capacities.get(resource)) {
-        wrong(event, "exceeds the capacity with " + taken + " permits, held by " + holders.keySet());
+        wrong(
+            event, "exceeds the capacity with " + taken + " permits, held by " + holders.keySet());
       }
       long since = leftNow.getOrDefault(event.session(), event.revision());
       checkSuccession(event, since);

@@ -76,7 +76,8 @@ final class ControlBuild {
                     source.toString())
                 .toArray(String[]::new));
     if (result != 0) {
-      throw new AssertionError(resource + " does not compile: the class that it replaces has changed");
+      throw new AssertionError(
+          resource + " does not compile: the class that it replaces has changed");
     }
     return classes.resolve(type.replace('.', '/') + ".class");
   }

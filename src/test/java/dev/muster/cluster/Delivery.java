@@ -95,7 +95,11 @@ public final class Delivery {
       int kind = i % 10;
       if (kind < 4) {
         List<String> some = new ArrayList<>();
-        for (int j = 0; j < BATCH_ITEMS - kind; j += 1) { // Batches are above or below the size up to which the server watches each item separately.
+        for (int j = 0;
+            j < BATCH_ITEMS - kind;
+            j +=
+                1) { // Batches are above or below the size up to which the server watches each item
+                     // separately.
           some.add(items.get((i * 7 + j * (kind + 1)) % items.size()));
         }
         List<String> distinct = some.stream().distinct().limit(kind < 2 ? 99 : 10).toList();

@@ -173,7 +173,9 @@ public final class Fleet implements AutoCloseable {
     }
     Await.until(
         REGISTERED_WITHIN,
-        () -> "all instances are registered; missing: " + members.stream().filter(m -> m.revision == 0).count(),
+        () ->
+            "all instances are registered; missing: "
+                + members.stream().filter(m -> m.revision == 0).count(),
         () -> members.stream().allMatch(member -> member.revision > 0));
     return this;
   }

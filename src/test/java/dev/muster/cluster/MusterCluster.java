@@ -95,7 +95,9 @@ public final class MusterCluster implements AutoCloseable {
     List<Answer> answers = new ArrayList<>();
     Await.until(
         AGREED_WITHIN,
-        () -> "all nodes have applied the same entries: " + answers.stream().map(Answer::text).toList(),
+        () ->
+            "all nodes have applied the same entries: "
+                + answers.stream().map(Answer::text).toList(),
         () -> {
           answers.clear();
           for (MusterProcess node : nodes) {

@@ -73,7 +73,8 @@ final class Nemesis {
     cluster.nodes().forEach(MusterProcess::awaitReady);
     workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
     workload.recovered(start);
-    notes.add("%s, recovered after %d ms".formatted(fault, (System.nanoTime() - start) / 1_000_000));
+    notes.add(
+        "%s, recovered after %d ms".formatted(fault, (System.nanoTime() - start) / 1_000_000));
   }
 
   private MusterProcess follower() {

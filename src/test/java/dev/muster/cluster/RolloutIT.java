@@ -80,7 +80,8 @@ class RolloutIT {
             JsonNode shown = client.get(anyNode(), ROLLOUT).json().path("rollout");
             return shown.path("state").asText().equals("halted");
           });
-      Await.until(PATIENCE, () -> "all clients have the good content again", () -> all(followers, "good"));
+      Await.until(
+          PATIENCE, () -> "all clients have the good content again", () -> all(followers, "good"));
 
       stop(leaving);
       client.put(anyNode(), SHOP + "/configs/harm.txt", "better").expect(200);

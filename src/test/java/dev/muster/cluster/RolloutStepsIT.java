@@ -92,7 +92,8 @@ class RolloutStepsIT {
       sleepUntil(killedAt); // The assertions hold wherever the kill lands.
       leader.kill();
       for (String item : items) {
-        Await.until(PATIENCE, () -> item + " reaches percentage " + next, () -> share(item) == next);
+        Await.until(
+            PATIENCE, () -> item + " reaches percentage " + next, () -> share(item) == next);
         if (next < 100) {
           assertEquals(2 * step, changes(item), "one change for each plan and each step");
         }

@@ -116,7 +116,10 @@ class SecretsIT {
       awaitSnapshots();
       assertEquals("password: " + PASSWORD + "\n", as(admin, DB).expect(200).text());
 
-      cluster.nodes().forEach(MusterProcess::kill); // The files that remain are what a disk backup would contain.
+      cluster
+          .nodes()
+          .forEach(
+              MusterProcess::kill); // The files that remain are what a disk backup would contain.
       assertEquals(List.of(), whereIs(PASSWORD, folder));
       assertEquals(List.of(), whereIs(PASSWORD, logs));
       List<String> plain = whereIs(PLAIN, folder);

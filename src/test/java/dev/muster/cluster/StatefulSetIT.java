@@ -81,7 +81,9 @@ class StatefulSetIT {
       workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
       MusterProcess leader = cluster.leader();
       pods.cut(leader, cut);
-      assertFalse(acknowledges(leader.uri()), () -> leader.name() + " acknowledged a write in partition " + cut);
+      assertFalse(
+          acknowledges(leader.uri()),
+          () -> leader.name() + " acknowledged a write in partition " + cut);
       Await.until(WRITES_WITHIN, () -> leader.name() + " is not ready", () -> !leader.isReady());
       workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
       pods.heal(leader);

@@ -57,7 +57,6 @@ abstract class Subscriber {
   /** Requests the changes since the latest received revision. */
   abstract void ask();
 
-
   final int home() {
     return home;
   }
@@ -81,7 +80,6 @@ abstract class Subscriber {
         .map(item -> name + " has " + item + ", not " + last.get(item.getKey()))
         .toList();
   }
-
 
   /** Handles a response. It must ignore the response unless the attempt is the newest. */
   interface Taker {

@@ -139,7 +139,8 @@ class ZooKeeperIT {
       assertEquals(session, client.exists(top + "/alive", false).getEphemeralOwner());
       Set<String> written = Set.copyOf(client.getChildren(top + "/log", false));
       assertTrue(written.containsAll(acknowledged), "an acknowledged write is lost");
-      assertEquals(names(written.size()), written, "a write was applied but an earlier one was not");
+      assertEquals(
+          names(written.size()), written, "a write was applied but an earlier one was not");
       others.setData().forPath(top + "/kept", text("later"));
       survivor.awaitEvent(EventType.NodeDataChanged, top + "/kept");
     }
@@ -349,12 +350,18 @@ class ZooKeeperIT {
       cache.start();
       node.start();
       assertTrue(node.waitForInitialCreate(PATIENCE.toSeconds(), TimeUnit.SECONDS));
-      Await.until(PATIENCE, () -> "the node is cached", () -> cache.get("/cached/node").isPresent());
-      Await.until(PATIENCE, () -> "the latch has two participants", () -> first.getParticipants().size() == 2);
+      Await.until(
+          PATIENCE, () -> "the node is cached", () -> cache.get("/cached/node").isPresent());
+      Await.until(
+          PATIENCE,
+          () -> "the latch has two participants",
+          () -> first.getParticipants().size() == 2);
 
       killed.kill();
       Await.until(
-          PATIENCE, () -> "exactly one latch has leadership", () -> first.hasLeadership() != second.hasLeadership());
+          PATIENCE,
+          () -> "exactly one latch has leadership",
+          () -> first.hasLeadership() != second.hasLeadership());
       first.close();
       Await.until(PATIENCE, () -> "the second latch has leadership", second::hasLeadership);
       spared.delete().idempotent().forPath("/cached/node");
@@ -400,7 +407,10 @@ class ZooKeeperIT {
           () -> "the instance is still listed",
           () -> List.of(instance).equals(List.copyOf(seen.queryForInstances("payment"))));
       registered.unregisterService(instance);
-      Await.until(PATIENCE, () -> "the instance is removed", () -> seen.queryForInstances("payment").isEmpty());
+      Await.until(
+          PATIENCE,
+          () -> "the instance is removed",
+          () -> seen.queryForInstances("payment").isEmpty());
     }
   }
 

@@ -134,7 +134,12 @@ public final class Timeline {
     for (Sighting seen : watcher.seen()) {
       if (seen.revision() <= before) {
         violations.add(
-            watcher.name() + " received " + seen + " after revision " + before + ": duplicate or out of order");
+            watcher.name()
+                + " received "
+                + seen
+                + " after revision "
+                + before
+                + ": duplicate or out of order");
       }
       before = Math.max(before, seen.revision());
       told.add(seen.revision());
