@@ -123,9 +123,8 @@ public final class Journal implements AutoCloseable {
    * and the entries are not counted as lost, because the caller retries.
    */
   public CompletableFuture<Void> keep(List<Attempt> attempts) {
-    return CompletableFuture.completedFuture(
-            attempts) // Starting from a completed future turns a rejection by a closed executor
-        // into a failed future.
+    // Starting from a completed future turns a rejection by a closed executor into a failed future.
+    return CompletableFuture.completedFuture(attempts)
         .thenAcceptAsync(all -> insist(() -> log(writer.write(all))), writerThread)
         .thenRunAsync(() -> insist(writer::force), disk);
   }

@@ -111,9 +111,9 @@ public final class Outbox implements LeaderTask {
     LeaderTerm under = leaderTerm;
     List<String> names = acts.children().keySet().stream().limit(ACTS_AT_ONCE_MAX).toList();
     boolean isFull = acts.children().size() > AuditLimits.OUTBOX_ACTS_MAX;
+    // Starting from a completed future turns any exception into a retry.
     var unused =
-        CompletableFuture.completedFuture(
-                acts) // Starting from a completed future turns any exception into a retry.
+        CompletableFuture.completedFuture(acts)
             .thenCompose(all -> write(all, names))
             .thenApply(
                 done -> {

@@ -22,7 +22,8 @@ final class SubscriberTable {
   private record AnonymousKey(ClientIdentity identity, Kind kind, String query) {}
 
   /** A drain that waits until no subscriber can hold data older than its revision. */
-  private record Waiter(long revision, Set<SubscriberEntry> unconfirmed) {}
+  private record Waiter(
+      long revision, Set<SubscriberEntry> unconfirmed, CompletableFuture<Boolean> done) {}
 
   /** Requests that exceeded the limit per service. */
   final UntrackedRequests untracked;
@@ -33,7 +34,7 @@ final class SubscriberTable {
   private final Set<SubscriberEntry> entries = new LinkedHashSet<>();
   private final Map<String, Map<SubscriberStatus.Key, SubscriberEntry>> byClient = new HashMap<>();
   private final Map<AnonymousKey, IdleSubscribers> idleAnonymous = new HashMap<>();
-  private final Map<CompletableFuture<Boolean>, Waiter> waiters = new HashMap<>();
+  private final List<Waiter> waiters = new ArrayList<>();
 
   SubscriberTable(
       UntrackedRequests untrackedOnNode, AtomicInteger entriesOnNode, LongSupplier clockMillis) {
@@ -155,7 +156,7 @@ final class SubscriberTable {
           .values()
           .removeIf(queries -> queries.values().removeIf(expired) && queries.isEmpty());
       idleAnonymous.values().removeIf(idle -> idle.prune(expired));
-      waiters.values().forEach(waiter -> waiter.unconfirmed.removeIf(expired));
+      waiters.forEach(waiter -> waiter.unconfirmed.removeIf(expired));
     }
     waiters.forEach(this::completeIfConfirmed);
     return entries.isEmpty() && waiters.isEmpty() && untracked.count() == 0;
@@ -166,33 +167,33 @@ final class SubscriberTable {
    * completes on the executor, so that no caller's code runs under this table's lock.
    */
   synchronized CompletableFuture<?> await(long revision, long timeoutMillis, Executor executor) {
-    var waiter = new Waiter(revision, new HashSet<>(entries));
+    var waiter = new Waiter(revision, new HashSet<>(entries), new CompletableFuture<>());
     waiter.unconfirmed.removeIf(entry -> !entry.mayHoldOlderThan(revision));
-    CompletableFuture<Boolean> done = new CompletableFuture<>();
-    waiters.put(done, waiter);
-    completeIfConfirmed(done, waiter);
-    return done.completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS)
-        .thenRunAsync(() -> removeWaiter(done), executor);
+    waiters.add(waiter);
+    completeIfConfirmed(waiter);
+    return waiter
+        .done
+        .completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS)
+        .thenRunAsync(() -> removeWaiter(waiter), executor);
   }
 
-  private synchronized void removeWaiter(CompletableFuture<Boolean> done) {
-    waiters.keySet().remove(done);
+  private synchronized void removeWaiter(Waiter waiter) {
+    waiters.removeIf(other -> other == waiter);
   }
 
   private void updateWaiters(SubscriberEntry entry) {
-    waiters.forEach(
-        (done, waiter) -> {
-          if (entry.mayHoldOlderThan(waiter.revision)) {
-            waiter.unconfirmed.add(entry);
-          } else if (waiter.unconfirmed.remove(entry)) {
-            completeIfConfirmed(done, waiter);
-          }
-        });
+    for (Waiter waiter : waiters) {
+      if (entry.mayHoldOlderThan(waiter.revision)) {
+        waiter.unconfirmed.add(entry);
+      } else if (waiter.unconfirmed.remove(entry)) {
+        completeIfConfirmed(waiter);
+      }
+    }
   }
 
-  private void completeIfConfirmed(CompletableFuture<Boolean> done, Waiter waiter) {
+  private void completeIfConfirmed(Waiter waiter) {
     if (waiter.unconfirmed.isEmpty() && untracked.count() + untrackedOnNode.count() == 0) {
-      done.complete(true);
+      waiter.done.complete(true);
     }
   }
 
