@@ -53,10 +53,8 @@ final class ChainCheck {
                 verdict.last(),
                 "Record " + verdict.last() + " was not written by this node.")
             : verdict;
-      } catch (
-          NoSuchFileException
-              forgotten) { // Retry with a new listing, which includes the file that records the
-        // deletion.
+      } catch (NoSuchFileException forgotten) {
+        // Retry with a new listing, which includes the file that records the deletion.
         if (left == 1) {
           throw forgotten;
         }
