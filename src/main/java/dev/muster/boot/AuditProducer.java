@@ -17,12 +17,12 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 
-/** Makes what remembers who did what. */
+/** Creates this node's audit log and the cluster-wide view of all audit logs. */
 class AuditProducer {
-  /** Below the data directory. */
+  /** Relative to the data directory. */
   private static final String DIRECTORY = "audit";
 
-  /** After the peers: who has them has the data directory for itself. */
+  /** Depends on {@link Peers} so that the store has already locked the data directory. */
   @Produces
   @Singleton
   Journal journal(MusterConfig config, Peers peers, Admittance admittance) {
@@ -72,7 +72,7 @@ class AuditProducer {
     journal.close();
   }
 
-  /** At once: other nodes may ask before the first client of this one. */
+  /** Starts eagerly, because other nodes may query this one before it has any clients. */
   @Produces
   @Singleton
   @Startup

@@ -2,7 +2,7 @@ package dev.muster.boot;
 
 import org.jspecify.annotations.Nullable;
 
-/** This node cannot start: one sentence says why, and what to do about it. */
+/** A startup failure with an exit code. The message states the cause and the fix. */
 final class CannotStartException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

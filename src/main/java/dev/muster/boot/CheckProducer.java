@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 class CheckProducer {
   private static final Logger LOG = Logger.getLogger("muster");
 
-  /** What makes this node's share of the probes; empty where there are none. */
+  /** The components that run this node's probes. Both are null if checks are disabled. */
   static final class Checks {
     final @Nullable VertxProber prober;
     final @Nullable CheckRunner runner;

@@ -11,8 +11,8 @@ import jakarta.inject.Singleton;
 import java.util.Locale;
 
 /**
- * Has the HTTPS server ask its clients for certificates. Quarkus' own setting is fixed when Muster
- * is built.
+ * Makes the HTTPS server request client certificates. Quarkus' own setting for this is fixed at
+ * build time.
  */
 @Singleton
 public class ClientAuthentication implements HttpServerOptionsCustomizer {
@@ -32,7 +32,7 @@ public class ClientAuthentication implements HttpServerOptionsCustomizer {
     customize(options);
   }
 
-  /** Has any server with TLS do so. */
+  /** Applies the setting to any TLS server. Fails the startup if a certificate or CA is missing. */
   void customize(NetServerOptions options) {
     if (wanted == ClientAuth.NONE) {
       return;

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code muster.*}, {@code muster.cluster.members} above all. */
+/** Validates the cluster settings, such as {@code muster.cluster.members}. */
 final class ClusterMembers {
   private static final Pattern MEMBER =
       Pattern.compile(
@@ -28,10 +28,9 @@ final class ClusterMembers {
   private record Member(String name, String host, int port) {}
 
   /**
-   * How this node takes part.
+   * Builds this node's Raft configuration.
    *
-   * @throws IllegalArgumentException saying what is wrong with the configuration and what would be
-   *     right
+   * @throws IllegalArgumentException if a setting is invalid; the message says how to fix it
    */
   static RaftConfig raftConfig(MusterConfig config) {
     Duration timeout = config.request().timeout();
@@ -138,7 +137,7 @@ final class ClusterMembers {
       throw new IllegalArgumentException(
           "muster.cluster.members must use ports from 1 to 65535, but contains '" + text + "'");
     }
-    // JGroups takes an address of IPv6 without the brackets.
+    // JGroups expects an IPv6 address without brackets.
     String host = matcher.group("host").replaceAll("^\\[|]$", "");
     return new Member(matcher.group("name"), host, port);
   }

@@ -14,9 +14,9 @@ import jakarta.inject.Singleton;
 import java.lang.management.ManagementFactory;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Makes what tells how all nodes do. */
+/** Creates the component that collects the status of all nodes. */
 class ClusterNodesProducer {
-  /** At once: other nodes may ask before the first client of this one. */
+  /** Starts eagerly, because other nodes may query this one before it has any clients. */
   @Produces
   @Singleton
   @Startup

@@ -9,7 +9,7 @@ import dev.muster.store.session.Sessions;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Makes the services of coordination: sessions, and what they coordinate by. */
+/** Creates sessions and the coordination primitives. */
 class CoordinationProducer {
   @Produces
   @Singleton

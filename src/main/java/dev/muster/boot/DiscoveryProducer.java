@@ -21,7 +21,7 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Makes the services of discovery, and the raw tree. */
+/** Creates the service discovery components and the raw tree access. */
 class DiscoveryProducer {
   @Produces
   @Singleton

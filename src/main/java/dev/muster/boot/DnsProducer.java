@@ -24,12 +24,12 @@ import java.util.concurrent.TimeoutException;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Makes and starts the DNS door, if it is switched on. */
+/** Creates and starts the DNS server, if it is enabled. */
 class DnsProducer {
   private static final Logger LOG = Logger.getLogger("muster");
   private static final long LISTEN_SECONDS = 10;
 
-  /** The door; empty where it is off. */
+  /** The server and its settings. Both are null if DNS is disabled. */
   static final class Dns {
     final @Nullable DnsServer server;
     final @Nullable DnsSettings settings;
@@ -115,7 +115,7 @@ class DnsProducer {
     }
   }
 
-  /** Counts queries by what is bounded: not by name, and not by who asks. */
+  /** Counts queries. Names and client addresses are not tags, because they are unbounded. */
   private static final class Meters implements DnsListener {
     private record Key(String transport, String type, String rcode) {}
 

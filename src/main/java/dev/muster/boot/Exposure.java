@@ -8,7 +8,7 @@ import java.net.UnknownHostException;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
-/** Who can reach this node, and so whom it lets in. */
+/** Chooses the authentication mode from the bind addresses, and rejects insecure setups. */
 final class Exposure {
   private static final String TLS =
       "a certificate (quarkus.tls.key-store.pem.*), with"
@@ -16,15 +16,15 @@ final class Exposure {
 
   private Exposure() {}
 
-  /** Where the API is. */
+  /** Returns the bind address of the HTTP API. */
   static String host(Config config) {
     return config.getOptionalValue("quarkus.http.host", String.class).orElse("0.0.0.0");
   }
 
   /**
-   * Whom the node lets in.
+   * Returns the node's authentication mode.
    *
-   * @throws CannotStartException if others could listen to what is said to it, and nobody wants so
+   * @throws CannotStartException if plain HTTP is exposed to the network without an explicit opt-in
    */
   static Admittance of(Config config, MusterConfig muster) {
     String host = host(config);
@@ -55,9 +55,9 @@ final class Exposure {
   }
 
   /**
-   * Sees to it that nobody joins the cluster who only reaches its port.
+   * Checks that network access to the cluster port is not enough to join the cluster.
    *
-   * @throws CannotStartException if others could, and nobody wants so
+   * @throws CannotStartException if the port is exposed without TLS or an explicit opt-in
    */
   static void ofMembers(RaftConfig raft, MusterConfig muster) {
     if (raft.hasClusterPort() && !allowsClusterPort(raft.bindAddress(), raft.tls(), muster)) {
@@ -79,15 +79,15 @@ final class Exposure {
   }
 
   /**
-   * Whether all who reach an address may see everything, where nothing asks them for a token: what
-   * holds for this machine does not hold for others.
+   * Returns whether anonymous clients of a listener on this address have full access. A node that
+   * trusts only local clients does not trust them on a non-loopback address.
    */
   static boolean trustsAllAt(String address, Admittance admittance) {
     return admittance == Admittance.EVERYBODY
         || (admittance == Admittance.THIS_MACHINE && isLoopback(address));
   }
 
-  /** What nobody knows is left to whoever listens there, and fails. */
+  /** Returns false for an unresolvable host, which fails later when the server binds. */
   private static boolean isLoopback(String host) {
     try {
       return InetAddress.getByName(host).isLoopbackAddress();

@@ -8,16 +8,16 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * Sees whether ports are free before the node takes part in the cluster. The HTTP server listens
- * last; a node that fails at that would have been elected, perhaps, and left at once.
+ * Checks that the ports are free before the node joins the cluster. The HTTP server binds last, so
+ * without this check a node could be elected leader and then exit immediately.
  */
 final class FreePorts {
   private FreePorts() {}
 
   /**
-   * Listens for HTTP for an instant.
+   * Briefly binds the HTTP port.
    *
-   * @throws CannotStartException if it cannot
+   * @throws CannotStartException if that fails
    */
   static void checkHttp(Config config) {
     String host = text(config, "quarkus.http.host").orElse("0.0.0.0");
@@ -33,9 +33,9 @@ final class FreePorts {
   }
 
   /**
-   * Listens for the other members for an instant.
+   * Briefly binds the cluster port.
    *
-   * @throws CannotStartException if it cannot
+   * @throws CannotStartException if that fails
    */
   static void checkRaft(RaftConfig raft) {
     if (!raft.hasClusterPort()) {
@@ -50,7 +50,7 @@ final class FreePorts {
 
   private static void listen(String host, int port) throws IOException {
     try (ServerSocket socket = new ServerSocket()) {
-      socket.setReuseAddress(true); // else what the last run left in TIME_WAIT would be in the way
+      socket.setReuseAddress(true); // Ignores the last run's sockets in TIME_WAIT.
       socket.bind(new InetSocketAddress(host, port));
     }
   }

@@ -8,14 +8,14 @@ import io.smallrye.config.WithDefault;
 /** The limits of a registration. */
 @ConfigMapping(prefix = "muster.instances")
 public interface InstancesConfig {
-  /** Of a service name or an instance id. */
+  /** The maximum length of a service name or an instance id. */
   @WithDefault("" + DiscoveryLimits.NAME_LENGTH_MAX)
   int nameLength();
 
   @WithDefault("" + InstanceLimits.METADATA_ENTRIES_DEFAULT)
   int metadataEntries();
 
-  /** Of all keys and values. */
+  /** The maximum total size of an instance's metadata keys and values. */
   @WithDefault("" + InstanceLimits.METADATA_BYTES_DEFAULT)
   int metadataBytes();
 }

@@ -11,10 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/**
- * What can be set, with what holds if it is not. Documented for operators in {@code
- * docs/configuration.md}.
- */
+/** The node's settings and their defaults. See {@code docs/configuration.md}. */
 @ConfigMapping(prefix = "muster")
 public interface MusterConfig {
   Node node();
@@ -27,7 +24,7 @@ public interface MusterConfig {
 
   Checks checks();
 
-  /** Named as its users write it, in one word. */
+  /** Is one word, so that the prefix is {@code muster.zookeeper}. */
   ZooKeeper zookeeper();
 
   Access access();
@@ -40,20 +37,20 @@ public interface MusterConfig {
 
   Insecure insecure();
 
-  /** This node. */
+  /** This node's identity. */
   interface Node {
-    /** Its name: unique in the cluster, never changed, one of the members. */
+    /** The member name. It must be unique in the cluster and must never change. */
     @WithDefault("n1")
     String name();
   }
 
-  /** What is kept on disk. */
+  /** Storage settings. */
   interface Data {
-    /** Holds everything this node must not forget. One process at a time. */
+    /** The directory for all persistent state. Only one process may use it at a time. */
     @WithDefault("data")
     Path dir();
 
-    /** A snapshot is taken, and the log shortened, after about this many bytes of log. */
+    /** The approximate log size that triggers a snapshot and log compaction. */
     @WithDefault("67108864")
     long snapshotLogBytes();
 
@@ -61,11 +58,11 @@ public interface MusterConfig {
     Optional<Long> capacityBytes();
   }
 
-  /** Who belongs together. */
+  /** Cluster membership. */
   interface Cluster {
     /**
-     * All members as {@code name@host:port}, comma-separated, the same text on every node. Without
-     * it this node is a cluster of its own, and nothing listens for others.
+     * All members as comma-separated {@code name@host:port}, identical on every node. If unset, the
+     * node is a single-node cluster and opens no cluster port.
      */
     Optional<String> members();
 
@@ -73,40 +70,37 @@ public interface MusterConfig {
     @WithDefault("false")
     boolean join();
 
-    /** Tells clusters apart that can reach each other; the same on every node. */
+    /** The cluster name, identical on every node. It separates clusters on the same network. */
     @WithDefault("muster")
     String name();
 
-    /**
-     * The address to listen on for the other members; by default the one that {@link #members}
-     * names for this node.
-     */
+    /** The bind address of the cluster port. Defaults to this node's host in {@link #members}. */
     Optional<String> bindAddress();
 
     Tls tls();
   }
 
-  /** How members know each other: PEM files, which are read again when they change. */
+  /** Mutual TLS between members. The PEM files are reloaded when they change. */
   interface Tls {
-    /** This member's certificate, followed by those between it and the CA's. */
+    /** This member's certificate, followed by any intermediate certificates. */
     Optional<Path> certificate();
 
-    /** The certificate's key, without a password. */
+    /** The certificate's unencrypted private key. */
     Optional<Path> key();
 
-    /** The certificates of those who say who is a member. */
+    /** The CA certificates that issue member certificates. */
     Optional<Path> ca();
 
     /**
-     * A DNS name that the certificates of all members have; without it every certificate of the CA
-     * is a member's.
+     * A DNS name that every member's certificate must contain. If unset, any certificate from the
+     * CA is accepted.
      */
     Optional<String> name();
   }
 
-  /** What callers may expect. */
+  /** Request handling. */
   interface Request {
-    /** After this long without a majority, a command is answered 503. 100 ms to 5 min. */
+    /** How long a command waits for a quorum before it fails with 503. 100 ms to 5 min. */
     @WithDefault("5s")
     Duration timeout();
   }
@@ -114,25 +108,24 @@ public interface MusterConfig {
   /** Active health checks. */
   interface Checks {
     /**
-     * The ranges of addresses that they may reach, as {@code 10.0.0.0/8}, comma-separated; the same
-     * on every node. If unset, only a single node that serves just its own machine runs checks, and
-     * only of that machine.
+     * The comma-separated CIDR ranges that checks may probe, identical on every node. If unset,
+     * checks run only on a single node that serves loopback clients, and probe only loopback.
      */
     Optional<List<String>> allow();
   }
 
-  /** Whom this node lets in. */
+  /** Client authentication. */
   interface Access {
     /**
-     * Whether also who is on this machine has to show a token. Everybody else has to, unless {@link
-     * Insecure#noTokens}.
+     * Whether a node on loopback requires tokens. Other nodes always do, unless {@link
+     * Insecure#noTokens} is set.
      */
     @WithDefault("false")
     boolean tokensOnLoopback();
 
     /**
-     * Whether the HTTPS server asks its clients for certificates: {@code none}, {@code request} for
-     * those who have one, {@code required} to have no connection without.
+     * Whether the HTTPS server asks for client certificates: {@code none}, {@code request}
+     * (optional) or {@code required}.
      */
     @WithDefault("none")
     ClientAuth clientCertificates();
@@ -142,28 +135,28 @@ public interface MusterConfig {
   }
 
   /**
-   * The master keys that secrets are sealed by, the same on every node: {@code id:key} with commas
-   * or line ends between, each key 32 bytes in base64, or {@code id:command}. The first one is used
-   * from now on.
+   * The master keys that encrypt secrets, identical on every node. Entries are {@code id:key} (32
+   * bytes in Base64) or {@code id:command}, separated by commas or newlines. The first key encrypts
+   * new secrets.
    */
   interface Secrets {
-    /** A file with them, which is read again whenever they are needed. */
+    /** A file with the keys. It is reread whenever they are needed. */
     Optional<Path> keyFile();
 
-    /** The keys themselves; for the environment, not for a command line that others see. */
+    /** The keys inline. Set this in the environment, because other users can see a command line. */
     Optional<String> keys();
 
-    /** A program that has the keys {@code id:command}, and its first arguments. */
+    /** The program, with its leading arguments, that holds the {@code id:command} keys. */
     Optional<String> keyCommand();
   }
 
-  /** How long this node remembers who did what: whichever is reached first. */
+  /** Audit log retention. The limit that is reached first applies. */
   interface Audit {
     /** 1 to 3650 days. */
     @WithDefault("365d")
     Duration keepFor();
 
-    /** Of all records together; at least 16 MiB. */
+    /** The total size of the audit log, at least 16 MiB. */
     @WithDefault("1073741824")
     long bytes();
   }
@@ -182,26 +175,24 @@ public interface MusterConfig {
     int keep();
   }
 
-  /** What nobody should want by accident. */
+  /** Explicit opt-ins to insecure setups. */
   interface Insecure {
-    /** Everybody who reaches this node may do everything. */
+    /** Gives full access to every client that can reach this node. */
     @WithDefault("false")
     boolean noTokens();
 
-    /**
-     * Others may reach this node by plain HTTP, where tokens and contents can be read on their way.
-     */
+    /** Allows plain HTTP from the network, where tokens and data can be intercepted. */
     @WithDefault("false")
     boolean plainHttp();
 
-    /** Whoever reaches the port between the members can join the cluster, read and change all. */
+    /** Allows a cluster port without TLS. Anyone who reaches it can read and change all data. */
     @WithDefault("false")
     boolean plainMembers();
   }
 
-  /** Serving ZooKeeper's clients. */
+  /** The ZooKeeper adapter. */
   interface ZooKeeper {
-    /** Whether this node serves them at all. */
+    /** Whether this node serves ZooKeeper clients. */
     @WithDefault("true")
     boolean enabled();
 
@@ -209,50 +200,47 @@ public interface MusterConfig {
     @WithDefault("127.0.0.1")
     String address();
 
-    /** 2181, if nobody says otherwise and it is free. */
+    /** The client port. If unset, 2181 is used if it is free. */
     OptionalInt port();
 
-    /** For TLS, at the address of the HTTPS API and with its certificates. */
+    /** The TLS port, which uses the address and certificates of the HTTPS API. */
     OptionalInt tlsPort();
 
-    /** Sessions live for 2 to 20 of these without a sign of life, as their clients wish. */
+    /** ZooKeeper's tick time. Clients may request a session timeout of 2 to 20 ticks. */
     @WithDefault("2s")
     Duration tick();
 
-    /** Instead of 2 ticks. */
+    /** Overrides the default of 2 ticks. */
     Optional<Duration> minSessionTimeout();
 
-    /** Instead of 20 ticks. */
+    /** Overrides the default of 20 ticks. */
     Optional<Duration> maxSessionTimeout();
 
-    /** Of one request; a longer one ends its connection. */
+    /** The maximum request size. A larger request closes its connection. */
     @WithDefault("1048576")
     int requestBytes();
 
-    /** 0 for any number. */
+    /** The connection limit per client address, or 0 for no limit. */
     @WithDefault("1000")
     int connectionsPerAddress();
 
-    /** The words of four letters that are answered; {@code *} for all. */
+    /** The allowed four-letter commands, or {@code *} for all. */
     @WithDefault("conf,cons,envi,isro,mntr,ruok,srvr,stat,wchs")
     Set<String> words();
 
-    /** Whether writes that pass a hard quota under {@code /zookeeper/quota} are refused. */
+    /** Whether writes that exceed a hard quota under {@code /zookeeper/quota} are rejected. */
     @WithDefault("false")
     boolean quotas();
 
-    /** Whether clients that are content with that may read while this node has no majority. */
+    /** Whether clients that allow read-only mode may read while this node has no quorum. */
     @WithDefault("false")
     boolean readOnlyMode();
 
-    /** So long a container stays that has lost its last child; the leader's setting holds. */
+    /** How long a container znode outlives its last child. The leader's setting applies. */
     @WithDefault("30s")
     Duration containerGrace();
 
-    /**
-     * Whom access control lists do not hold for: {@code name:hash}, as ZooKeeper's {@code
-     * superDigest}.
-     */
+    /** The user that bypasses ACLs, as {@code name:hash} like ZooKeeper's {@code superDigest}. */
     Optional<String> superUser();
 
     /** Authentication with DIGEST-MD5 or Kerberos. */

@@ -4,7 +4,7 @@ import dev.muster.store.raft.Halt;
 import org.jboss.logging.Logger;
 
 /**
- * Ends this process at once, without running shutdown hooks: they would wait for what is broken.
+ * Exits immediately. Shutdown hooks are skipped, because they would wait for the failed component.
  */
 final class ProcessHalt implements Halt {
   private static final Logger LOG = Logger.getLogger(ProcessHalt.class);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
 
-/** Makes what seals secrets, by the keys that this node was given. */
+/** Loads the master keys and creates the component that encrypts secrets. */
 class SecretsProducer {
   private static final Logger LOG = Logger.getLogger("muster");
 
@@ -44,7 +44,7 @@ class SecretsProducer {
     return keys.orElse(MasterKeys.NONE);
   }
 
-  /** Before anything depends on a program that does not work. It may take long: nobody waits. */
+  /** Tests the keys in the background, to warn of a broken key command before secrets need it. */
   void tryKeys(@Observes StartupEvent event, KeyRing keys) {
     Infrastructure.getDefaultWorkerPool()
         .execute(

@@ -13,11 +13,11 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator is told when a node does not start: one line with what to do, and an exit code.
- * The stack trace is for DEBUG, unless nobody expected the failure.
+ * Reports a startup failure as one line with a fix, and an exit code. The stack trace is logged at
+ * DEBUG, unless the failure is unexpected.
  */
 final class StartFailures {
-  /** What the node was given to run with is wrong or taken (EX_CONFIG of sysexits.h). */
+  /** The exit code for an invalid setting or a port in use (EX_CONFIG in sysexits.h). */
   static final int CONFIGURATION = 78;
 
   private static final int UNEXPECTED = 1;
@@ -25,7 +25,7 @@ final class StartFailures {
 
   private StartFailures() {}
 
-  /** Ends the process; called once it has stopped, with what made it stop if it did not start. */
+  /** Exits the process after Quarkus has stopped. The failure is null if the startup succeeded. */
   static void exit(int exitCode, @Nullable Throwable failure) {
     if (failure == null) {
       System.exit(exitCode);
@@ -42,7 +42,7 @@ final class StartFailures {
     }
   }
 
-  /** What the operator can do something about; absent for a failure that is none of these. */
+  /** Returns the cause that an operator can fix, or null if the failure is unexpected. */
   static @Nullable CannotStartException find(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof CannotStartException known) {
@@ -90,13 +90,12 @@ final class StartFailures {
   }
 
   /**
-   * Why the replicated log could not be opened or joined.
+   * Explains why the Raft log could not be opened or the cluster could not be joined.
    *
-   * @param directory where it is
-   * @param listening where it listens for the other members
+   * @param listening the host and port of the cluster port
    */
   static CannotStartException ofNode(Exception failure, Path directory, String listening) {
-    if (failure instanceof IllegalArgumentException) { // says which setting is wrong, and why
+    if (failure instanceof IllegalArgumentException) { // The message names the invalid setting.
       return new CannotStartException(CONFIGURATION, oneLine(failure), failure);
     }
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -54,14 +54,14 @@ import java.util.function.Supplier;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
 
-/** Makes the replicated log, what the leader does unasked, and the way of heartbeats to it. */
+/** Creates the replicated store, the leader tasks and the heartbeat relay. */
 class StoreProducer {
   private static final Logger LOG = Logger.getLogger("muster");
 
   /** Lets a node respond to the request for its own removal before it exits. */
   private static final long EXIT_DELAY_SECONDS = 2;
 
-  /** This node of the cluster: its ledger and its duties, which begin and end together. */
+  /** This node's store and leader tasks, which start and stop together. */
   static final class ClusterNode {
     final RaftStore raftStore;
     final EvictingStore store;
@@ -91,7 +91,7 @@ class StoreProducer {
           new LeaderTasks(
               raftStore,
               List.of(
-                  leases, // before what tells it of sessions
+                  leases, // Must precede the session expiry.
                   expiry,
                   new Successions(raftStore),
                   new SessionReaper(raftStore),
@@ -110,7 +110,7 @@ class StoreProducer {
                       new RegisteredInstances(),
                       System::currentTimeMillis,
                       attempt -> {
-                        var unused = journal.get().record(attempt); // it logs what fails
+                        var unused = journal.get().record(attempt); // The audit log reports its own failures.
                       }),
                   new Rewrapping(raftStore, masterKeys),
                   new ScheduledRequests(
@@ -118,7 +118,7 @@ class StoreProducer {
                       new Secrets(masterKeys),
                       System::currentTimeMillis,
                       () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
-                  new Outbox(raftStore, acts -> journal.get().keep(acts)))); // after what fills it
+                  new Outbox(raftStore, acts -> journal.get().keep(acts)))); // Must follow the tasks that fill it.
       heartbeats.start();
       leaderTasks.start();
     }
@@ -136,7 +136,7 @@ class StoreProducer {
       StoreListener listener,
       MeterRegistry registry,
       MasterKeys masterKeys,
-      Instance<Journal> journal) { // which is made after this, and needs it
+      Instance<Journal> journal) { // Lazy: it depends on this bean.
     RaftConfig raft;
     try {
       raft = ClusterMembers.raftConfig(config);
@@ -157,7 +157,7 @@ class StoreProducer {
               "muster.data.capacity-bytes must be between 1 MiB and the heap size, but is "
                   + capacityBytes));
     }
-    Exposure.of(ConfigProvider.getConfig(), config); // before it takes part in anything
+    Exposure.of(ConfigProvider.getConfig(), config); // Fails before the node joins.
     Exposure.ofMembers(raft, config);
     FreePorts.checkHttp(ConfigProvider.getConfig());
     FreePorts.checkRaft(raft);

@@ -30,13 +30,13 @@ import java.util.concurrent.TimeoutException;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Makes and starts the door for ZooKeeper's clients, if it is open. */
+/** Creates and starts the ZooKeeper server, if it is enabled. */
 class ZooKeeperProducer {
   private static final Logger LOG = Logger.getLogger("muster");
   private static final int USUAL_PORT = 2181;
   private static final long LISTEN_SECONDS = 10;
 
-  /** The door; empty where it is off. */
+  /** The server, which is null if the adapter is disabled. */
   static final class ZooKeeper {
     final @Nullable ZooKeeperServer server;
 
@@ -130,10 +130,11 @@ class ZooKeeperProducer {
   }
 
   /**
-   * Waits until a port is served.
+   * Waits until the server listens. Returns false if the default port is in use.
    *
-   * @param settings that say where
-   * @param isUsual whether nobody has asked for this port; then it may be taken
+   * @param settings the settings to name in an error
+   * @param isUsual whether the port is the unconfigured default, so that a conflict is only a
+   *     warning
    */
   private static boolean await(
       Future<Integer> listening, String where, String settings, boolean isUsual)
@@ -146,7 +147,7 @@ class ZooKeeperProducer {
     } catch (ExecutionException | TimeoutException failed) {
       Throwable cause = failed.getCause() == null ? failed : failed.getCause();
       if (cause instanceof BindException && isUsual) {
-        // Often a ZooKeeper that is about to be replaced.
+        // The port is often held by the ZooKeeper that Muster is about to replace.
         LOG.warnf(
             "Port %d is in use, so ZooKeeper clients are not served on it. Set"
                 + " muster.zookeeper.port to a free port.",

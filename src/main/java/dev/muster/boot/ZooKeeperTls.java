@@ -11,8 +11,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * How ZooKeeper's clients are served by TLS: where the HTTPS API is, with its certificates, and
- * with others when it has others.
+ * Gives the ZooKeeper TLS port the address and certificates of the HTTPS API, including renewals.
  */
 @Singleton
 class ZooKeeperTls {
@@ -32,9 +31,9 @@ class ZooKeeperTls {
   }
 
   /**
-   * What to listen with.
+   * Returns the listener's options.
    *
-   * @throws CannotStartException if there is no certificate
+   * @throws CannotStartException if there is no server certificate
    */
   NetServerOptions options(int port) {
     TlsConfiguration tls =

@@ -1,7 +1,4 @@
-/**
- * Puts the parts together: configuration, the objects that CDI hands out, start and end of the
- * process.
- */
+/** Configuration, CDI wiring, startup and shutdown. */
 @NullMarked
 package dev.muster.boot;
 

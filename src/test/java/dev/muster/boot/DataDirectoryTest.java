@@ -20,7 +20,7 @@ class DataDirectoryTest {
     assertEquals("rwx------", permissions(directory));
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-x---"));
     DataDirectory.create(directory);
-    assertEquals("rwxr-x---", permissions(directory), "somebody has decided so");
+    assertEquals("rwxr-x---", permissions(directory), "existing permissions are kept");
   }
 
   private static String permissions(Path directory) throws Exception {

@@ -21,7 +21,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
-/** The DNS door of a node that has it switched on. */
+/** Tests a node that has DNS enabled. */
 @QuarkusTest
 @TestProfile(DnsProducerTest.On.class)
 class DnsProducerTest {

@@ -33,7 +33,7 @@ class ExposureTest {
     assertEquals(admittance, admittance(settings));
   }
 
-  /** A door without tokens must not show to others what only this machine may see. */
+  /** A listener without authentication must not expose local-only data to the network. */
   @ParameterizedTest
   @CsvSource({
     "127.0.0.1, THIS_MACHINE, true",
@@ -77,7 +77,7 @@ class ExposureTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'', true", // a cluster of its own listens for nobody
+    "'', true", // A single node opens no cluster port.
     "muster.cluster.members=n1@127.0.0.1:1;n2@127.0.0.1:2;n3@127.0.0.1:3, true",
     "muster.cluster.members=n1@10.0.0.1:1;n2@10.0.0.2:1;n3@10.0.0.3:1, false",
     "muster.cluster.members=n1@127.0.0.1:1;n2@127.0.0.1:2;n3@127.0.0.1:3"

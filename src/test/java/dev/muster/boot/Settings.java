@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A configuration in one line: {@code muster.node.name=n1 quarkus.http.host=::1}. */
+/** A test configuration, written in one line: {@code muster.node.name=n1 quarkus.http.host=::1}. */
 record Settings(SmallRyeConfig all, MusterConfig muster) {
   static Settings of(String line) {
     Map<String, String> values =

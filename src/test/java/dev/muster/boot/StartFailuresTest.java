@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class StartFailuresTest {
-  /** Not its data directory, which other files that are missing speak of. */
+  /** A missing certificate must not be reported as a problem with the data directory. */
   @Test
   void aSettingThatIsWrongIsNamed() {
     String said = "muster.cluster.tls: cannot read tls.crt";

@@ -6,7 +6,7 @@ import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** In tests of doors, heartbeats are remembered: inject {@link MemoryHeartbeats} to look. */
+/** Records heartbeats in adapter tests. Inject {@link MemoryHeartbeats} to inspect them. */
 public class TestHeartbeats {
   @Produces
   @Singleton

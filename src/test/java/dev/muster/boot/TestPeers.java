@@ -6,7 +6,7 @@ import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** In tests of doors, other nodes are what a test has join: inject {@link MemoryPeers} to do so. */
+/** Simulates the other nodes in adapter tests. Inject {@link MemoryPeers} to add some. */
 public class TestPeers {
   @Produces
   @Singleton

@@ -12,8 +12,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
 /**
- * In tests of doors, the ledger is one without a log, whose faults a test switches on: inject a
- * {@link LocalStore} to do so. Futures complete on a thread of their own, as in the real one.
+ * Replaces the Raft store with an in-memory one in adapter tests. Inject {@link LocalStore} to
+ * simulate faults. Futures complete on a separate thread, as they do in production.
  */
 public class TestStore {
   @Produces
@@ -24,7 +24,7 @@ public class TestStore {
     Executor executor =
         Executors.newSingleThreadExecutor(
             task -> {
-              Thread thread = new Thread(task, "local-ledger");
+              Thread thread = new Thread(task, "local-store");
               thread.setDaemon(true);
               return thread;
             });

@@ -6,7 +6,7 @@ import static org.hamcrest.Matchers.containsString;
 import io.quarkus.test.junit.QuarkusTest;
 import org.junit.jupiter.api.Test;
 
-/** A node that asks nobody for a token serves ZooKeeper's clients. */
+/** Tests that a node with the default settings starts the ZooKeeper server. */
 @QuarkusTest
 class ZooKeeperProducerTest {
 

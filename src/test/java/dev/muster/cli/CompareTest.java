@@ -68,7 +68,7 @@ class CompareTest {
     Path file = data.resolve("admin-token");
     Http.await("the first token exists", () -> Files.exists(file));
     token = Files.readString(file).strip();
-    Http.await("it is valid", () -> send("GET", "/api/v1/access/me", "") == 200);
+    Http.await("the admin token is valid", () -> send("GET", "/api/v1/access/me", "") == 200);
     namespace = "compare" + NAMESPACES.incrementAndGet();
     assertEquals(201, send("PUT", "/api/v1/namespaces/" + namespace, ""));
     environment.put("MUSTER_URL", "http://127.0.0.1:" + RestAssured.port);

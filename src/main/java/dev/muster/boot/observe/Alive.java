@@ -6,8 +6,8 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Liveness;
 
 /**
- * Alive: the process answers. A node that must not go on halts by itself; a lost quorum is no
- * reason to restart one.
+ * The liveness probe, which always passes. A node halts by itself on a fatal error, and a restart
+ * does not help with a lost quorum.
  */
 @Singleton
 @Liveness

@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Keeps what clients invent out of the meters' tags: each new value would be a series that is never
- * freed.
+ * Maps unknown HTTP methods to one tag value, because each value creates a permanent time series.
  */
 @Singleton
 public class BoundedTags {

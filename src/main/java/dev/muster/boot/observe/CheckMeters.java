@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Meters of the active checks that this node runs. */
+/** Exports the metrics of the active health checks that this node runs. */
 @Singleton
 public class CheckMeters implements CheckListener {
   private record Key(String type, String outcome) {}
@@ -28,7 +28,7 @@ public class CheckMeters implements CheckListener {
             .register(registry);
   }
 
-  /** Shows what a runner has to do. */
+  /** Registers the gauges of assigned checks and probes in flight. */
   public static void gauges(MeterRegistry registry, CheckRunner runner) {
     Gauge.builder("muster.checks.owned", runner, CheckRunner::owned)
         .description("Active health checks run by this node")

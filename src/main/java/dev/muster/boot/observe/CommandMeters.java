@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Meters of the commands of this node, of the entries they travel in, and of its disk. */
+/** Exports the metrics of this node's commands, log entries and fsyncs. */
 @Singleton
 public class CommandMeters implements StoreListener {
-  /** What tells one timer from another: the command's kind, and what became of it. */
+  /** The tags of a command timer. */
   private record Key(Class<? extends Command> kind, String outcome) {}
 
   private final MeterRegistry registry;

@@ -4,11 +4,10 @@ import dev.muster.discovery.Leases;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 
-/** Meters of what becomes of instances that are not heard of. */
+/** Exports the number of services and zones under mass-failure protection. */
 public final class LeaseMeters {
   private LeaseMeters() {}
 
-  /** Shows the alarms that services, or zones, lost most of themselves at once. */
   public static void gauges(MeterRegistry registry, Leases leases) {
     Gauge.builder("muster.services.protected", leases, Leases::protectedServices)
         .description(

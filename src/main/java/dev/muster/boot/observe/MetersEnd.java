@@ -8,9 +8,8 @@ import jakarta.inject.Singleton;
 import java.util.List;
 
 /**
- * Takes this application's meters out of the registry when it stops. That is the JVM's, which may
- * start another application after this one, as in dev mode; it would keep what the first one
- * registered, and so show nothing: gauges of objects that are gone.
+ * Removes Muster's metrics on shutdown. The registry outlives the application, as in dev mode, and
+ * would otherwise keep gauges of dead objects instead of those of the next start.
  */
 @Singleton
 public class MetersEnd {

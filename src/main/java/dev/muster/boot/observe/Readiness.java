@@ -12,9 +12,9 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ready: a leader is known, this node has nearly caught up, and a linearizable read just now came
- * through a majority. A node that is cut off with a leader it cannot reach any more is not ready,
- * though it does not know it yet. Nor is a new cluster whose leader has not enabled its features.
+ * The readiness probe. It passes if a leader is known, this node has nearly caught up, and a
+ * linearizable read succeeds. The read detects a partition that the node has not noticed yet. A new
+ * cluster is not ready until its leader has enabled the baseline features.
  */
 @Singleton
 @org.eclipse.microprofile.health.Readiness

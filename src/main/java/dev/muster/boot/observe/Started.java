@@ -8,7 +8,7 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Startup;
 
-/** Started: the node has read its log and snapshots, and answers from what it knows. */
+/** The startup probe. It passes once the node has loaded its snapshot and log. */
 @Singleton
 @Startup
 public class Started implements HealthCheck {

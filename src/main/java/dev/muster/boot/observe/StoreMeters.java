@@ -13,7 +13,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.function.ToDoubleFunction;
 
-/** Meters of what this node has applied, read from the ledger when they are scraped. */
+/** Exports gauges that read the replicated store when they are scraped. */
 @Singleton
 @Startup
 public class StoreMeters {

@@ -1,4 +1,4 @@
-/** How this node does, for those who run it: health checks and meters. */
+/** Health probes and metrics. */
 @NullMarked
 package dev.muster.boot.observe;
 

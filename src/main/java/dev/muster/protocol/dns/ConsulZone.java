@@ -31,7 +31,7 @@ import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 
-/** Answers {@link ConsulName}s from one namespace, with the records that Consul would give. */
+/** Resolves {@link ConsulName}s in one namespace to the records that Consul would return. */
 final class ConsulZone implements Authority {
   private static final int SRV_PRIORITY = 1;
   private static final int WEIGHT_MAX = 65_535;

@@ -33,6 +33,8 @@ public final class DnsServer implements AutoCloseable {
   private NetServer tcp;
 
   /**
+   * Creates a server that is not listening yet.
+   *
    * @param chance a thread-safe source of uniform random numbers in [0, 1)
    */
   public DnsServer(

@@ -34,6 +34,8 @@ public record DnsSettings(
   private static final int DOMAIN_BYTES_MAX = 64;
 
   /**
+   * Validates the settings.
+   *
    * @throws IllegalArgumentException naming the invalid setting
    */
   public DnsSettings {

@@ -17,6 +17,8 @@ final class Draw {
   private record Lot<T>(T item, double time) {}
 
   /**
+   * Returns up to {@code max} items in weighted random order.
+   *
    * @param chance a source of uniform random numbers in [0, 1)
    */
   static <T> List<T> of(Map<T, Integer> weights, int max, DoubleSupplier chance) {

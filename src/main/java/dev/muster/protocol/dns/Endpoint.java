@@ -25,9 +25,7 @@ record Endpoint(
     @Nullable Name target) {
   private static final Pattern NOT_IN_HOST_NAMES = Pattern.compile("[^A-Za-z0-9._-]");
 
-  /**
-   * @param service the domain name of its service
-   */
+  /** Converts an instance, given the domain name of its service. */
   static Endpoint of(InstanceView view, Name service) {
     Instance instance = view.instance();
     String address = instance.address();

@@ -10,7 +10,7 @@ import org.jboss.logging.Logger;
 import org.xbill.DNS.Rcode;
 
 /**
- * Answers queries from the local catalog, on a worker if that is slow. After a restart it returns
+ * Resolves queries from the local catalog, on a worker if that is slow. After a restart it returns
  * SERVFAIL until the node has caught up, so that resolvers try another node. From then on it needs
  * no quorum. Thread-safe.
  */
@@ -119,7 +119,7 @@ final class QueryHandler {
     long logged = loggedNanos.get();
     // Rate-limited, so that clients cannot fill the disk.
     if (now - logged >= LOG_NANOS && loggedNanos.compareAndSet(logged, now)) {
-      LOG.error("a DNS query could not be answered", bug);
+      LOG.error("Failed to resolve a DNS query", bug);
     }
     return responder.refuse(query, Rcode.SERVFAIL);
   }

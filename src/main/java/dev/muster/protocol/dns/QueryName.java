@@ -66,7 +66,7 @@ record QueryName(
   static List<String> labels(Name name, Name domain) {
     List<String> labels = new ArrayList<>();
     for (int i = 0; i < name.labels() - domain.labels(); i++) {
-      byte[] label = name.getLabel(i); // its first byte is its length
+      byte[] label = name.getLabel(i); // The first byte is the length.
       String text = new String(label, 1, label.length - 1, StandardCharsets.UTF_8);
       labels.add(text.toLowerCase(Locale.ROOT));
     }

@@ -54,6 +54,8 @@ final class Zone implements Authority {
   private final AddressNames addressNames;
 
   /**
+   * Creates the zone.
+   *
    * @param chance a thread-safe source of uniform random numbers in [0, 1)
    */
   Zone(DnsSettings settings, DoubleSupplier chance) {
@@ -142,7 +144,6 @@ final class Zone implements Authority {
     return authority(snapshot, settings.domain());
   }
 
-  // ---- the zone apex
 
   private Found apex(Snapshot snapshot, Name name, int type) {
     return switch (type) {
@@ -170,7 +171,6 @@ final class Zone implements Authority {
         List.of(new HINFORecord(name, DClass.IN, settings.ttlSeconds(), "RFC8482", "")));
   }
 
-  // ---- services
 
   /**
    * A name that exists in the catalog.

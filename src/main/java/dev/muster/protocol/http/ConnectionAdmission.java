@@ -122,7 +122,7 @@ final class ConnectionAdmission {
         new Admission(channel, memory.account(Use.HTTP_CONNECTIONS, Account.WATCHES_KEPT_BYTES));
     channel.attr(KEY).set(admission);
     if (admission.account.tryAdd(bytes)) {
-      admission.account.release(WaitingCalls.CALL_BYTES); // The account keeps it for a wait.
+      admission.account.release(WaitingCalls.CALL_BYTES); // Stays reserved for a long poll.
     } else {
       admission.account.close();
       if (!enterReserve(admission, bytes)) {
@@ -133,7 +133,10 @@ final class ConnectionAdmission {
     return admission;
   }
 
-  /** Closes silent connections if necessary, so that they cannot occupy the reserve. */
+  /**
+   * Closes connections that have sent no request if necessary, so that they cannot fill the
+   * reserve.
+   */
   private boolean enterReserve(Admission admission, long bytes) {
     Account reserve = memory.account(Use.HTTP_RESERVE);
     admission.reserve = reserve;

@@ -76,7 +76,7 @@ final class ContentEncoding {
     return wanted > 0 && wanted >= identity;
   }
 
-  /** The weight of {@code gzip;q=0.5}; 1 if it has none, 0 if it is malformed. */
+  /** Returns the weight of {@code gzip;q=0.5}: 1 if it has none, 0 if it is malformed. */
   private static double weight(String[] parts) {
     for (int i = 1; i < parts.length; i++) {
       String parameter = parts[i].trim();

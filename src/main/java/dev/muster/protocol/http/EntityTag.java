@@ -31,7 +31,7 @@ public final class EntityTag {
   }
 
   /** Returns the tag for a 304 response, in the variant that the client sent. */
-  static String known(RoutingContext context, long revision) {
+  static String notModifiedText(RoutingContext context, long revision) {
     String noneMatch = context.request().getHeader(HttpHeaderNames.IF_NONE_MATCH);
     String gzip = gzipText(revision);
     return noneMatch != null && noneMatch.contains(gzip) ? gzip : text(revision);

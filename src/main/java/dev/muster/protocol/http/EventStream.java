@@ -84,7 +84,7 @@ public final class EventStream {
       return;
     }
     response.setChunked(true);
-    response.closeHandler(closed -> end());
+    response.closeHandler(ignored -> end());
     response.exceptionHandler(broken -> end());
     WaitingCalls.Ticket taken;
     try {

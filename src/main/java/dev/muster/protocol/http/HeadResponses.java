@@ -8,7 +8,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import org.jboss.resteasy.reactive.server.ServerResponseFilter;
 
-/** HEAD is GET without its body. The framework calls no writer for it, so this does. */
+/** Writes the headers of a HEAD response, for which the framework calls no body writer. */
 public class HeadResponses {
   @ServerResponseFilter
   public void write(

@@ -39,7 +39,7 @@ public final class Headers {
     return value;
   }
 
-  /** A revision in a header; -1 if it was not sent. */
+  /** Returns the revision in a header, or -1 if it was not sent. */
   public static long revision(RoutingContext context, String name) {
     String value = single(context, name);
     if (value == null) {
@@ -55,7 +55,7 @@ public final class Headers {
     return revision;
   }
 
-  /** The seconds of {@code Prefer: wait=N}, capped; 0 if it was not sent. */
+  /** Returns the capped seconds of {@code Prefer: wait=N}, or 0 if it was not sent. */
   public static int waitSeconds(RoutingContext context) {
     return (int) Math.min(requestedSeconds(context), RequestLimits.WAIT_SECONDS_MAX);
   }

@@ -104,7 +104,7 @@ public record HttpResult(
     return withBody(type, line(json));
   }
 
-  @SuppressWarnings("deprecation") // as in wrap
+  @SuppressWarnings("deprecation") // See wrap().
   private static Buffer line(byte[] json) {
     return Buffer.buffer(Unpooled.wrappedBuffer(json, LINE_END));
   }
@@ -144,7 +144,7 @@ public record HttpResult(
     return List.copyOf(all);
   }
 
-  @SuppressWarnings("deprecation") // the only public way to a Buffer that does not copy
+  @SuppressWarnings("deprecation") // No other public API avoids a copy.
   private static Buffer wrap(byte[] bytes) {
     return Buffer.buffer(Unpooled.wrappedBuffer(bytes));
   }

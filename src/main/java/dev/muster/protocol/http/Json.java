@@ -155,7 +155,7 @@ public final class Json {
     if (error instanceof JsonMappingException mapping
         && (!(mapping.getCause() instanceof JsonProcessingException)
             || mapping.getCause()
-                instanceof InputCoercionException)) { // a number that is too large
+                instanceof InputCoercionException)) { // The number is too large.
       String field = field(mapping);
       if (!field.isEmpty()) {
         return new MusterException(

@@ -59,7 +59,7 @@ final class RequestAdmission extends ChannelDuplexHandler {
     this.account = account;
   }
 
-  /** Accounts for a head of which only so many bytes have arrived. Returns whether it fits. */
+  /** Accounts for a request head that has only partly arrived. Returns whether it fits. */
   boolean admitPartialHead(long bytes) {
     return fits(bytes * HEAD_EXPANSION_MAX);
   }

@@ -85,7 +85,7 @@ public record RequestPath(List<String> segments) {
     for (int i = start; i < end; i++) {
       char c = raw.charAt(i);
       if (c != '%') {
-        if (c >= 0x80) { // sent without encoding: the request line was read as Latin-1
+        if (c >= 0x80) { // The request line was read as Latin-1, so this is a raw non-ASCII byte.
           throw new MusterException(
               ErrorCode.INVALID_CHARACTER,
               "the path has a byte above 0x7F; percent-encode characters outside ASCII");

@@ -89,7 +89,7 @@ class StoreMetersTest {
     assertEquals(70, gauge("muster.committed"));
     assertEquals(1_000, gauge("muster.log.bytes"));
     assertEquals(500, gauge("muster.snapshot.bytes"));
-    assertEquals(Double.NaN, lag("n2"), "known to the leader only");
+    assertEquals(Double.NaN, lag("n2"), "only the leader knows the lag");
     store.leader = "n1";
     store.lag = 5L;
     assertEquals(1, gauge("muster.leader"));
@@ -100,7 +100,7 @@ class StoreMetersTest {
   @Test
   void aClockThatIsBehindIsSeenAndOneThatIsAheadIsNot() {
     var unused = new StoreMeters(registry, store);
-    assertEquals(0, gauge("muster.clock.behind.seconds"), "of an empty state's time");
+    assertEquals(0, gauge("muster.clock.behind.seconds"), "the clock is ahead of an empty state");
     try (LocalStore ahead =
         new LocalStore(() -> System.currentTimeMillis() + 600_000, Runnable::run)) {
       SimpleMeterRegistry others = new SimpleMeterRegistry();
@@ -113,7 +113,7 @@ class StoreMetersTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation") // the registry that Quarkus' extension brings
+  @SuppressWarnings("deprecation") // Quarkus' extension still uses this registry.
   void thePageForOperatorsNamesMetersThatThereAre() throws IOException {
     PrometheusMeterRegistry prometheus = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     register(prometheus);
@@ -125,17 +125,17 @@ class StoreMetersTest {
         .results()
         .forEach(match -> named.add(match.group(1)));
     assertTrue(named.size() >= 10, named.toString());
-    named.remove("muster_dns_queries_total"); // DnsProducerTest scrapes it from a node that has DNS
-    named.remove("muster_requests_limited_total"); // AccessResourceTest does
-    named.remove("muster_history_evictions_total"); // FullClusterIT does
-    named.remove("muster_leader_task_rejections_total"); // FullClusterIT does
-    named.removeIf(name -> name.startsWith("muster_clients_")); // OverloadIT does
-    named.remove("muster_nacos_connections"); // NacosGrpcTest does
-    named.removeIf(name -> name.startsWith("muster_zookeeper_")); // ZooKeeperProducerTest does
+    named.remove("muster_dns_queries_total"); // See DnsProducerTest.
+    named.remove("muster_requests_limited_total"); // See AccessResourceTest.
+    named.remove("muster_history_evictions_total"); // See FullClusterIT.
+    named.remove("muster_leader_task_rejections_total"); // See FullClusterIT.
+    named.removeIf(name -> name.startsWith("muster_clients_")); // See OverloadIT.
+    named.remove("muster_nacos_connections"); // See NacosGrpcTest.
+    named.removeIf(name -> name.startsWith("muster_zookeeper_")); // See ZooKeeperProducerTest.
     for (String name : named) {
       assertTrue(
           Pattern.compile("(?m)^" + name + "(_count|_sum)?[ {]").matcher(scraped).find(),
-          name + " is on the page and not among the meters:\n" + scraped);
+          name + " is documented but not exported:\n" + scraped);
     }
   }
 
@@ -159,7 +159,7 @@ class StoreMetersTest {
     assertTrue(state.submit(command).join() instanceof Reply.Done);
   }
 
-  /** A ledger of which the test says how its cluster does. */
+  /** A store whose cluster status the test controls. */
   private static final class Watched extends ForwardingStore {
     @Nullable String leader = "n2";
     @Nullable Long lag;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What BIND's dig says of the door: a codec that is not ours. Needs dig, or is skipped. */
+/** Checks the responses with BIND's dig, an independent codec. Skipped if dig is not installed. */
 class DigTest {
   private final DnsWorld world = new DnsWorld();
   private final Vertx vertx = Vertx.vertx();
@@ -72,7 +72,7 @@ class DigTest {
       throw missing;
     }
     String said = new String(dig.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(dig.waitFor(30, TimeUnit.SECONDS), "dig ends");
+    assertTrue(dig.waitFor(30, TimeUnit.SECONDS), "dig exits");
     assertEquals(0, dig.exitValue(), said);
     assertTrue(!said.contains("WARNING") && !said.contains("malformed"), said);
     return said.strip();
@@ -85,7 +85,7 @@ class DigTest {
     assertEquals(
         "0 1 8443 p1.id.payment.shop.muster.", dig("+short", "payment.shop.muster", "SRV"));
     assertTrue(
-        dig("+short", "payment.shop.muster", "TXT").contains("\"version=2.1\""), "what it says");
+        dig("+short", "payment.shop.muster", "TXT").contains("\"version=2.1\""), "the TXT record has the version");
     assertTrue(dig("+short", "muster", "SOA").startsWith("ns.muster. hostmaster.muster. "));
     assertEquals("ns.muster.", dig("+short", "muster", "NS"));
     assertEquals("\"RFC8482\" \"\"", dig("+short", "payment.shop.muster", "ANY"));

@@ -31,9 +31,9 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** The door as those see it who send what nobody should, or do not go away. */
+/** Tests malformed queries and the limits on TCP connections. */
 class DnsAbuseTest extends ServedWorld {
-  // ---- what nobody should send
+  // Malformed queries
 
   @Test
   void survivesGarbage() throws IOException {
@@ -53,7 +53,7 @@ class DnsAbuseTest extends ServedWorld {
           }
         }
         socket.send(packet(bytes));
-        if (i % 100 == 0) { // what the kernel drops tests nothing
+        if (i % 100 == 0) { // Paces the sender, so that the kernel drops no packets.
           assertEquals(Rcode.NOERROR, ask(query("cart.shop.muster.", Type.A)).getRcode());
         }
       }
@@ -71,7 +71,7 @@ class DnsAbuseTest extends ServedWorld {
     Message answer = new Message(askRaw(cut));
     assertEquals(Rcode.FORMERR, answer.getRcode());
     assertEquals(new Header(query).getID(), answer.getHeader().getID());
-    assertEquals(Header.LENGTH, askRaw(cut).length, "never longer than what came");
+    assertEquals(Header.LENGTH, askRaw(cut).length, "the response is no longer than the query");
 
     byte[] none = new byte[Header.LENGTH];
     assertEquals(Rcode.FORMERR, new Message(askRaw(none)).getRcode());
@@ -79,7 +79,7 @@ class DnsAbuseTest extends ServedWorld {
     two.addRecord(
         Record.newRecord(Name.fromString("x.muster."), Type.A, DClass.IN), Section.QUESTION);
     assertEquals(Rcode.FORMERR, ask(two).getRcode());
-    // A name that points at itself.
+    // A compression pointer that refers to itself.
     byte[] loop = new byte[Header.LENGTH + 6];
     loop[5] = 1;
     loop[12] = (byte) 0xC0;
@@ -97,13 +97,13 @@ class DnsAbuseTest extends ServedWorld {
       socket.send(packet(new byte[] {1, 2, 3}));
       Message query = query("cart.shop.muster.", Type.A);
       socket.send(packet(query.toWire()));
-      // One socket is served in order: what would have been answered comes first.
+      // A socket is served in order, so a response to the earlier packets would arrive first.
       assertEquals(query.getHeader().getID(), new Message(receive(socket)).getHeader().getID());
     }
     assertEquals(List.of("udp dropped", "udp dropped", "udp A NXDOMAIN"), List.copyOf(heard));
   }
 
-  // ---- TCP
+  // TCP
 
   @Test
   void takesSeveralQueriesOfAConnectionInPieces() throws IOException {
@@ -196,7 +196,7 @@ class DnsAbuseTest extends ServedWorld {
         assertEquals(Rcode.NXDOMAIN, askByTcp(next).getRcode());
         return;
       } catch (IOException notYet) {
-        assertTrue(System.nanoTime() < deadline, "there is room again");
+        assertTrue(System.nanoTime() < deadline, "a connection slot is freed");
       }
     }
   }

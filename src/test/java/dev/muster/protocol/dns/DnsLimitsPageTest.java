@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The limits that {@code docs/dns.md} tells are those that there are. */
+/** Checks that the limits in {@code docs/dns.md} match the code. */
 class DnsLimitsPageTest {
   private static List<String> rows() {
     return List.of(
@@ -31,6 +31,6 @@ class DnsLimitsPageTest {
     String text = Files.readString(Path.of("docs", "dns.md"));
     assertTrue(
         text.contains(LimitsPage.number(DnsLimits.AT_ONCE_INSTANCES_MAX) + " instances"),
-        "what takes long");
+        "the threshold of slow queries is documented");
   }
 }

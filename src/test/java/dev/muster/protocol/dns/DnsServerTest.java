@@ -45,9 +45,9 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
-/** The door as resolvers see it: on the network. */
+/** Tests the DNS server over UDP and TCP with real resolvers. */
 class DnsServerTest extends ServedWorld {
-  // ---- answers
+  // Responses
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -65,10 +65,10 @@ class DnsServerTest extends ServedWorld {
     assertFalse(header.getFlag(Flags.RA) || header.getFlag(Flags.TC));
     assertEquals(3, answer.getSection(Section.ANSWER).size());
     for (Record record : answer.getSection(Section.ANSWER)) {
-      assertEquals("CaRt.Shop.muster.", record.getName().toString(), "as it was asked");
+      assertEquals("CaRt.Shop.muster.", record.getName().toString(), "the case is preserved");
       assertEquals(OTHER_TTL, record.getTTL());
     }
-    assertNull(answer.getOPT(), "who does not speak EDNS gets none");
+    assertNull(answer.getOPT(), "a query without EDNS gets no OPT record");
     assertEquals(List.of((tcp ? "tcp" : "udp") + " A NOERROR"), List.copyOf(heard));
   }
 
@@ -108,11 +108,11 @@ class DnsServerTest extends ServedWorld {
     }
   }
 
-  // ---- length
+  // Size limits
 
   @Test
   void speaksEdns() throws IOException {
-    many(60); // 60 addresses take 960 bytes
+    many(60); // 60 addresses take 960 bytes.
     Message query = query("cart.shop.muster.", Type.A);
     query.addRecord(new OPTRecord(4_096, 0, 0, ExtendedFlags.DO), Section.ADDITIONAL);
     Message answer = ask(query);
@@ -120,7 +120,7 @@ class DnsServerTest extends ServedWorld {
     OPTRecord opt = answer.getOPT();
     assertNotNull(opt);
     assertEquals(UDP_MAX, opt.getPayloadSize());
-    assertEquals(0, opt.getFlags(), "nothing here is signed");
+    assertEquals(0, opt.getFlags(), "the zone is unsigned");
 
     Message newer = query("cart.shop.muster.", Type.A);
     newer.addRecord(new OPTRecord(4_096, 0, 1), Section.ADDITIONAL);
@@ -149,9 +149,9 @@ class DnsServerTest extends ServedWorld {
     Message answer = new Message(bytes);
     assertTrue(answer.getHeader().getFlag(Flags.TC));
     assertEquals(payload > 0, answer.getOPT() != null);
-    assertTrue(answer.getSection(Section.ANSWER).size() > 1, "what fits is there");
+    assertTrue(answer.getSection(Section.ANSWER).size() > 1, "the records that fit are included");
 
-    SimpleResolver resolver = resolver(); // which asks again by TCP
+    SimpleResolver resolver = resolver(); // Retries over TCP.
     Message whole = resolver.send(query("cart.shop.muster.", Type.TXT));
     assertFalse(whole.getHeader().getFlag(Flags.TC));
     assertEquals(40, whole.getSection(Section.ANSWER).size());
@@ -171,7 +171,7 @@ class DnsServerTest extends ServedWorld {
     assertEquals(9, whole.getSection(Section.ADDITIONAL).size());
   }
 
-  // ---- the node
+  // Node state and settings
 
   @Test
   void longAnswersAreMadeByWorkers() throws IOException {
@@ -202,7 +202,7 @@ class DnsServerTest extends ServedWorld {
       world.store.resume();
       long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
       while (ask(query("cart.shop.muster.", Type.A)).getRcode() != Rcode.NOERROR) {
-        assertTrue(System.nanoTime() < deadline, "it tries again");
+        assertTrue(System.nanoTime() < deadline, "the server retries catching up");
         Thread.sleep(20);
       }
     } finally {
@@ -241,11 +241,11 @@ class DnsServerTest extends ServedWorld {
     assertTrue(wrong.getMessage().startsWith(property + " "), wrong.getMessage());
   }
 
-  // ---- the JVM's own resolver
+  // The JVM's resolver
 
   @Test
   void theJvmResolves() throws NamingException {
-    many(60); // more than 512 bytes: it asks again by TCP
+    many(60); // Exceeds 512 bytes, so the resolver retries over TCP.
     assertEquals(60, lookUp("cart.shop.muster", "A").size());
     assertTrue(lookUp("cart.shop.muster", "SRV").contains("0 1 80 c-7.id.cart.shop.muster."));
     assertEquals(Set.of("10.0.0.7"), lookUp("c-7.id.cart.shop.muster", "A"));
@@ -253,10 +253,10 @@ class DnsServerTest extends ServedWorld {
   }
 
   /**
-   * By a name that is a URL, which finds the JVM's resolver even where Quarkus, in tests before
-   * this one, has put its own initial context in its place.
+   * Resolves by URL, which reaches the JVM's DNS provider even if an earlier Quarkus test has
+   * replaced the initial JNDI context.
    */
-  @SuppressWarnings({"BanJNDI", "JdkObsolete"}) // the JVM's own resolver, asked what it was told to
+  @SuppressWarnings({"BanJNDI", "JdkObsolete"}) // Queries only the test server.
   private Set<String> lookUp(String name, String type) throws NamingException {
     Hashtable<String, String> patient = new Hashtable<>();
     patient.put("com.sun.jndi.dns.timeout.initial", "20000");

@@ -32,7 +32,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Instances for the tests of this door. */
+/** An in-memory catalog for the DNS tests. */
 final class DnsWorld implements AutoCloseable {
   static final String NAMESPACE = "shop";
 
@@ -49,7 +49,7 @@ final class DnsWorld implements AutoCloseable {
     namespace(NAMESPACE);
   }
 
-  /** What a client of ZooKeeper has, such as Dubbo, where there is no namespace of that name. */
+  /** Creates a services node without a namespace, as a ZooKeeper client such as Dubbo does. */
   void keepBeside(String name) {
     write(List.of(new Change.Ensure(NamespaceNodes.services(name), Life.persistent())));
   }

@@ -22,12 +22,12 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SimpleResolver;
 
-/** A world behind a server of its own, on a free port, and ways to ask it. */
+/** Runs a DNS server on a free port for each test, with helpers to query it. */
 abstract class ServedWorld {
   static final int OTHER_TTL = 3;
   static final int UDP_MAX = 1_232;
 
-  /** Longer than any test waits: what is closed is closed for another reason. */
+  /** Longer than any test waits, so that the idle timeout never closes a connection. */
   static final int IDLE_SECONDS = 600;
 
   final DnsWorld world = new DnsWorld();
@@ -93,7 +93,7 @@ abstract class ServedWorld {
     }
   }
 
-  // ---- UDP by hand
+  // Raw UDP
 
   DatagramPacket packet(byte[] bytes) {
     return new DatagramPacket(bytes, bytes.length, InetAddress.getLoopbackAddress(), port);

@@ -33,7 +33,7 @@ import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
-/** What names mean, and what they are answered with. */
+/** Tests how names resolve to records. */
 class ZoneTest {
   private final DnsWorld world = new DnsWorld();
   private final Random random = new Random(7);
@@ -57,7 +57,7 @@ class ZoneTest {
     return zone.find(world.catalog.snapshot(), name(name), type);
   }
 
-  /** What records hold, sorted: their order is left to chance. */
+  /** Returns the records' data, sorted because their order is random. */
   private static Set<String> data(List<Record> records) {
     Set<String> data = new TreeSet<>();
     for (Record record : records) {
@@ -81,7 +81,7 @@ class ZoneTest {
     world.put("cart", "six", tagged(at("2001:db8::7", 80), "v2"));
   }
 
-  // ---- names
+  // Names
 
   @ParameterizedTest
   @CsvSource(
@@ -147,7 +147,7 @@ class ZoneTest {
     assertEquals(Set.of("10.0.0.5"), answers("10.0.0.5-80.id.com.acme.cart.shop.muster.", Type.A));
     assertEquals(Set.of("10.0.0.6"), answers("user.id.shop.muster.", Type.A));
     assertEquals(Set.of("10.0.0.8"), answers("cart.my\\.shop.muster.", Type.A));
-    // Resolvers that ask label by label must not be told that there is nothing below.
+    // Resolvers that minimize query names must not get NXDOMAIN for a parent name.
     assertEquals(Set.of(), answers("cart.shop.muster.", Type.A));
     assertEquals(Set.of(), answers("acme.cart.shop.muster.", Type.A));
     assertEquals(Set.of(), answers("0.5-80.id.com.acme.cart.shop.muster.", Type.A));
@@ -157,7 +157,7 @@ class ZoneTest {
     assertEquals(Set.of("10.0.0.8"), answers(dotted.getTarget().toString(), Type.A));
   }
 
-  // ---- who is told of
+  // Instance selection
 
   @Test
   void tellsOnlyThoseThatTrafficGoesTo() {
@@ -226,11 +226,11 @@ class ZoneTest {
       assertEquals(DnsLimits.ANSWERS_MAX, some.size());
       all.addAll(some);
     }
-    assertEquals(DnsLimits.ANSWERS_MAX + 6, all.size(), "everybody gets a turn");
+    assertEquals(DnsLimits.ANSWERS_MAX + 6, all.size(), "every instance is sampled eventually");
     assertEquals(DnsLimits.ANSWERS_MAX, find("cart.shop.muster.", Type.SRV).answers().size());
   }
 
-  // ---- types
+  // Record types
 
   @Test
   void srvTellsPortsWeightsAndAddresses() {
@@ -274,7 +274,7 @@ class ZoneTest {
     assertEquals(Set.of("10.0.0.1"), answers("cart.shop.muster.", Type.A));
     assertEquals(Set.of(), answers("ip.id.cart.shop.muster.", Type.CNAME));
     world.put("alone", "named", at("host.example", 8080));
-    assertEquals(Set.of(), answers("alone.shop.muster.", Type.A), "a service is no alias");
+    assertEquals(Set.of(), answers("alone.shop.muster.", Type.A), "a service name is never a CNAME");
     assertEquals(Set.of("0 1 8080 host.example."), answers("alone.shop.muster.", Type.SRV));
   }
 
@@ -370,7 +370,7 @@ class ZoneTest {
     assertTrue(zone.isSlow(world.catalog.snapshot(), name("v.tag.cart.shop.muster.")));
     find("cart.shop.muster.", Type.A);
     assertFalse(
-        zone.isSlow(world.catalog.snapshot(), name("v.tag.cart.shop.muster.")), "it is kept ready");
+        zone.isSlow(world.catalog.snapshot(), name("v.tag.cart.shop.muster.")), "the endpoints are cached");
   }
 
   @ParameterizedTest

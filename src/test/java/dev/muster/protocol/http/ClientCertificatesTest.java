@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Over TLS, with certificates that are made for each run. */
+/** Tests mutual TLS with certificates that are generated for each run. */
 @QuarkusTest
 @TestProfile(ClientCertificatesTest.Profile.class)
 class ClientCertificatesTest {
@@ -63,7 +63,7 @@ class ClientCertificatesTest {
     }
   }
 
-  /** The certificates, and the settings of a server that knows all but the forged one. */
+  /** Generates the certificates, and configures the server to trust all but the forged one. */
   public static class Issued implements QuarkusTestResourceLifecycleManager {
     @Override
     public Map<String, String> start() {
@@ -117,9 +117,9 @@ class ClientCertificatesTest {
   void connect() throws Exception {
     payment = client(keys(certificates, PAYMENT));
     Path file = data.resolve("admin-token");
-    Http.await("the first token is there", () -> Files.exists(file));
+    Http.await("the admin token exists", () -> Files.exists(file));
     admin = "Bearer " + Files.readString(file).trim();
-    Http.await("it counts", () -> asAdmin("GET", "/access/me", "").statusCode() == 200);
+    Http.await("the admin token is valid", () -> asAdmin("GET", "/access/me", "").statusCode() == 200);
   }
 
   private static KeyStore keys(Path directory, String names) throws Exception {
@@ -244,13 +244,15 @@ class ClientCertificatesTest {
         payment.sendAsync(
             request(path).headers("If-None-Match", revision, "Prefer", "wait=30").build(),
             BodyHandlers.ofString());
-    Http.await("it waits", () -> watchers.count() > others);
+    Http.await("the poll is waiting", () -> watchers.count() > others);
     assertEquals(200, asAdmin("DELETE", "/access/roles/waiting", "").statusCode());
     asAdmin("PUT", path, "2");
     assertEquals(401, waiting.join().statusCode());
   }
 
-  /** ZooKeeper's own client, whose role is given and taken while it is connected. */
+  /**
+   * Uses the official ZooKeeper client, whose role is granted and revoked while it is connected.
+   */
   @Test
   void itOpensTheDoorForZooKeepersClientsToo() throws Exception {
     asAdmin("PUT", "/namespaces/zoo", "");
@@ -264,7 +266,7 @@ class ClientCertificatesTest {
     config.setProperty("zookeeper.ssl.keyStore.password", new String(Certificates.PASSWORD));
     config.setProperty(
         "zookeeper.ssl.trustStore.location", certificates.resolve("server.crt").toString());
-    config.setProperty("zookeeper.ssl.hostnameVerification", "false"); // it looks up the address
+    config.setProperty("zookeeper.ssl.hostnameVerification", "false"); // Avoids a DNS lookup.
     config.setProperty("zookeeper.ssl.trustStore.type", "PEM");
     CountDownLatch connected = new CountDownLatch(1);
     ZooKeeper client =

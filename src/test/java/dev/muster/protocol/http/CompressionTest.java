@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class CompressionTest {
-  /** Decodes nothing by itself. */
+  /** Does not decompress responses. */
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -59,7 +59,7 @@ class CompressionTest {
         StandardCharsets.UTF_8);
   }
 
-  /** Compressed at once, by a worker and kept, by a worker and too large to be kept. */
+  /** The sizes cover inline compression, a worker with caching, and a body too large to cache. */
   @ParameterizedTest
   @ValueSource(ints = {2_000, 100_000, 500_000})
   void whoTakesGzipGetsIt(int size) throws Exception {
@@ -163,7 +163,7 @@ class CompressionTest {
     }
     String plain = new String(get(list, "Accept", "*/*").body(), StandardCharsets.UTF_8);
     assertEquals(List.of(plain, plain), seen);
-    // REST Assured asks for gzip, and decodes.
+    // REST Assured decompresses the response.
     given()
         .header("Accept-Encoding", "gzip")
         .contentType("application/json")

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What happens to a stream while it is open, on a server with nothing else. */
+/** Tests open event streams on a bare Vert.x server. */
 @Timeout(300)
 class EventStreamTest {
   private static final Path PATH = Path.of("/x");
@@ -48,7 +48,7 @@ class EventStreamTest {
   private final LocalStore store = new LocalStore();
   private final WaitingCalls watchers = new WaitingCalls();
 
-  /** Looks whether the client may still follow. */
+  /** Runs whenever the stream rechecks the client's credentials. */
   private volatile Runnable again = () -> {};
 
   @AfterEach
@@ -138,7 +138,7 @@ class EventStreamTest {
   void whoMayNotFollowAnyMoreIsToldSoWithoutWaiting() throws Exception {
     try (Socket socket = open(new EventStream.Pace(NEVER, NEVER), EventStreamTest::describe)) {
       Http.readUntil(socket, "event: bookmark");
-      watchers.accessHasChanged(); // somebody else's
+      watchers.accessHasChanged(); // A change for another client.
       again =
           () -> {
             throw new MusterException(ErrorCode.INVALID_TOKEN, "it was deleted");
@@ -233,7 +233,7 @@ class EventStreamTest {
     try (Socket socket = open(new EventStream.Pace(20, 200), EventStreamTest::describe)) {
       Http.readUntil(socket, "\n\n");
       assertEquals(1, watchers.count());
-      // More than the buffers of both sides hold.
+      // Overflows the socket buffers on both sides.
       for (int i = 0; i < 4_000; i++) {
         put(PATH, "" + i);
       }
@@ -241,7 +241,7 @@ class EventStreamTest {
     }
   }
 
-  /** What comes until the stream has ended and the connection is idle, or closed. */
+  /** Reads up to the expected text, and then to the end of the chunked response. */
   private static String rest(Socket socket, String awaited) throws IOException {
     return Http.readUntil(socket, awaited) + Http.readUntil(socket, "0\r\n\r\n");
   }

@@ -21,8 +21,8 @@ import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.JoseException;
 
 /**
- * A provider of OpenID Connect that vouches for whatever it is told to: {@code POST /sign} answers
- * a token with the claims that it is sent, and a code of the sign-in page is its claims themselves.
+ * A fake OpenID Connect provider. {@code POST /sign} returns a token with the posted claims, and an
+ * authorization code is simply its claims in Base64.
  */
 public class OpenIdProvider implements QuarkusTestResourceLifecycleManager {
   public static final String CLIENT = "muster-test";
@@ -33,7 +33,7 @@ public class OpenIdProvider implements QuarkusTestResourceLifecycleManager {
   private final RsaJsonWebKey othersKey;
   private final Map<String, String> issued = new ConcurrentHashMap<>();
 
-  /** Quarkus makes it, once for each run. */
+  /** Called by Quarkus once per run. */
   public OpenIdProvider() throws IOException, JoseException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     key = key();
@@ -109,7 +109,7 @@ public class OpenIdProvider implements QuarkusTestResourceLifecycleManager {
     return token.getCompactSerialization();
   }
 
-  /** A code for tokens, for whoever proves to be the client that has asked for it. */
+  /** Exchanges a refresh token, or an authorization code with a PKCE verifier, for tokens. */
   private String exchange(HttpExchange exchange) throws IOException, JoseException {
     Map<String, String> form =
         Arrays.stream(body(exchange).split("&"))

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Raw request lines, since HTTP libraries tidy paths up before they send them. */
+/** Sends raw request lines, because HTTP clients normalize paths. */
 @QuarkusTest
 class PathsTest {
   private static final Pattern CODE = Pattern.compile("\"code\":\"([a-z0-9-]+)\"");

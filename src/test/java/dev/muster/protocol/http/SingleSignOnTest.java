@@ -74,9 +74,9 @@ class SingleSignOnTest {
   @BeforeEach
   void giveRoleToGroup() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the first token is there", () -> Files.exists(file));
+    Http.await("the admin token exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await("it counts", () -> as(admin).get(ACCESS + "/me").statusCode() == 200);
+    Http.await("the admin token is valid", () -> as(admin).get(ACCESS + "/me").statusCode() == 200);
     role("group:shop-devs");
   }
 
@@ -111,7 +111,7 @@ class SingleSignOnTest {
         "/sign", claims(provider, OpenIdProvider.CLIENT, seconds, ",\"groups\":" + groups));
   }
 
-  // ---- programs
+  // Bearer tokens
 
   @Test
   void whomTheProviderVouchesForHasTheRolesOfTheirGroups() {
@@ -177,7 +177,7 @@ class SingleSignOnTest {
   void whoWaitsIsToldNothingOnceTheSignOnIsOver() throws Exception {
     int seconds = 2;
     var waiting = waitAs(seconds, "ended");
-    while (waiting.isDone()) { // on a slow machine, the token was over before
+    while (waiting.isDone()) { // On a slow machine, the token expires first.
       seconds *= 2;
       assertTrue(seconds < 100, waiting.get().toString());
       waiting = waitAs(seconds, "ended");
@@ -188,17 +188,17 @@ class SingleSignOnTest {
     assertEquals(401, waiting.get().statusCode());
   }
 
-  /** Until it waits, or is answered at once. */
+  /** Starts a long poll, and returns once it is waiting or has completed. */
   private CompletableFuture<HttpResponse<String>> waitAs(int seconds, String namespace) {
     as(admin).put("/api/v1/namespaces/" + namespace);
     change(namespace);
     String item = Http.item(namespace, "a");
     String etag = as(admin).get(item).getHeader("ETag");
-    Http.await("nobody waits", () -> watchers.count() == 0);
+    Http.await("earlier polls have ended", () -> watchers.count() == 0);
     String token = "Bearer " + token(seconds, GROUPS);
     var waiting =
         Http.getLater(item, "Authorization", token, "If-None-Match", etag, "Prefer", "wait=30");
-    Http.await("it waits", () -> watchers.count() > 0 || waiting.isDone());
+    Http.await("the poll is waiting", () -> watchers.count() > 0 || waiting.isDone());
     return waiting;
   }
 
@@ -209,7 +209,7 @@ class SingleSignOnTest {
         .put(Http.item(namespace, "a"));
   }
 
-  // ---- browsers
+  // The browser flow
 
   @Test
   void aBrowserSignsOnAtTheProvider() {
@@ -235,7 +235,7 @@ class SingleSignOnTest {
         back.getHeaders().getValues("Set-Cookie").stream()
             .filter(cookie -> cookie.startsWith("q_session="))
             .collect(Collectors.joining("\n"));
-    assertTrue(kept.matches("q_session=e.*"), kept); // a single one
+    assertTrue(kept.matches("q_session=e.*"), kept); // Exactly one cookie.
     assertTrue(kept.contains("HTTPOnly") && kept.contains("SameSite=Strict"), kept);
     as(admin)
         .get("/api/v1/audit?action=sign-in&kind=single-sign-on")
@@ -286,7 +286,7 @@ class SingleSignOnTest {
     Response of = comeBack(away.getCookies(), "another", claims);
     assertTrue(of.getCookie("q_session") == null, of.asString());
     String state = query(away.getHeader("Location")).get("state");
-    Response replayed = comeBack(away.getCookies(), state, claims); // without its nonce
+    Response replayed = comeBack(away.getCookies(), state, claims); // Lacks the nonce.
     assertEquals(401, replayed.statusCode());
     assertTrue(replayed.getCookie("q_session") == null);
   }

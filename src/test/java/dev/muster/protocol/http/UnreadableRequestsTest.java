@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Requests that cannot be read are answered with problems, and the connection is closed. On a bare
- * server: Netty finds the extension only where both are of one class loader, as in a real process.
+ * Tests that a malformed request gets problem details and closes its connection. Uses a bare
+ * server, because Netty finds the extension only if both share a class loader, as in production.
  */
 public class UnreadableRequestsTest {
   private static final AtomicInteger reached = new AtomicInteger();

@@ -310,7 +310,7 @@ class ApiDocumentTest {
     assertTrue(answers(open).contains("429"));
   }
 
-  /** Those of the API, by methods. */
+  /** Returns the API's operations that have one of the HTTP methods. */
   private static List<Map<String, ?>> operations(String... methods) {
     Map<String, Map<String, Map<String, ?>>> paths =
         given().get("/q/openapi?format=json").jsonPath().getMap("paths");

@@ -73,7 +73,6 @@ class ApiSchemasTest extends WaitingRequests {
     schema.forEach(ApiSchemasTest::close);
   }
 
-  // ---- the document by itself
 
   private void eachOperation(BiConsumer<String, JsonNode> look) {
     document
@@ -101,7 +100,7 @@ class ApiSchemasTest extends WaitingRequests {
               continue;
             }
             JsonNode content = answer.getValue().path("content");
-            assertFalse(content.isEmpty(), name + " does not say what it answers");
+            assertFalse(content.isEmpty(), name + " has no response content");
             for (Map.Entry<String, JsonNode> type : content.properties()) {
               JsonNode schema = type.getValue().path("schema");
               assertFalse(schema.isEmpty(), name + " has no schema for " + type.getKey());
@@ -199,13 +198,12 @@ class ApiSchemasTest extends WaitingRequests {
     return compiled.validate(json);
   }
 
-  // ---- against what is sent
 
   private static RequestSpecification json(String body) {
     return given().contentType("application/json").body(body);
   }
 
-  /** The answer is what the document says of the operation. */
+  /** Asserts that the response succeeded and matches the operation's schema. */
   private Response documented(String method, String path, Response answer) throws IOException {
     String type = answer.contentType().replaceAll(";.*", "");
     JsonNode described =
@@ -400,7 +398,7 @@ class ApiSchemasTest extends WaitingRequests {
     documented("get", "/api/v1/audit/check", given().get("/api/v1/audit/check"));
   }
 
-  /** Both hold, or wait for, something called x; then it is free, and forgotten. */
+  /** Runs a lock, semaphore or election named x through create, claim, wait, release and delete. */
   private void synchronizer(
       String path,
       String claim,

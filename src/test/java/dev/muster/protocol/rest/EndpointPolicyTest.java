@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EndpointPolicyTest {
   private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
 
-  /** What an operation needs to pass validation: a query string or a JSON body. */
+  /** The query string or JSON body that each operation needs to pass validation. */
   private static final Map<String, String> SAMPLES =
       """
       addToCounter {"add":1}
@@ -123,7 +123,7 @@ class EndpointPolicyTest {
     Path file = data.resolve("admin-token");
     Http.await("the first token exists", () -> Files.exists(file));
     String admin = Files.readString(file).strip();
-    Http.await("it is valid", () -> send(admin, "GET", "/access/me", "").statusCode() == 200);
+    Http.await("the admin token is valid", () -> send(admin, "GET", "/access/me", "").statusCode() == 200);
     send(
             admin,
             "PUT",

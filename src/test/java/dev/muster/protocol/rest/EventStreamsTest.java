@@ -58,7 +58,7 @@ class EventStreamsTest extends WaitingRequests {
     }
   }
 
-  /** A stream that nobody can close would keep its place for ever. */
+  /** A HEAD request must not open a stream, which would never release its slot. */
   @Test
   void headIsThatOfThePage() throws IOException {
     String namespace = Http.namespace();
@@ -113,7 +113,7 @@ class EventStreamsTest extends WaitingRequests {
     Http.put(namespace, "x/sub", "two");
     try (Socket socket = open(Http.item(namespace, "x"), "Last-Event-ID", "" + revision)) {
       Http.readUntil(socket, "event: bookmark\n");
-      watchers.drain(true); // ends it: it has a place
+      watchers.drain(true); // Only a registered stream is ended by this.
       Http.readUntil(socket, "\r\n0\r\n\r\n");
     } finally {
       watchers.drain(false);
@@ -168,7 +168,7 @@ class EventStreamsTest extends WaitingRequests {
     String namespace = Http.namespace();
     long first = Http.put(namespace, "x", "one");
     Http.put(namespace, "x", "two");
-    store.restoreFromSnapshot(); // which brings no history
+    store.restoreFromSnapshot(); // A snapshot has no change history.
     given()
         .accept("text/event-stream")
         .header("Last-Event-ID", first)

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the framework refuses before a resource is reached is a problem too. */
+/** Tests that requests which the framework rejects before routing also get problem details. */
 @QuarkusTest
 class FrameworkProblemsTest {
   private static final String POST = "POST /api/v1/sessions HTTP/1.1\r\nHost: x\r\n";
@@ -45,7 +45,7 @@ class FrameworkProblemsTest {
       Http.write(socket, POST + "Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n");
       Http.write(socket, "zz\r\n");
       UnreadableRequestsTest.assertProblem(Http.readUntil(socket, "}"), 400, "malformed-body");
-      assertEquals(1, socket.getInputStream().readAllBytes().length); // the line end
+      assertEquals(1, socket.getInputStream().readAllBytes().length); // The trailing newline.
     }
   }
 

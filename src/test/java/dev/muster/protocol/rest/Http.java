@@ -21,11 +21,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
-/** What the tests of this door share. */
+/** HTTP helpers for tests. */
 public final class Http {
   public static final String API = "/api/v1";
 
-  /** What comes true does so at once; machines may be busy with something else. */
+  /** Generous, because the machine may be busy. Conditions normally hold immediately. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private static final HttpClient CLIENT =
@@ -42,7 +42,7 @@ public final class Http {
 
   private Http() {}
 
-  /** A namespace of the test's own, created. */
+  /** Creates a namespace with a unique name. */
   public static String namespace() {
     String name = "test-" + NAMES.incrementAndGet();
     RestAssured.given().put(API + "/namespaces/" + name).then().statusCode(201);
@@ -66,7 +66,7 @@ public final class Http {
             .replace("\"", ""));
   }
 
-  /** Sends a GET, and does not wait for its answer. */
+  /** Sends a GET asynchronously. */
   public static CompletableFuture<HttpResponse<String>> getLater(String path, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + RestAssured.port + path))
@@ -77,13 +77,13 @@ public final class Http {
     return CLIENT.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
   }
 
-  /** Sends a POST, and does not wait for its answer. */
+  /** Sends a POST asynchronously. */
   public static CompletableFuture<HttpResponse<String>> postLater(
       String path, String body, String... headers) {
     return later("POST", path, body, headers);
   }
 
-  /** Sends a request with a body, and does not wait for its answer. */
+  /** Sends a request with a body asynchronously. */
   public static CompletableFuture<HttpResponse<String>> later(
       String method, String path, String body, String... headers) {
     HttpRequest request =
@@ -95,7 +95,7 @@ public final class Http {
     return CLIENT.sendAsync(request, HttpResponse.BodyHandlers.ofString());
   }
 
-  /** Sends a PUT without a body, and does not wait for its answer. */
+  /** Sends a PUT without a body asynchronously. */
   public static CompletableFuture<HttpResponse<String>> putLater(String path, String... headers) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + RestAssured.port + path))
@@ -112,25 +112,25 @@ public final class Http {
     return socket;
   }
 
-  /** Sends bytes as they are and reads what comes until the other side closes. */
+  /** Sends raw bytes and reads until the server closes the connection. */
   public static String raw(String request) throws IOException {
     try (Socket socket = connect()) {
       return raw(socket, request);
     }
   }
 
-  /** As {@link #raw(String)}. What is refused is answered, and the rest of it not waited for. */
+  /** Like {@link #raw(String)}. The server may reject the request before all of it is sent. */
   public static String raw(Socket socket, String request) throws IOException {
     ByteArrayOutputStream read = new ByteArrayOutputStream();
     try {
       write(socket, request);
     } catch (SocketException closed) {
-      // The answer says why.
+      // The server closed early, and its response has the reason.
     }
     try {
       socket.getInputStream().transferTo(read);
     } catch (SocketException reset) {
-      // It came after the answer.
+      // The reset follows the response.
     }
     return read.toString(StandardCharsets.UTF_8);
   }
@@ -141,7 +141,10 @@ public final class Http {
     out.flush();
   }
 
-  /** Reads until the text has come; its first character occurs in it once only, or repeated. */
+  /**
+   * Reads up to and including the text. The matcher does not backtrack, so the text's first
+   * character must be unique in it or directly repeated.
+   */
   public static String readUntil(Socket socket, String text) throws IOException {
     InputStream in = socket.getInputStream();
     byte[] end = text.getBytes(StandardCharsets.UTF_8);
@@ -149,12 +152,12 @@ public final class Http {
     int matched = 0;
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (matched < end.length) {
-      if (System.nanoTime() > deadline) { // comments keep a socket's own time-out away
-        throw new AssertionError("'" + text + "' did not come in time, but: " + read);
+      if (System.nanoTime() > deadline) { // Stream comments reset the socket timeout.
+        throw new AssertionError("'" + text + "' did not arrive in time; read:" + read);
       }
       int next = in.read();
       if (next < 0) {
-        throw new AssertionError("closed before '" + text + "' came: " + read);
+        throw new AssertionError("closed before '" + text + "' arrived; read:" + read);
       }
       read.write(next);
       matched = next == end[matched] ? matched + 1 : next == end[0] ? 1 : 0;
@@ -166,7 +169,7 @@ public final class Http {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
-        throw new AssertionError("did not come true: " + what);
+        throw new AssertionError("timed out waiting until" + what);
       }
       Thread.onSpinWait();
       try {

@@ -133,8 +133,8 @@ class LongPollsTest extends WaitingRequests {
     CompletableFuture<HttpResponse<String>> poll = poll(Http.item(namespace, "x"), revision, 50);
     CompletableFuture<HttpResponse<String>> read =
         Http.getLater(Http.item(namespace, "x"), "Muster-Min-Revision", "" + Long.MAX_VALUE);
-    // On a machine that stood still for long, the read has given up by itself.
-    Http.await("both wait", () -> watchers.count() == (read.isDone() ? 1 : 2));
+    // After a long pause of the machine, the read may already have timed out.
+    Http.await("both requests are waiting", () -> watchers.count() == (read.isDone() ? 1 : 2));
     try {
       watchers.drain(true);
       assertEquals(304, answer(poll).statusCode());
@@ -204,7 +204,7 @@ class LongPollsTest extends WaitingRequests {
         Http.getLater(Http.item(namespace, "x"), "Muster-Min-Revision", "" + done.revision());
     CompletableFuture<HttpResponse<String>> poll =
         poll(Http.item(namespace, "x"), done.revision(), 2);
-    Http.await("both wait", () -> watchers.count() == 2 || read.isDone() || poll.isDone());
+    Http.await("both requests are waiting", () -> watchers.count() == 2 || read.isDone() || poll.isDone());
     assertFalse(read.isDone());
     store.catchUp();
     assertEquals("new", answer(read).body());

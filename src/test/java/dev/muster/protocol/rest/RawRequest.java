@@ -5,11 +5,11 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/** Sends a request line as it is written: HTTP clients tidy up, or refuse, what is malformed. */
+/** Sends a request line verbatim, because HTTP clients normalize or reject malformed ones. */
 public final class RawRequest {
   private RawRequest() {}
 
-  /** The whole answer to a request without a body. */
+  /** Sends a request without a body and returns the whole response. */
   public static String send(URI server, String methodAndPath) throws IOException {
     try (Socket socket = new Socket(server.getHost(), server.getPort())) {
       socket.setSoTimeout(20_000);

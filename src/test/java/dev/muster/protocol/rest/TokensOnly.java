@@ -5,7 +5,7 @@ import dev.muster.config.secret.Keys;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import java.util.Map;
 
-/** A node that lets in who shows a token, also on this machine, and that keeps secrets. */
+/** A node that requires tokens even on loopback, and has a master key for secrets. */
 public class TokensOnly implements QuarkusTestProfile {
   @Override
   public Map<String, String> getConfigOverrides() {

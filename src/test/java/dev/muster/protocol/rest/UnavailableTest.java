@@ -30,13 +30,11 @@ class UnavailableTest {
     store.resume();
   }
 
-  /**
-   * Gives up what hangs until this does: more may, such as what earlier tests have left to note.
-   */
+  /** Fails stalled commands until the request completes. Earlier tests may have left others. */
   private HttpResponse<String> givenUp(
       CompletableFuture<HttpResponse<String>> request, Outcome outcome) {
     Http.await(
-        "it is given up",
+        "the request has failed",
         () -> {
           store.giveUp(outcome);
           return request.isDone();
@@ -81,7 +79,7 @@ class UnavailableTest {
   @Test
   void localReadsGoOnAndReadinessDoesNot() {
     String namespace = Http.namespace();
-    Http.await("it is ready", () -> given().get("/q/health/ready").statusCode() == 200);
+    Http.await("the node is ready", () -> given().get("/q/health/ready").statusCode() == 200);
     given()
         .get("/q/health/ready")
         .then()

@@ -10,25 +10,25 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Tests of requests that wait: whatever becomes of them, each leaves nothing behind. */
+/** The base of tests with waiting requests. Checks that each request releases its resources. */
 public abstract class WaitingRequests {
   @Inject public WaitingCalls watchers;
   @Inject public LocalStore store;
 
-  /** Nor did a test of another class, whose client may not have been missed yet. */
+  /** Also runs first, because the server may not have noticed an earlier test's disconnect yet. */
   @BeforeEach
   @AfterEach
   void nothingIsLeft() {
     store.catchUp();
     awaitParked(0);
-    Http.await("nobody waits", () -> store.parked() == 0);
+    Http.await("no watcher is parked", () -> store.parked() == 0);
   }
 
-  /** Which is written a moment later: not while another class looks whether anything is. */
+  /** Deliveries are written asynchronously, and would disturb a later test that counts writes. */
   @AfterAll
   public static void everyDeliveryIsNoted() {
     DeliveryRecorder notes = CDI.current().select(DeliveryRecorder.class).get();
-    Http.await("all deliveries are noted", () -> notes.waiting() == 0);
+    Http.await("all deliveries are recorded", () -> notes.waiting() == 0);
   }
 
   public final void awaitParked(int count) {
@@ -40,8 +40,8 @@ public abstract class WaitingRequests {
   }
 
   /**
-   * Does something while requests wait for a revision that this node has not seen; anew, if this
-   * machine stood still for longer than they do.
+   * Runs a scenario whose requests wait for a future revision. Retries it if the machine paused for
+   * longer than those requests wait.
    */
   public final void whileSomeWaitForARevision(Attempt attempt) throws Exception {
     for (int left = 5; ; left--) {

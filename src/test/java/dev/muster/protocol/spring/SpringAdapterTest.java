@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What Muster adds to Config Server. The two are compared in {@code compatibility/spring}. */
+/** Tests Muster's additions to Config Server. {@code compatibility/spring} compares the two. */
 @QuarkusTest
 class SpringAdapterTest {
   private String namespace;

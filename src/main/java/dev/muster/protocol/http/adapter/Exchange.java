@@ -76,7 +76,7 @@ public final class Exchange {
     return parameters.containsKey(parameter);
   }
 
-  /** Returns a parameter's first value, or {@code otherwise} if it is absent or empty. */
+  /** Returns a parameter's first value, or the default if it is absent or empty. */
   public String parameter(String name, String otherwise) {
     List<String> values = parameters(name);
     return values.isEmpty() || values.get(0).isEmpty() ? otherwise : values.get(0);

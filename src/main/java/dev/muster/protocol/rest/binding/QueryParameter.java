@@ -10,8 +10,8 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
- * A declared query parameter. JAX-RS would read {@code force=yes} as false and answer a malformed
- * number with 404, so values are validated before they are bound.
+ * A declared query parameter. JAX-RS would read {@code force=yes} as false and return 404 for a
+ * malformed number, so values are validated before they are bound.
  *
  * @param allowed the permitted strings, or empty for any
  */
