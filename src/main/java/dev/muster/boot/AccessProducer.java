@@ -62,10 +62,7 @@ class AccessProducer {
     try {
       return new TrustedProxies(config.access().trustedProxies().orElse(List.of()));
     } catch (IllegalArgumentException invalid) {
-      throw new CannotStartException(
-          StartFailures.CONFIGURATION,
-          TrustedProxies.SETTING + ": " + invalid.getMessage(),
-          invalid);
+      throw new CannotStartException(TrustedProxies.SETTING + ": " + invalid.getMessage(), invalid);
     }
   }
 

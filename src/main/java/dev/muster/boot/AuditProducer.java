@@ -46,26 +46,19 @@ class AuditProducer {
   private static Journal.Retention retention(MusterConfig.Audit audit) {
     Duration time = audit.keepFor();
     if (time.compareTo(AuditLimits.KEPT_MIN) < 0 || time.compareTo(AuditLimits.KEPT_MAX) > 0) {
-      throw wrong(
+      throw StartFailures.wrongConfiguration(
           "muster.audit.keep-for must be 1 to 3650 days, such as 365d, but is "
               + time.toDays()
               + "d");
     }
     if (audit.bytes() < AuditLimits.BYTES_MIN) {
-      throw wrong(
+      throw StartFailures.wrongConfiguration(
           "muster.audit.bytes must be at least "
               + AuditLimits.BYTES_MIN
               + ", but is "
               + audit.bytes());
     }
     return new Journal.Retention(time, audit.bytes());
-  }
-
-  private static CannotStartException wrong(String what) {
-    return new CannotStartException(
-        StartFailures.CONFIGURATION,
-        "Invalid configuration: " + what,
-        new IllegalArgumentException(what));
   }
 
   void close(@Disposes Journal journal) {

@@ -8,6 +8,11 @@ final class CannotStartException extends RuntimeException {
 
   private final int exitCode;
 
+  /** Creates a failure with the exit code {@link StartFailures#CONFIGURATION}. */
+  CannotStartException(String message, @Nullable Throwable cause) {
+    this(StartFailures.CONFIGURATION, message, cause);
+  }
+
   CannotStartException(int exitCode, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.exitCode = exitCode;

@@ -27,15 +27,7 @@ class CheckProducer {
   private static final Logger LOG = Logger.getLogger("muster");
 
   /** The components that run this node's probes. Both are null if checks are disabled. */
-  static final class Checks {
-    final @Nullable VertxProber prober;
-    final @Nullable CheckRunner runner;
-
-    Checks(@Nullable VertxProber prober, @Nullable CheckRunner runner) {
-      this.prober = prober;
-      this.runner = runner;
-    }
-  }
+  record Checks(@Nullable VertxProber prober, @Nullable CheckRunner runner) {}
 
   @Produces
   @Singleton

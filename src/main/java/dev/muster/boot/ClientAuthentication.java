@@ -42,7 +42,6 @@ public class ClientAuthentication implements HttpServerOptionsCustomizer {
         || issuers == null
         || issuers instanceof TrustAllOptions) {
       throw new CannotStartException(
-          StartFailures.CONFIGURATION,
           "muster.access.client-certificates="
               + wanted.name().toLowerCase(Locale.ROOT)
               + " requires a server certificate (quarkus.tls.key-store.pem.*) and the CA"

@@ -1,5 +1,9 @@
 package dev.muster.boot;
 
+import dev.muster.coordination.recipe.Counters;
+import dev.muster.coordination.recipe.DoubleBarriers;
+import dev.muster.coordination.recipe.Groups;
+import dev.muster.coordination.recipe.Queues;
 import dev.muster.coordination.sync.Claims;
 import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -20,12 +24,41 @@ class CoordinationProducer {
   @Produces
   @Singleton
   Steps steps(ReplicatedStore store) {
-    return new Steps(store, new Turns());
+    return newWriter(store);
   }
 
   @Produces
   @Singleton
   Claims claims(Steps steps) {
     return new Claims(steps);
+  }
+
+  @Produces
+  @Singleton
+  Counters counters(ReplicatedStore store) {
+    return new Counters(newWriter(store));
+  }
+
+  @Produces
+  @Singleton
+  Queues queues(ReplicatedStore store) {
+    return new Queues(newWriter(store));
+  }
+
+  @Produces
+  @Singleton
+  Groups groups(ReplicatedStore store) {
+    return new Groups(newWriter(store));
+  }
+
+  @Produces
+  @Singleton
+  DoubleBarriers doubleBarriers(ReplicatedStore store) {
+    return new DoubleBarriers(newWriter(store));
+  }
+
+  /** Each recipe gets its own writer, and so its own write queues. */
+  private static Steps newWriter(ReplicatedStore store) {
+    return new Steps(store, new Turns());
   }
 }

@@ -30,15 +30,7 @@ class DnsProducer {
   private static final long LISTEN_SECONDS = 10;
 
   /** The server and its settings. Both are null if DNS is disabled. */
-  static final class Dns {
-    final @Nullable DnsServer server;
-    final @Nullable DnsSettings settings;
-
-    Dns(@Nullable DnsServer server, @Nullable DnsSettings settings) {
-      this.server = server;
-      this.settings = settings;
-    }
-  }
+  record Dns(@Nullable DnsServer server, @Nullable DnsSettings settings) {}
 
   @Produces
   @Singleton
@@ -99,7 +91,6 @@ class DnsProducer {
       LOG.infof("Serving DNS for %s at %s port %d", settings.domain(), settings.address(), port);
     } catch (ExecutionException | TimeoutException failed) {
       throw new CannotStartException(
-          StartFailures.CONFIGURATION,
           "Cannot listen for DNS on "
               + where
               + ": "

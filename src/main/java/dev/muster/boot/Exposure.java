@@ -36,7 +36,6 @@ final class Exposure {
             .equalsIgnoreCase("disabled");
     if (!alone && plain && !muster.insecure().plainHttp()) {
       throw new CannotStartException(
-          StartFailures.CONFIGURATION,
           "quarkus.http.host="
               + host
               + " exposes plain HTTP to the network, so tokens and data could be intercepted."
@@ -62,7 +61,6 @@ final class Exposure {
   static void ofMembers(RaftConfig raft, MusterConfig muster) {
     if (raft.hasClusterPort() && !allowsClusterPort(raft.bindAddress(), raft.tls(), muster)) {
       throw new CannotStartException(
-          StartFailures.CONFIGURATION,
           "The cluster port on "
               + raft.bindAddress()
               + " has no TLS, so anyone who can reach it could join the cluster and read or"

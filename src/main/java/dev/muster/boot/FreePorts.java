@@ -4,7 +4,6 @@ import dev.muster.store.raft.RaftConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -20,9 +19,13 @@ final class FreePorts {
    * @throws CannotStartException if that fails
    */
   static void checkHttp(Config config) {
-    String host = text(config, "quarkus.http.host").orElse("0.0.0.0");
+    String host = Exposure.host(config);
     int port = config.getOptionalValue("quarkus.http.port", Integer.class).orElse(8080);
-    boolean plain = !text(config, "quarkus.http.insecure-requests").orElse("").equals("disabled");
+    boolean plain =
+        !config
+            .getOptionalValue("quarkus.http.insecure-requests", String.class)
+            .orElse("")
+            .equals("disabled");
     if (plain && port > 0) {
       try {
         listen(host, port);
@@ -53,9 +56,5 @@ final class FreePorts {
       socket.setReuseAddress(true); // Ignores the last run's sockets in TIME_WAIT.
       socket.bind(new InetSocketAddress(host, port));
     }
-  }
-
-  private static Optional<String> text(Config config, String name) {
-    return config.getOptionalValue(name, String.class);
   }
 }

@@ -7,9 +7,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.tls.CertificateUpdatedEvent;
-import io.quarkus.tls.TlsConfiguration;
-import io.quarkus.tls.TlsConfigurationRegistry;
-import io.quarkus.tls.runtime.config.TlsConfigUtils;
 import io.vertx.core.http.HttpServerOptions;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
@@ -17,7 +14,6 @@ import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
 import java.net.BindException;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -34,18 +30,12 @@ class NacosStartup {
 
   private final Config config;
   private final NacosServer server;
-  private final TlsConfigurationRegistry certificates;
-  private final ClientAuthentication clients;
+  private final HttpsTls tls;
 
-  NacosStartup(
-      Config config,
-      NacosServer server,
-      TlsConfigurationRegistry certificates,
-      ClientAuthentication clients) {
+  NacosStartup(Config config, NacosServer server, HttpsTls tls) {
     this.config = config;
     this.server = server;
-    this.certificates = certificates;
-    this.clients = clients;
+    this.tls = tls;
   }
 
   /**
@@ -61,7 +51,7 @@ class NacosStartup {
       return;
     }
     String host = Exposure.host(config);
-    boolean secure = tls().isPresent();
+    boolean secure = tls.hasCertificate();
     int httpPort = httpPort(secure);
     int port = nacos.port().orElse(httpPort <= 0 ? 0 : httpPort + PORT_OFFSET);
     try {
@@ -78,7 +68,7 @@ class NacosStartup {
                   port,
                   StartFailures.oneLine(Objects.requireNonNullElse(failure.getCause(), failure)));
       if (nacos.port().isPresent()) {
-        throw new CannotStartException(StartFailures.CONFIGURATION, problem, failure);
+        throw new CannotStartException(problem, failure);
       }
       LOG.warn(problem);
       return;
@@ -90,7 +80,7 @@ class NacosStartup {
   }
 
   void renew(@Observes CertificateUpdatedEvent renewed) {
-    if (tls().filter(tls -> renewed.name().equals(tls.getName())).isPresent()) {
+    if (tls.isAffectedBy(renewed)) {
       server
           .updateTls(renewed.tlsConfiguration().getSSLOptions())
           .onFailure(
@@ -100,22 +90,19 @@ class NacosStartup {
   }
 
   private HttpServerOptions options(String host, int port) throws BindException {
-    Optional<TlsConfiguration> tls = tls();
     if (port < 0 || port > PORT_MAX) {
       throw new BindException("the port is out of range");
     }
     // Vert.x would share the socket between both servers instead of failing.
-    if (port != 0 && (port == httpPort(false) || port == httpPort(tls.isPresent()))) {
+    if (port != 0 && (port == httpPort(false) || port == httpPort(tls.hasCertificate()))) {
       throw new BindException("the HTTP API uses that port");
     }
     var options = new HttpServerOptions().setHost(host).setPort(port);
-    if (tls.isPresent()) {
-      TlsConfigUtils.configure(options, tls.get());
-      clients.customize(options);
-    } else if (!config
-        .getOptionalValue("quarkus.http.insecure-requests", String.class)
-        .orElse("enabled")
-        .equalsIgnoreCase("enabled")) {
+    if (!tls.applyTo(options)
+        && !config
+            .getOptionalValue("quarkus.http.insecure-requests", String.class)
+            .orElse("enabled")
+            .equalsIgnoreCase("enabled")) {
       throw new BindException("plain HTTP is disabled and quarkus.tls.key-store is not set");
     }
     return options;
@@ -123,13 +110,5 @@ class NacosStartup {
 
   private int httpPort(boolean secure) {
     return config.getValue(secure ? "quarkus.http.ssl-port" : "quarkus.http.port", Integer.class);
-  }
-
-  private Optional<TlsConfiguration> tls() {
-    return config
-        .getOptionalValue("quarkus.http.tls-configuration-name", String.class)
-        .map(certificates::get)
-        .orElseGet(certificates::getDefault)
-        .filter(tls -> tls.getKeyStoreOptions() != null);
   }
 }

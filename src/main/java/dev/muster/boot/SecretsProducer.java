@@ -27,7 +27,8 @@ class SecretsProducer {
   KeyRing masterKeys(MusterConfig config) {
     MusterConfig.Secrets settings = config.secrets();
     if (settings.keys().isPresent() && settings.keyFile().isPresent()) {
-      throw wrong(KEYS + " and " + KEY_FILE + " are both set. Set only one of them.");
+      throw StartFailures.wrongConfiguration(
+          KEYS + " and " + KEY_FILE + " are both set. Set only one of them.");
     }
     KeyCommand command = read(KEY_COMMAND, settings.keyCommand(), KeyCommand::of).orElse(null);
     Optional<KeyRing> keys = read(KEY_FILE, settings.keyFile(), file -> KeyRing.of(file, command));
@@ -35,7 +36,7 @@ class SecretsProducer {
       keys = read(KEYS, settings.keys(), text -> KeyRing.of(text, command));
     }
     if (keys.isEmpty() && command != null) {
-      throw wrong(
+      throw StartFailures.wrongConfiguration(
           KEY_COMMAND
               + " is set, but no key uses it. Set "
               + KEYS
@@ -62,13 +63,9 @@ class SecretsProducer {
   private static <T, R> Optional<R> read(String name, Optional<T> value, Function<T, R> reader) {
     try {
       return value.map(reader);
-    } catch (IllegalArgumentException wrong) {
-      throw wrong(name + ": " + wrong.getMessage());
+    } catch (IllegalArgumentException invalid) {
+      throw StartFailures.wrongConfiguration(name + ": " + invalid.getMessage());
     }
-  }
-
-  private static CannotStartException wrong(String what) {
-    return StartFailures.wrongConfiguration(new IllegalArgumentException(what));
   }
 
   @Produces

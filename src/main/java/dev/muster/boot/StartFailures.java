@@ -59,13 +59,15 @@ final class StartFailures {
   }
 
   static CannotStartException wrongConfiguration(Throwable cause) {
-    return new CannotStartException(
-        CONFIGURATION, "Invalid configuration: " + oneLine(cause), cause);
+    return new CannotStartException("Invalid configuration: " + oneLine(cause), cause);
+  }
+
+  static CannotStartException wrongConfiguration(String problem) {
+    return wrongConfiguration(new IllegalArgumentException(problem));
   }
 
   static CannotStartException portInUse(String host, int port, Throwable cause) {
     return new CannotStartException(
-        CONFIGURATION,
         "Cannot listen for HTTP on "
             + host
             + ":"
@@ -79,7 +81,6 @@ final class StartFailures {
 
   static CannotStartException raftPortInUse(String listening, Throwable why, Throwable failure) {
     return new CannotStartException(
-        CONFIGURATION,
         "Cannot listen for cluster members on "
             + listening
             + " ("
@@ -96,7 +97,7 @@ final class StartFailures {
    */
   static CannotStartException ofNode(Exception failure, Path directory, String listening) {
     if (failure instanceof IllegalArgumentException) { // The message names the invalid setting.
-      return new CannotStartException(CONFIGURATION, oneLine(failure), failure);
+      return new CannotStartException(oneLine(failure), failure);
     }
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof DamagedLogException) {
@@ -108,7 +109,6 @@ final class StartFailures {
       }
       if (cause instanceof FileSystemException) {
         return new CannotStartException(
-            CONFIGURATION,
             "Cannot use the data directory "
                 + directory
                 + " ("
@@ -130,7 +130,7 @@ final class StartFailures {
           failure);
     }
     return failure instanceof IllegalStateException
-        ? new CannotStartException(CONFIGURATION, oneLine(failure), failure)
+        ? new CannotStartException(oneLine(failure), failure)
         : new CannotStartException(UNEXPECTED, String.valueOf(failure), failure);
   }
 

@@ -110,7 +110,8 @@ class StoreProducer {
                       new RegisteredInstances(),
                       System::currentTimeMillis,
                       attempt -> {
-                        var unused = journal.get().record(attempt); // The audit log reports its own failures.
+                        // The audit log reports its own failures.
+                        var unused = journal.get().record(attempt);
                       }),
                   new Rewrapping(raftStore, masterKeys),
                   new ScheduledRequests(
@@ -118,7 +119,8 @@ class StoreProducer {
                       new Secrets(masterKeys),
                       System::currentTimeMillis,
                       () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
-                  new Outbox(raftStore, acts -> journal.get().keep(acts)))); // Must follow the tasks that fill it.
+                  // Must follow the tasks that fill it.
+                  new Outbox(raftStore, acts -> journal.get().keep(acts))));
       heartbeats.start();
       leaderTasks.start();
     }
@@ -146,16 +148,14 @@ class StoreProducer {
     Duration containerGrace = config.zookeeper().containerGrace();
     if (containerGrace.isNegative()) {
       throw StartFailures.wrongConfiguration(
-          new IllegalArgumentException(
-              "muster.zookeeper.container-grace must not be negative, but is " + containerGrace));
+          "muster.zookeeper.container-grace must not be negative, but is " + containerGrace);
     }
     long capacityBytes = config.data().capacityBytes().orElse(Heap.DATA_BYTES);
     if (capacityBytes < Limits.DATA_BUDGET_BYTES_MIN
         || capacityBytes > Runtime.getRuntime().maxMemory()) {
       throw StartFailures.wrongConfiguration(
-          new IllegalArgumentException(
-              "muster.data.capacity-bytes must be between 1 MiB and the heap size, but is "
-                  + capacityBytes));
+          "muster.data.capacity-bytes must be between 1 MiB and the heap size, but is "
+              + capacityBytes);
     }
     Exposure.of(ConfigProvider.getConfig(), config); // Fails before the node joins.
     Exposure.ofMembers(raft, config);

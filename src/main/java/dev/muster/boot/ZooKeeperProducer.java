@@ -16,6 +16,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
+import io.quarkus.tls.CertificateUpdatedEvent;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetServerOptions;
@@ -27,6 +28,7 @@ import java.net.BindException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -37,13 +39,7 @@ class ZooKeeperProducer {
   private static final long LISTEN_SECONDS = 10;
 
   /** The server, which is null if the adapter is disabled. */
-  static final class ZooKeeper {
-    final @Nullable ZooKeeperServer server;
-
-    ZooKeeper(@Nullable ZooKeeperServer server) {
-      this.server = server;
-    }
-  }
+  record ZooKeeper(@Nullable ZooKeeperServer server) {}
 
   @Produces
   @Singleton
@@ -97,7 +93,7 @@ class ZooKeeperProducer {
   void start(
       @Observes StartupEvent event,
       ZooKeeper zooKeeper,
-      ZooKeeperTls tls,
+      HttpsTls tls,
       MusterConfig config,
       MeterRegistry registry)
       throws InterruptedException {
@@ -113,7 +109,15 @@ class ZooKeeperProducer {
             "muster.zookeeper.address and muster.zookeeper.port",
             door.port().isEmpty());
     if (door.tlsPort().isPresent()) {
-      NetServerOptions secured = tls.options(door.tlsPort().getAsInt());
+      NetServerOptions secured =
+          new NetServerOptions()
+              .setHost(Exposure.host(ConfigProvider.getConfig()))
+              .setPort(door.tlsPort().getAsInt());
+      if (!tls.applyTo(secured)) {
+        throw new CannotStartException(
+            "muster.zookeeper.tls-port requires a server certificate (quarkus.tls.key-store.pem.*).",
+            null);
+      }
       String where = secured.getHost() + " port " + secured.getPort() + " (TLS)";
       isServed |= await(server.listen(secured), where, "muster.zookeeper.tls-port", false);
     }
@@ -155,7 +159,6 @@ class ZooKeeperProducer {
         return false;
       }
       throw new CannotStartException(
-          StartFailures.CONFIGURATION,
           "Cannot listen for ZooKeeper clients on "
               + where
               + ": "
@@ -164,6 +167,13 @@ class ZooKeeperProducer {
               + settings
               + ".",
           failed);
+    }
+  }
+
+  void reloadCertificate(
+      @Observes CertificateUpdatedEvent renewed, ZooKeeper zooKeeper, HttpsTls tls) {
+    if (tls.isAffectedBy(renewed) && zooKeeper.server != null) {
+      zooKeeper.server.renew(renewed.tlsConfiguration().getSSLOptions());
     }
   }
 

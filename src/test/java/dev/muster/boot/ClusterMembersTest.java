@@ -8,9 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.store.raft.RaftConfig;
 import dev.muster.store.raft.tls.MemberFiles;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterMembersTest {
 
   private static RaftConfig read(String name, String members, String bindAddress) {
-    return ClusterMembers.raftConfig(new Config(name, members, bindAddress));
+    Map<String, String> values = new HashMap<>();
+    values.put("muster.node.name", name);
+    values.put("muster.cluster.members", members);
+    values.put("muster.cluster.bind-address", bindAddress);
+    values.put("muster.data.dir", "somewhere");
+    values.put("muster.data.snapshot-log-bytes", "1000000");
+    values.values().removeIf(Objects::isNull);
+    return ClusterMembers.raftConfig(Settings.of(values).muster());
   }
 
   @Test
@@ -78,11 +86,10 @@ class ClusterMembersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PT0S", "PT-1S", "PT0.099S", "PT5M0.001S", "PT2562047788015215H"})
-  void timeoutsOutOfBoundsAreRefused(Duration timeout) {
+  void timeoutsOutOfBoundsAreRefused(String timeout) {
+    MusterConfig config = Settings.of("muster.request.timeout=" + timeout).muster();
     IllegalArgumentException refused =
-        assertThrows(
-            IllegalArgumentException.class,
-            () -> ClusterMembers.raftConfig(new Config("n1", null, null, timeout)));
+        assertThrows(IllegalArgumentException.class, () -> ClusterMembers.raftConfig(config));
     assertTrue(refused.getMessage().contains("muster.request.timeout"), refused.getMessage());
   }
 
@@ -104,107 +111,5 @@ class ClusterMembersTest {
     }
     MusterConfig nothingButAName = Settings.of(members + tls + "name=members").muster();
     assertThrows(IllegalArgumentException.class, () -> ClusterMembers.raftConfig(nothingButAName));
-  }
-
-  private record Config(String name, String members, String bindAddress, Duration timeout)
-      implements MusterConfig {
-    Config(String name, String members, String bindAddress) {
-      this(name, members, bindAddress, Duration.ofSeconds(5));
-    }
-
-    @Override
-    public Checks checks() {
-      return Optional::empty;
-    }
-
-    @Override
-    public ZooKeeper zookeeper() {
-      throw new AssertionError("members have nothing to do with ZooKeeper");
-    }
-
-    @Override
-    public Access access() {
-      throw new AssertionError("members have nothing to do with tokens");
-    }
-
-    @Override
-    public Audit audit() {
-      throw new AssertionError("members have nothing to do with the audit trail");
-    }
-
-    @Override
-    public Backup backup() {
-      throw new AssertionError("members have nothing to do with backups");
-    }
-
-    @Override
-    public Secrets secrets() {
-      throw new AssertionError("members have nothing to do with secrets");
-    }
-
-    @Override
-    public Insecure insecure() {
-      throw new AssertionError("members have nothing to do with HTTP");
-    }
-
-    @Override
-    public Node node() {
-      return () -> name;
-    }
-
-    @Override
-    public Data data() {
-      return new Data() {
-        @Override
-        public Optional<Long> capacityBytes() {
-          return Optional.empty();
-        }
-
-        @Override
-        public Path dir() {
-          return Path.of("somewhere");
-        }
-
-        @Override
-        public long snapshotLogBytes() {
-          return 1_000_000;
-        }
-      };
-    }
-
-    @Override
-    public Cluster cluster() {
-      return new Cluster() {
-        @Override
-        public boolean join() {
-          return false;
-        }
-
-        @Override
-        public Optional<String> members() {
-          return Optional.ofNullable(members);
-        }
-
-        @Override
-        public String name() {
-          return RaftConfig.CLUSTER;
-        }
-
-        @Override
-        public Optional<String> bindAddress() {
-          return Optional.ofNullable(bindAddress);
-        }
-
-        @Override
-        public Tls tls() {
-          return Settings.of("").muster().cluster().tls();
-        }
-      };
-    }
-
-    @Override
-    public Request request() {
-      return () -> timeout;
-    }
   }
 }

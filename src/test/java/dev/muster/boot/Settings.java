@@ -9,11 +9,14 @@ import java.util.stream.Collectors;
 /** A test configuration, written in one line: {@code muster.node.name=n1 quarkus.http.host=::1}. */
 record Settings(SmallRyeConfig all, MusterConfig muster) {
   static Settings of(String line) {
-    Map<String, String> values =
+    return of(
         Arrays.stream(line.split(" "))
             .filter(setting -> !setting.isEmpty())
             .map(setting -> setting.split("=", 2))
-            .collect(Collectors.toMap(setting -> setting[0], setting -> setting[1]));
+            .collect(Collectors.toMap(setting -> setting[0], setting -> setting[1])));
+  }
+
+  static Settings of(Map<String, String> values) {
     SmallRyeConfig config =
         new SmallRyeConfigBuilder()
             .addDiscoveredConverters()

@@ -19,80 +19,48 @@ import java.util.function.ToDoubleFunction;
 public class StoreMeters {
   private static final long MEMBERS_REFRESH_MILLIS = 1_000;
 
+  private final MeterRegistry registry;
   private final ReplicatedStore store;
   private final MultiGauge memberLag;
 
   StoreMeters(MeterRegistry registry, ReplicatedStore store) {
+    this.registry = registry;
     this.store = store;
-    gauge(registry, store, "muster.revision", "Current store revision", l -> l.local().revision());
+    gauge("muster.revision", "Current store revision", l -> l.local().revision());
+    gauge("muster.applied", "Last log index applied by this node", l -> l.local().applied());
     gauge(
-        registry,
-        store,
-        "muster.applied",
-        "Last log index applied by this node",
-        l -> l.local().applied());
-    gauge(
-        registry,
-        store,
         "muster.committed",
         "Last log index known to be committed",
         l -> l.status().commitPosition());
+    gauge("muster.tree.nodes", "Nodes in the tree", l -> l.local().tree().root().subtreeNodes());
     gauge(
-        registry,
-        store,
-        "muster.tree.nodes",
-        "Nodes in the tree",
-        l -> l.local().tree().root().subtreeNodes());
-    gauge(
-        registry,
-        store,
         "muster.tree.bytes",
         "Size of the tree, counted against the data budget",
         l -> l.local().tree().root().subtreeBytes());
     gauge(
-        registry,
-        store,
         "muster.tree.budget.bytes",
         "The cluster's data budget",
         l -> l.local().settings().dataBudgetBytes());
     gauge(
-        registry,
-        store,
         "muster.tree.capacity.bytes",
         "The data budget, limited by the smallest member's heap",
         ReplicatedStore::capacityBytes);
     gauge(
-        registry,
-        store,
         "muster.clock.behind.seconds",
         "Lag of this node's clock behind the latest timestamp in the log",
         l -> Math.max(0, l.local().timeMillis() - System.currentTimeMillis()) / 1_000.0);
-    gauge(registry, store, "muster.sessions", "Open sessions", l -> l.local().sessions().size());
+    gauge("muster.sessions", "Open sessions", l -> l.local().sessions().size());
     gauge(
-        registry,
-        store,
         "muster.ready",
         "1 if a leader is known and this node has caught up",
         l -> l.status().ready() ? 1 : 0);
+    gauge("muster.leader", "1 if this node is the leader", l -> l.status().isLeader() ? 1 : 0);
     gauge(
-        registry,
-        store,
-        "muster.leader",
-        "1 if this node is the leader",
-        l -> l.status().isLeader() ? 1 : 0);
-    gauge(
-        registry,
-        store,
         "muster.watchers.parked",
         "Long polls, streams and other watchers waiting on this node",
         ReplicatedStore::parked);
-    gauge(registry, store, "muster.log.bytes", "Size of the Raft log", l -> l.status().logBytes());
-    gauge(
-        registry,
-        store,
-        "muster.snapshot.bytes",
-        "Size of the latest snapshot",
-        l -> l.status().snapshotBytes());
+    gauge("muster.log.bytes", "Size of the Raft log", l -> l.status().logBytes());
+    gauge("muster.snapshot.bytes", "Size of the latest snapshot", l -> l.status().snapshotBytes());
     memberLag =
         MultiGauge.builder("muster.member.lag")
             .description("Log entries that a member is behind; NaN if unknown")
@@ -124,12 +92,7 @@ public class StoreMeters {
     return Double.NaN;
   }
 
-  private static void gauge(
-      MeterRegistry registry,
-      ReplicatedStore store,
-      String name,
-      String description,
-      ToDoubleFunction<ReplicatedStore> value) {
+  private void gauge(String name, String description, ToDoubleFunction<ReplicatedStore> value) {
     Gauge.builder(name, store, value).description(description).register(registry);
   }
 }

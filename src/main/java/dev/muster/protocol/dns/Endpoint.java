@@ -12,17 +12,12 @@ import org.xbill.DNS.TextParseException;
 /**
  * The DNS view of an instance that accepts traffic.
  *
- * @param weight the effective weight, from the service's settings or the instance
  * @param address null if the instance is registered with a host name
  * @param target the SRV target: a name in this zone, or the instance's host name; null if that
  *     would not be a valid host name
  */
 record Endpoint(
-    String id,
-    Instance instance,
-    int weight,
-    @Nullable InetAddress address,
-    @Nullable Name target) {
+    String id, Instance instance, @Nullable InetAddress address, @Nullable Name target) {
   private static final Pattern NOT_IN_HOST_NAMES = Pattern.compile("[^A-Za-z0-9._-]");
 
   /** Converts an instance, given the domain name of its service. */
@@ -33,7 +28,6 @@ record Endpoint(
     return new Endpoint(
         view.id(),
         instance,
-        instance.weight(),
         inet,
         inet == null ? name(address, Name.root) : hostName(view.id(), service));
   }
@@ -63,14 +57,7 @@ record Endpoint(
     return switch (constraint.kind()) {
       case ID -> id.equalsIgnoreCase(constraint.value());
       case ZONE -> instance.zone() != null && constraint.value().equalsIgnoreCase(instance.zone());
-      case TAG -> {
-        for (String tag : instance.tags()) {
-          if (tag.equalsIgnoreCase(constraint.value())) {
-            yield true;
-          }
-        }
-        yield false;
-      }
+      case TAG -> instance.tags().stream().anyMatch(constraint.value()::equalsIgnoreCase);
     };
   }
 

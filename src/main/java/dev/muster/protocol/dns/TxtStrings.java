@@ -28,7 +28,7 @@ final class TxtStrings {
     for (Port port : instance.ports()) {
       texts.add("port." + port.name(), Integer.toString(port.number()));
     }
-    texts.add("weight", Integer.toString(endpoint.weight()));
+    texts.add("weight", Integer.toString(instance.weight()));
     texts.add("zone", instance.zone());
     texts.add("region", instance.region());
     texts.add("version", instance.version());

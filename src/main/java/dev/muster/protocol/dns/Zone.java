@@ -100,7 +100,7 @@ final class Zone implements Authority {
   public boolean isSlow(Snapshot snapshot, Name name) {
     Resolved resolved = name.equals(settings.domain()) ? null : resolve(snapshot, name);
     ServiceView service = resolved == null ? null : resolved.service;
-    return resolved != null && service != null && endpoints.isSlow(service);
+    return service != null && endpoints.isSlow(service);
   }
 
   @Override
@@ -144,7 +144,6 @@ final class Zone implements Authority {
     return authority(snapshot, settings.domain());
   }
 
-
   private Found apex(Snapshot snapshot, Name name, int type) {
     return switch (type) {
       case Type.SOA -> Found.of(List.of(authority(snapshot, name)));
@@ -170,7 +169,6 @@ final class Zone implements Authority {
     return Found.of(
         List.of(new HINFORecord(name, DClass.IN, settings.ttlSeconds(), "RFC8482", "")));
   }
-
 
   /**
    * A name that exists in the catalog.
@@ -262,7 +260,7 @@ final class Zone implements Authority {
     for (Endpoint endpoint : matching) {
       InetAddress address = endpoint.address();
       if (address != null && asked.port() == null && typeOf(address) == type) {
-        weights.merge(address, endpoint.weight(), Integer::sum);
+        weights.merge(address, endpoint.instance().weight(), Integer::sum);
       }
     }
     List<Record> records = new ArrayList<>();
@@ -286,7 +284,7 @@ final class Zone implements Authority {
       }
       // Nothing listens on port 0, which marks a consumer or a worker.
       if (port != null && port != 0 && target != null) {
-        weights.merge(new Target(target, port), endpoint.weight(), Integer::sum);
+        weights.merge(new Target(target, port), endpoint.instance().weight(), Integer::sum);
         if (address != null) {
           addresses.put(target, address);
         }
@@ -312,7 +310,7 @@ final class Zone implements Authority {
 
   private Found texts(List<Endpoint> matching, Name name) {
     Map<Endpoint, Integer> weights = new LinkedHashMap<>();
-    matching.forEach(endpoint -> weights.put(endpoint, endpoint.weight()));
+    matching.forEach(endpoint -> weights.put(endpoint, endpoint.instance().weight()));
     List<Record> records = new ArrayList<>();
     for (Endpoint endpoint : Draw.of(weights, DnsLimits.ANSWERS_MAX, chance)) {
       records.add(new TXTRecord(name, DClass.IN, settings.ttlSeconds(), TxtStrings.of(endpoint)));

@@ -10,6 +10,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -78,11 +79,16 @@ public record HttpResult(
   }
 
   public HttpResult withHeader(String name, String value) {
-    List<String> more = new ArrayList<>(headers);
-    more.add(name);
-    more.add(value);
-    return new HttpResult(
-        status, revision, etag, contentType, List.copyOf(more), body, shared, stream);
+    List<String> more = plus(headers, List.of(name, value));
+    return new HttpResult(status, revision, etag, contentType, more, body, shared, stream);
+  }
+
+  public HttpResult withHeaders(Map<? extends CharSequence, String> more) {
+    HttpResult result = this;
+    for (var header : more.entrySet()) {
+      result = result.withHeader(header.getKey().toString(), header.getValue());
+    }
+    return result;
   }
 
   public HttpResult withBody(String newContentType, Buffer newBody) {

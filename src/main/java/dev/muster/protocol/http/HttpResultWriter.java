@@ -286,7 +286,9 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
       boolean isKnown = result.status() == 304;
       response.putHeader(
           HttpHeaderNames.ETAG,
-          isKnown ? EntityTag.notModifiedText(context, result.etag()) : EntityTag.text(result.etag()));
+          isKnown
+              ? EntityTag.notModifiedText(context, result.etag())
+              : EntityTag.text(result.etag()));
       if (isKnown) {
         response.putHeader(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT_ENCODING);
       }

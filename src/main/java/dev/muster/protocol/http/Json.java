@@ -154,8 +154,7 @@ public final class Json {
     }
     if (error instanceof JsonMappingException mapping
         && (!(mapping.getCause() instanceof JsonProcessingException)
-            || mapping.getCause()
-                instanceof InputCoercionException)) { // The number is too large.
+            || mapping.getCause() instanceof InputCoercionException)) { // The number is too large.
       String field = field(mapping);
       if (!field.isEmpty()) {
         return new MusterException(

@@ -9,12 +9,11 @@ public final class ProblemDetails {
   private ProblemDetails() {}
 
   public static HttpResult result(MusterException error) {
-    HttpResult result =
-        HttpResult.of(error.status()).withJson(HttpResult.PROBLEM_JSON, Json.encode(json(error)));
-    for (Map.Entry<String, String> header : error.headers().entrySet()) {
-      result = result.withHeader(header.getKey(), header.getValue());
-    }
-    return result.withRevision(error.revision()).withEtag(error.version());
+    return HttpResult.of(error.status())
+        .withJson(HttpResult.PROBLEM_JSON, Json.encode(json(error)))
+        .withHeaders(error.headers())
+        .withRevision(error.revision())
+        .withEtag(error.version());
   }
 
   public static Map<String, Object> json(MusterException error) {

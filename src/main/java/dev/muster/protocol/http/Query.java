@@ -5,7 +5,6 @@ import dev.muster.error.MusterException;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
@@ -32,16 +31,6 @@ public final class Query {
 
   private Query(Map<String, String> values) {
     this.values = values;
-  }
-
-  /** Returns the union of the sets. */
-  @SafeVarargs
-  public static Set<String> names(Set<String>... some) {
-    Set<String> all = new TreeSet<>();
-    for (Set<String> names : some) {
-      all.addAll(names);
-    }
-    return Collections.unmodifiableSet(all);
   }
 
   /**
@@ -183,12 +172,8 @@ public final class Query {
       }
     }
     try {
-      return StandardCharsets.UTF_8
-          .newDecoder()
-          .onMalformedInput(CodingErrorAction.REPORT)
-          .onUnmappableCharacter(CodingErrorAction.REPORT)
-          .decode(bytes.flip())
-          .toString();
+      return StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString();
+
     } catch (CharacterCodingException e) {
       throw malformed(part);
     }

@@ -5,7 +5,6 @@ import dev.muster.error.MusterException;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -113,13 +112,8 @@ public record RequestPath(List<String> segments) {
       i += 2;
     }
     try {
-      return visible(
-          StandardCharsets.UTF_8
-              .newDecoder()
-              .onMalformedInput(CodingErrorAction.REPORT)
-              .onUnmappableCharacter(CodingErrorAction.REPORT)
-              .decode(bytes.flip())
-              .toString());
+      return visible(StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString());
+
     } catch (CharacterCodingException e) {
       throw new MusterException(ErrorCode.INVALID_UTF8, "the decoded path is not valid UTF-8");
     }

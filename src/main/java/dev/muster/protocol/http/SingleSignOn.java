@@ -140,10 +140,7 @@ public class SingleSignOn {
           "The browser did not return the sign-on state cookie. Start the sign-on again.");
     }
     HttpResult redirect = HttpResult.of(302).withHeader("Cache-Control", "no-store");
-    for (var header : challenge.getHeaders().entrySet()) {
-      redirect = redirect.withHeader(header.getKey().toString(), header.getValue());
-    }
-    return new Step(redirect, List.of());
+    return new Step(redirect.withHeaders(challenge.getHeaders()), List.of());
   }
 
   private static Step toDashboard(RoutingContext context, SecurityIdentity identity) {

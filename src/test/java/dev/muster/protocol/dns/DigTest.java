@@ -85,7 +85,8 @@ class DigTest {
     assertEquals(
         "0 1 8443 p1.id.payment.shop.muster.", dig("+short", "payment.shop.muster", "SRV"));
     assertTrue(
-        dig("+short", "payment.shop.muster", "TXT").contains("\"version=2.1\""), "the TXT record has the version");
+        dig("+short", "payment.shop.muster", "TXT").contains("\"version=2.1\""),
+        "the TXT record has the version");
     assertTrue(dig("+short", "muster", "SOA").startsWith("ns.muster. hostmaster.muster. "));
     assertEquals("ns.muster.", dig("+short", "muster", "NS"));
     assertEquals("\"RFC8482\" \"\"", dig("+short", "payment.shop.muster", "ANY"));

@@ -274,7 +274,8 @@ class ZoneTest {
     assertEquals(Set.of("10.0.0.1"), answers("cart.shop.muster.", Type.A));
     assertEquals(Set.of(), answers("ip.id.cart.shop.muster.", Type.CNAME));
     world.put("alone", "named", at("host.example", 8080));
-    assertEquals(Set.of(), answers("alone.shop.muster.", Type.A), "a service name is never a CNAME");
+    assertEquals(
+        Set.of(), answers("alone.shop.muster.", Type.A), "a service name is never a CNAME");
     assertEquals(Set.of("0 1 8080 host.example."), answers("alone.shop.muster.", Type.SRV));
   }
 
@@ -370,7 +371,8 @@ class ZoneTest {
     assertTrue(zone.isSlow(world.catalog.snapshot(), name("v.tag.cart.shop.muster.")));
     find("cart.shop.muster.", Type.A);
     assertFalse(
-        zone.isSlow(world.catalog.snapshot(), name("v.tag.cart.shop.muster.")), "the endpoints are cached");
+        zone.isSlow(world.catalog.snapshot(), name("v.tag.cart.shop.muster.")),
+        "the endpoints are cached");
   }
 
   @ParameterizedTest

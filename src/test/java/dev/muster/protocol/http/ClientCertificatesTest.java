@@ -119,7 +119,8 @@ class ClientCertificatesTest {
     Path file = data.resolve("admin-token");
     Http.await("the admin token exists", () -> Files.exists(file));
     admin = "Bearer " + Files.readString(file).trim();
-    Http.await("the admin token is valid", () -> asAdmin("GET", "/access/me", "").statusCode() == 200);
+    Http.await(
+        "the admin token is valid", () -> asAdmin("GET", "/access/me", "").statusCode() == 200);
   }
 
   private static KeyStore keys(Path directory, String names) throws Exception {

@@ -123,7 +123,8 @@ class EndpointPolicyTest {
     Path file = data.resolve("admin-token");
     Http.await("the first token exists", () -> Files.exists(file));
     String admin = Files.readString(file).strip();
-    Http.await("the admin token is valid", () -> send(admin, "GET", "/access/me", "").statusCode() == 200);
+    Http.await(
+        "the admin token is valid", () -> send(admin, "GET", "/access/me", "").statusCode() == 200);
     send(
             admin,
             "PUT",

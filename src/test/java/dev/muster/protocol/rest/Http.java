@@ -97,13 +97,7 @@ public final class Http {
 
   /** Sends a PUT without a body asynchronously. */
   public static CompletableFuture<HttpResponse<String>> putLater(String path, String... headers) {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + RestAssured.port + path))
-            .timeout(Duration.ofSeconds(60))
-            .headers(headers)
-            .PUT(HttpRequest.BodyPublishers.noBody())
-            .build();
-    return CLIENT.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+    return later("PUT", path, "", headers);
   }
 
   public static Socket connect() throws IOException {
@@ -153,11 +147,11 @@ public final class Http {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (matched < end.length) {
       if (System.nanoTime() > deadline) { // Stream comments reset the socket timeout.
-        throw new AssertionError("'" + text + "' did not arrive in time; read:" + read);
+        throw new AssertionError("'" + text + "' did not arrive in time; read: " + read);
       }
       int next = in.read();
       if (next < 0) {
-        throw new AssertionError("closed before '" + text + "' arrived; read:" + read);
+        throw new AssertionError("closed before '" + text + "' arrived; read: " + read);
       }
       read.write(next);
       matched = next == end[matched] ? matched + 1 : next == end[0] ? 1 : 0;
@@ -169,7 +163,7 @@ public final class Http {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
-        throw new AssertionError("timed out waiting until" + what);
+        throw new AssertionError("timed out waiting until " + what);
       }
       Thread.onSpinWait();
       try {

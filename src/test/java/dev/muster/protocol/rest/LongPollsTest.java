@@ -204,7 +204,8 @@ class LongPollsTest extends WaitingRequests {
         Http.getLater(Http.item(namespace, "x"), "Muster-Min-Revision", "" + done.revision());
     CompletableFuture<HttpResponse<String>> poll =
         poll(Http.item(namespace, "x"), done.revision(), 2);
-    Http.await("both requests are waiting", () -> watchers.count() == 2 || read.isDone() || poll.isDone());
+    Http.await(
+        "both requests are waiting", () -> watchers.count() == 2 || read.isDone() || poll.isDone());
     assertFalse(read.isDone());
     store.catchUp();
     assertEquals("new", answer(read).body());

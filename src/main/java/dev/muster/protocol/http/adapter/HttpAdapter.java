@@ -157,10 +157,10 @@ public abstract class HttpAdapter implements HttpProtocol {
       Call call = exchange.call().about(new Address(List.of(name)));
       HttpResultWriter.holdUntil(context, call.reject(exchange.route().action(), error));
     }
-    HttpResult result = encode(context, error).withHeader("X-Content-Type-Options", "nosniff");
-    for (var header : error.headers().entrySet()) {
-      result = result.withHeader(header.getKey(), header.getValue());
-    }
+    HttpResult result =
+        encode(context, error)
+            .withHeader("X-Content-Type-Options", "nosniff")
+            .withHeaders(error.headers());
     // Some clients send their password only after a challenge.
     return result.status() == 401
         ? result.withHeader("WWW-Authenticate", "Basic realm=\"muster\"")

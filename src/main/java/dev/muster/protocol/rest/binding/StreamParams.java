@@ -6,6 +6,8 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.Query;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -24,7 +26,9 @@ public record StreamParams(
   public boolean isRequested(String... supported) {
     boolean requested = Headers.wantsEvents(context());
     if (requested) {
-      Query.of(context(), Query.names(Set.of(Query.CONSISTENCY, Query.FROM), Set.of(supported)));
+      Set<String> known = new HashSet<>(Set.of(Query.CONSISTENCY, Query.FROM));
+      Collections.addAll(known, supported);
+      Query.of(context(), known);
     } else if (from != null) {
       throw new MusterException(
               ErrorCode.UNKNOWN_PARAMETER,

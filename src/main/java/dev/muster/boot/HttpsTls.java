@@ -1,0 +1,40 @@
+package dev.muster.boot;
+
+import io.quarkus.tls.CertificateUpdatedEvent;
+import io.quarkus.tls.TlsConfiguration;
+import io.quarkus.tls.TlsConfigurationRegistry;
+import io.quarkus.tls.runtime.config.TlsConfigUtils;
+import io.vertx.core.net.NetServerOptions;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
+
+/** The TLS settings of the HTTPS API, which the ZooKeeper and Nacos ports share. */
+@Singleton
+record HttpsTls(Config config, TlsConfigurationRegistry registry, ClientAuthentication clients) {
+  boolean hasCertificate() {
+    return configuration().isPresent();
+  }
+
+  /** Enables TLS on a listener. Returns false and changes nothing without a server certificate. */
+  boolean applyTo(NetServerOptions options) {
+    Optional<TlsConfiguration> tls = configuration();
+    if (tls.isPresent()) {
+      TlsConfigUtils.configure(options, tls.get());
+      clients.customize(options);
+    }
+    return tls.isPresent();
+  }
+
+  boolean isAffectedBy(CertificateUpdatedEvent renewal) {
+    return configuration().filter(tls -> renewal.name().equals(tls.getName())).isPresent();
+  }
+
+  private Optional<TlsConfiguration> configuration() {
+    return config
+        .getOptionalValue("quarkus.http.tls-configuration-name", String.class)
+        .map(registry::get)
+        .orElseGet(registry::getDefault)
+        .filter(tls -> tls.getKeyStoreOptions() != null);
+  }
+}
