@@ -157,7 +157,8 @@ class StoreProducer {
           "muster.data.capacity-bytes must be between 1 MiB and the heap size, but is "
               + capacityBytes);
     }
-    Exposure.of(ConfigProvider.getConfig(), config); // Fails before the node joins.
+    // Rejects an insecure setup before the node joins the cluster.
+    Exposure.of(ConfigProvider.getConfig(), config);
     Exposure.ofMembers(raft, config);
     FreePorts.checkHttp(ConfigProvider.getConfig());
     FreePorts.checkRaft(raft);
