@@ -1,0 +1,171 @@
+# The cluster, namespaces, the tree and errors.
+# ApiDescriptions explains the format.
+
+Problem:
+  type: The problem type, which is always `about:blank`
+  title: A short summary of the error code; the wording may change
+  status: The HTTP status code
+  code: The stable error code, for programs to match on
+  detail: An explanation of this occurrence; the wording may change
+
+Pong:
+  pong: Always true
+
+Deleted:
+  name: The name of the deleted resource
+  revision: The revision of the deletion
+  result: Always `deleted`
+  warnings: The effective configurations that fail after an item's deletion; absent if there are none
+
+ChangedMember:
+  name: The member that the change applied to
+
+ClusterDigest, ClusterStatus:
+  node: The name of the node that responded
+
+ClusterDigest, NodeDigest:
+  applied: The Raft log position at which the digest was computed
+  sha256: The SHA-256 hash of the node's state, which is equal on nodes at the same `applied` position
+
+ClusterDigest:
+  revision: The store revision at that position
+  chain: The hash chain over the applied commands, which is equal on nodes at the same `applied` position
+
+ClusterMember, ClusterNode:
+  name: The node's name
+
+ClusterMember:
+  role: A `voter` counts towards the quorum, a `learner` does once promoted, and a `replica` never does
+  leader: Whether the member is the leader
+  reachable: Whether the responding node can reach the member
+  lag: The number of the leader's log entries that the member lacks; reported only by the leader
+
+ClusterMemberList, ClusterStatus:
+  members: The cluster's members, as the responding node sees them
+
+ClusterNode, ClusterStatus:
+  version: The Muster version that the node runs
+  startedMillis: When the node's process started, in Unix milliseconds
+  ready: Whether the node knows a leader and has caught up
+  appliedPosition: The last Raft log position that the node has applied
+  logBytes: The size of the node's Raft log in bytes
+  snapshotBytes: The size of the node's snapshot in bytes
+  diskBytes: The size of the node's data disk in bytes; absent if it has none
+  diskFreeBytes: The free space on the node's data disk in bytes; absent if it has none
+
+ClusterNode:
+  lag: The number of committed log entries that the node has not applied; absent if the leader did not respond
+  digest: The hash of the node's state; only with `digest=true`
+  missingMasterKeys: The ids of master keys that secrets need and the node cannot use; checked only with `digest=true`
+
+ClusterNodeList:
+  nodes: The status of each node that responded
+
+ClusterStatus:
+  leader: The leader's name; null if no leader is known
+  term: The current Raft term
+  revision: The store revision that this node has reached
+  commitPosition: The last Raft log position that this node knows to be committed
+  nodes: The number of nodes in the data tree, not of cluster members
+  sessions: The number of open sessions
+  dataBytes: The size of the data tree in bytes
+
+ClusterSettingsInfo, ClusterStatus:
+  dataBudgetBytes: The configured limit on the size of the data tree, in bytes
+
+ClusterSettingsInfo:
+  requestsPerSecond: The rate limits that each node enforces
+  features: The features that the cluster has enabled because all members support them
+
+SettingsBody:
+  dataBudgetBytes: The limit on the size of the data tree, in bytes; keeps its value if omitted
+  requestsPerSecond: The rate limits that each node enforces; omitted limits keep their values
+
+RequestsPerSecond:
+  identityReads: The reads per second allowed for one token, or one address without authentication; 10,000 by default
+  identityWrites: The writes per second allowed for one token, or one address without authentication; 1,000 by default
+  namespaceReads: The reads per second allowed in one namespace, across callers; 20,000 by default
+  namespaceWrites: The writes per second allowed in one namespace, across callers; 2,000 by default
+
+Namespace, NamespaceWritten:
+  name: The namespace's name
+  revision: The revision that last modified the namespace's settings
+
+Namespace, NamespaceBody:
+  description: A free-text description of the namespace
+  history: How many releases of each item are retained, and for how long
+  instancesMax: The quota of service instances
+  itemsMax: The quota of configuration items
+  bytesMax: The quota in bytes for items, releases and schemas; instances do not count
+  approvals: The number of approvals that a change request needs; above 0, items change only through change requests
+  appNamedLayers: Whether effective configurations include files named after the application, and those of profiles that the client did not request itself
+
+Namespace:
+  created: When the namespace was created (RFC 3339)
+  modified: When the settings last changed (RFC 3339)
+  freezes: The periods during which items cannot change
+  items: The number of configuration items; only with `counts=true`
+  services: The number of services; only with `counts=true`
+  bytes: The bytes that count towards `bytesMax`; only with `counts=true`
+
+NamespaceBody:
+  freezes: The periods during which items cannot change; replaces the whole list
+
+NamespacePage:
+  namespaces: The namespaces on this page
+  revision: The revision of the list, which is also its ETag
+
+NamespaceWritten:
+  result: "What the write did: `created`, `replaced` or `unchanged`"
+
+Freeze:
+  from: The start of the freeze (RFC 3339)
+  until: The end of the freeze (RFC 3339), exclusive
+  reason: Why items cannot change
+
+HistoryBody, HistoryRetention:
+  releasesMax: The number of releases retained per item, 1 to 1,000; 100 by default
+  days: The days to retain a superseded release, 1 to 3,650; null, the default, means no limit
+  deletedDays: The days to retain a deleted item's history, 1 to 3,650; 30 by default
+
+BasicStat, NodeStat, NodeSummary:
+  kind: "The node's lifetime: until deleted (`persistent`), its session ends (`ephemeral`), it is idle (`ttl`) or its last child is gone (`container`)"
+  session: The id of the owning session; only for an ephemeral node
+  ttlSeconds: The seconds that the node may stay unchanged and childless before it is deleted; only for a TTL node
+  modifiedRevision: The revision that last set the node's data or attributes
+  version: The number of data writes since the node was created
+
+BasicStat, NodeStat:
+  createdRevision: The revision that created the node, which can serve as a fencing token
+  createdMillis: When the node was created, in Unix milliseconds
+  modifiedMillis: When the data or attributes were last set, in Unix milliseconds
+  childrenRevision: The revision that last created or deleted a direct child; initially `createdRevision`
+  childrenMillis: When a direct child was last created or deleted, in Unix milliseconds; initially `createdMillis`
+  attributesVersion: The number of writes to the attributes or ACL since the node was created
+  childrenCreated: The number of direct children ever created, which is the next sequential suffix
+
+NodeStat, NodeSummary:
+  bytes: The size of the node's data in bytes
+  children: The number of direct children
+
+NodeStat, NodeChildren, NodeDeleted:
+  path: The node's absolute path
+
+NodeStat:
+  subtreeRevision: The revision of the latest change at or below the node, including deletions
+  attributes: The node's attributes, such as `content-type`
+
+NodeSummary:
+  name: The last segment of the node's path
+
+NodeChildren:
+  children: The direct children on this page, sorted by name
+  total: The number of direct children on all pages
+
+NodeDeleted:
+  revision: The revision of the deletion
+
+NodeWritten:
+  path: The node's absolute path, including the suffix of a sequential node
+  revision: The node's revision after the write
+  stat: The node's metadata after the write

@@ -1,0 +1,278 @@
+# Configuration items, their history, schemas, imports and effective configuration.
+# ApiDescriptions explains the format.
+
+Item, ChangedItem, PolledItem, ItemWritten, ItemProperty, Metadata, Diff, HistorySummary, RecentChange, ReleasePage, TransferStep:
+  name: The item's hierarchical name, such as `checkout/application.yaml`
+
+Item, Metadata, ItemProperty:
+  revision: The revision that last modified the item
+
+Item, Metadata:
+  owner: The item's owner; empty if it has none
+  description: The item's description; empty if it has none
+  labels: The item's labels, by name
+  secret: True if the item is a secret; otherwise absent
+
+Item:
+  contentType: The content's media type
+  size: The content's size in bytes
+  created: When the item was created (RFC 3339)
+  modified: When the item was last modified (RFC 3339)
+  content: The content, if it is valid UTF-8; only with `content=true`, and never for a secret
+  contentBase64: The content in base64, instead of `content`, if it is not valid UTF-8
+  rollout: True for a rollout's canary content in a stream; otherwise absent
+
+ItemPage:
+  items: The items on this page; a filtered page before the last may be empty
+
+ItemPage, HistoryPage, ReleasePage, SchemaPage, ApplicationList:
+  revision: The revision of the list, which is also its ETag
+
+ItemWritten:
+  revision: The revision of the item or rollout after the write
+  release: The number of the release that the write created; absent if it created none
+  result: "What the write did: `created`, `replaced` or `unchanged`"
+  inPlace: Whether a patch preserved comments and formatting; absent for other writes
+  warnings: Problems that did not prevent the write, such as an effective configuration that now fails; absent if there are none
+
+MetadataBody:
+  owner: The item's owner; cleared if omitted
+  description: The item's description; cleared if omitted
+  labels: All labels of the item, by name; cleared if omitted
+
+ItemProperty, EffectiveProperty, EffectiveChange, PropertyDiff, Key:
+  key: The property's dotted key, such as `db.url` or `hosts[0]`
+
+ItemProperty, DiffValue:
+  value: The value as text; empty for null and for empty collections
+
+ItemProperty, DiffValue, EffectiveProperty:
+  kind: The value's type, such as `string`, `integer`, `decimal`, `boolean` or `null`
+
+ItemProperty, DiffValue, EffectiveProperty, Overridden, Place, Unresolved, User:
+  line: The line that defines the property, starting at 1; 0 if unknown
+
+PollBody:
+  items: The items to watch, up to 3,000 from any namespaces
+  content: Includes the content of changed items; false by default
+  revision: The `revision` of the previous response, so that a lagging node returns no older state
+
+PolledItem:
+  revision: The item's revision that the client has; 0 or omitted if it has none
+
+PollResult:
+  revision: The store revision that the response reflects; send it as `revision` in the next poll
+  changed: The items that differ from the client's revisions, oldest change first; empty if the wait timed out
+  more: Whether changes were left out because the response reached 4 MiB; if so, poll again at once
+
+ChangedItem:
+  revision: The revision to send for this item in the next poll; 0 if the item does not exist
+  deleted: True if the item does not exist; otherwise absent
+  rollout: True for a rollout's canary content; otherwise absent
+  contentType: The content's media type; absent if the item does not exist
+  size: The content's size in bytes; absent if the item does not exist
+  content: The content, if the poll requested it and it is valid UTF-8
+  contentBase64: The content in base64, instead of `content`, if it is not valid UTF-8
+
+HistorySummary, RecentChange, ReleaseSummary:
+  release: The release's number in the item's history, starting at 1
+  revision: The revision that created the release
+  at: When the release was created (RFC 3339)
+  action: "The kind of change: `published`, `described` (metadata only), `rolled-back` or `deleted`"
+  author: The release's author; may be empty
+  message: The reason given by the author; may be empty
+
+RecentChange, ReleaseSummary:
+  origin: The number of the release that a rollback restored; absent for other actions
+  contentType: The media type of the release's content
+  size: The size of the release's content in bytes
+
+ReleaseSummary:
+  owner: The item's owner in this release; empty if it had none
+  description: The item's description in this release; empty if it had none
+  labels: The item's labels in this release, by name
+  secret: True if the release is a secret; otherwise absent
+
+HistorySummary:
+  deleted: Whether the item is currently deleted
+  restorable: The latest release that has content, to pass as `rollback`; absent if there is none
+
+HistoryPage:
+  items: The latest release of each item on this page
+
+RecentChangePage:
+  changes: The releases on this page, newest first; a page before the last may be empty
+
+ReleasePage:
+  releases: The releases on this page, newest first
+  next: The `before` parameter for the next page; absent on the last page
+
+Diff:
+  from: The release on the old side; absent if that side is empty
+  to: The release on the new side; absent if that side is the request body or empty
+  same: Whether both sides have the same content
+  unified: The differences as a unified diff; absent for binary content
+  rows: The rows of a side-by-side diff; only with `rows=true` and text content
+  keys: The properties that differ, regardless of order and format; absent unless both sides can be read as properties
+  problems: The syntax and schema errors in the request body; absent when releases are compared
+
+DiffRow:
+  kind: "How the sides compare: `equal`, `added`, `removed` or `changed`"
+  oldLine: The line number on the old side, starting at 1; absent for an added line
+  oldText: The old line without its line ending; absent for an added line
+  newLine: The line number on the new side, starting at 1; absent for a removed line
+  newText: The new line without its line ending; absent for a removed line
+
+PropertyDiff:
+  change: "How the property differs: `added`, `removed` or `changed`"
+
+EffectiveChange:
+  kind: "How the property differs: `added`, `removed` or `changed`"
+
+PropertyDiff, EffectiveChange:
+  before: The property before the change; absent if it was added
+  after: The property after the change; absent if it was removed
+
+ValidationError:
+  line: The line of the error, starting at 1; absent if unknown
+  column: The column of the error in code points, starting at 1; absent if unknown
+  message: What is wrong
+  schema: The target of the violated schema; absent for a syntax error
+  pointer: The JSON pointer to the value that violates the schema; absent for a syntax error
+
+SchemaSummary, SchemaWritten:
+  target: The item or folder that the schema validates
+  scope: Whether the schema covers the named item (`item`) or all items in that folder (`prefix`)
+  revision: The revision that last modified the schema
+
+SchemaSummary:
+  size: The schema's size in bytes
+  created: When the schema was created (RFC 3339)
+  modified: When the schema was last modified (RFC 3339)
+
+SchemaWritten:
+  result: "What the write did: `created`, `replaced` or `unchanged`"
+
+SchemaPage:
+  schemas: The schemas on this page, without their content
+
+Transfer:
+  namespace: The destination namespace
+  dryRun: Whether this is only a preview and nothing was written
+  origin: A description of the source of the items
+  created: The number of items created, or that a dry run would create
+  replaced: The number of items replaced, or that a dry run would replace
+  deleted: The number of items deleted, or that a dry run would delete
+  unchanged: The number of items that already match the source
+  steps: The action for each item
+  skipped: The files that were ignored
+  warnings: Problems that did not prevent the transfer but should be reviewed
+
+TransferStep:
+  action: "The planned action: `create`, `replace`, `delete` or `unchanged`"
+  result: The outcome of the action; absent in a dry run and for an unchanged item
+  revision: The revision that wrote the item; absent if it was not written
+  problem: Why the item was not written; absent if there was no error
+  unified: The change as a unified diff; only with `diff=true`, and never for a secret
+  secret: True if the item is stored as a secret; otherwise absent
+
+SkippedFile:
+  file: The file's path in the archive
+  why: Why the file was ignored
+
+Configuration, AffectedApplication:
+  app: The application's name
+
+Configuration:
+  profiles: The profiles that the client requested
+  activeProfiles: The profiles that apply, with defaults added and groups expanded
+  labels: The client labels used to select variants
+  revision: The newest change that the configuration depends on, which is also its ETag
+  layers: The merged items and documents, lowest precedence first
+  ignored: The items and documents that look like layers but do not apply
+  properties: The merged properties, sorted by key
+  unresolved: The references to missing keys that have no default, which stay as written
+  changes: The properties that a preview changes; only with `diff=true`
+  problemBefore: Why a preview could not be compared with the current configuration; absent if it could
+
+EffectiveLayer, Ignored:
+  item: The item's name
+
+EffectiveLayer:
+  revision: The revision of the item's content; 0 for unpublished content in a preview
+  contentType: The item's media type
+  why: Why the layer applies, such as `defaults`, `application` or `profile prod`
+  secret: True if the item is a secret; otherwise absent
+  rollout: True for a rollout's canary content; otherwise absent
+
+Ignored:
+  reason: Why the item or document does not apply
+  withheld: True for a secret that the caller may not reveal; otherwise absent
+  optIn: True if it would apply with the namespace setting `appNamedLayers`; otherwise absent
+
+EffectiveProperty:
+  value: The value as text, with references resolved unless `resolve=false`
+  item: The item whose definition takes effect
+  revision: That item's revision; 0 for unpublished content in a preview
+  raw: The value as written; absent if it equals `value`
+  references: The keys that were looked up to resolve the value, in order
+  overrides: The definitions in lower layers that this one overrides, nearest first
+  writtenKey: The key as written, for example with a `%prod.` prefix; absent if it equals `key`
+  secret: True if any part of the value comes from a secret; otherwise absent
+
+Overridden, Place, Unresolved, User:
+  item: The item that defines the property
+
+Overridden, Place, User:
+  value: The value as written in that item
+
+Overridden:
+  secret: True if that item is a secret; otherwise absent
+
+Place:
+  revision: The revision that last modified that item
+
+Unresolved, User:
+  key: The key of the property that contains the reference
+
+Unresolved:
+  reference: The reference that could not be resolved
+
+PreviewBody:
+  changes: The unpublished changes to preview, up to 60
+  appNamedLayers: Previews this value of the namespace setting; the current value if omitted
+
+ItemChange:
+  item: The name of the item to change
+  contentType: The content's media type; inferred from the name if omitted
+  content: The new content; omit it when deleting
+  delete: Previews the item's deletion, instead of new `content`
+
+Application:
+  name: The application's name, inferred from item names
+  profiles: The profiles that its items or the namespace's defaults mention
+  items: The names of the application's own items
+
+ApplicationList:
+  applications: The applications that have items of their own
+
+ApplicationList, Keys:
+  truncated: Whether the search stopped at a limit, so that results may be missing
+
+Keys:
+  key: The key that was searched for; absent when keys are listed
+  definitions: Each item and line that sets the key; only with `key=`
+  references: The properties that name the key in a reference; only with `key=`
+  affected: The applications and profiles that define or reference the key; only with `key=`
+  keys: The keys on this page; absent with `key=`
+
+Key:
+  items: The names of the items that define the key
+
+AffectedApplication:
+  profile: The profile; absent for clients that request none
+  item: The item whose definition takes effect; absent if the key is only referenced
+  line: The line of that definition; absent if there is none
+  value: The key's effective value; absent if it is not defined
+  through: The keys whose values depend on the key, directly or indirectly
+  problem: Why the configuration cannot be computed; absent if it can

@@ -1,0 +1,238 @@
+# Change requests, rollouts, and the clients that watch configuration or services.
+# ApiDescriptions explains the format.
+
+ChangeRequestBody:
+  changes: The changes to publish together, to at most 32 items
+
+ProposedChange, RequestedItem:
+  item: The name of the item to change
+  rollout: The rollout that publishing starts; without it, all clients get the change at once
+
+ProposedChange:
+  contentType: The content's media type; inferred from the name if omitted
+  content: The new text; send exactly one of `content`, `contentBase64`, `property` and `delete`
+  contentBase64: The new content in base64, for binary items
+  delete: Deletes the item
+  owner: The item's new owner; keeps its value if omitted
+  description: The item's new description; keeps its value if omitted
+  labels: Replaces all labels of the item; they are kept if omitted
+  secret: Makes the item a secret; an existing secret stays one
+  base: The item's revision that the change is based on; the current one if omitted
+  property: Edits one property of an existing item and preserves the rest of its text
+
+PropertyChange:
+  key: The property's dotted key
+  value: The new value; omit it when deleting
+  delete: Deletes the property
+  line: A line of the document to edit, in a multi-document file
+
+PlannedRollout:
+  steps: The percentages of clients with the time at each, such as `5:10m,25:1h,100`; must end with 100
+  where: A label selector that limits the canary clients
+  failures: The number of client failures tolerated before the rollout halts; 0 if omitted
+  service: The service whose canary instances must stay healthy
+
+RequestedItem:
+  delete: Whether the change deletes the item
+  contentType: The proposed media type; absent for a deletion and after the request is closed
+  content: The proposed text; absent for a deletion, for secret or binary content, and after the request is closed
+  contentBase64: The proposed content in base64, instead of `content`, if it is not valid UTF-8
+  secret: Whether the content is hidden because it or the item is a secret
+  owner: The proposed owner; absent for a deletion and after the request is closed
+  description: The proposed description; absent for a deletion and after the request is closed
+  labels: The proposed labels; absent for a deletion and after the request is closed
+  differs: The names of the metadata fields that differ from the current item
+  base: The item's revision that the change is based on; 0 for a new item
+  moved: Whether the item has changed since `base`, so that the open request needs a rebase
+  unified: The unified diff against the current item; absent for secret or binary content and after the request is closed
+  problem: Why the item cannot be published now; absent if it can
+  problems: The syntax and schema errors in the proposed content
+
+RequestSummary, RequestWritten:
+  number: The change request's number in its namespace
+  revision: The revision that last modified the change request
+
+RequestSummary:
+  state: One of `open`, `scheduled`, `published`, `rejected` and `withdrawn`
+  version: The version to pass when approving or rejecting; an edit or a rebase increases it
+  makers: The identities that created or edited the request, which cannot review it
+  author: The request's author; may be empty
+  message: The reason given by the author; may be empty
+  items: The names of the items that the request changes
+  approvals: The approvals of the current version
+  at: The scheduled publication time (RFC 3339); absent if there is none
+  missed: Why the scheduled publication failed; absent unless it did
+  created: When the request was created (RFC 3339)
+  modified: When the request was last modified (RFC 3339)
+
+Approval:
+  by: The reviewer's identity; `said:NAME` if the node has no authentication
+  at: When the approval was given (RFC 3339)
+
+RequestComment:
+  by: The commenter's identity; `said:NAME` if the node has no authentication
+  at: When the comment was made (RFC 3339)
+  version: The version of the request that the comment refers to
+  action: "The action that the comment came with: `comment`, `approve`, `unapprove` or `reject`"
+  message: The comment's text
+
+RequestDetail, NamespacedRequest:
+  request: The change request, without its contents
+
+RequestDetail:
+  changes: The proposed state of each item
+  comments: The comments on all versions of the request
+  blocked: The error code that publishing the request now would return; absent if nothing blocks it
+  why: The message of the error in `blocked`
+  warnings: The effective configurations that would fail after publication
+
+RequestPage:
+  requests: The change requests on this page, newest first
+  next: The `before` parameter for the next page; absent on the last page
+
+RequestPage, RolloutPage, ReportPage:
+  revision: The revision of the list, which is also its ETag
+
+AllRequestsPage:
+  requests: The change requests on this page, each with its namespace
+
+AllRolloutsPage:
+  rollouts: The rollouts on this page, each with its namespace
+
+RolloutPage:
+  rollouts: The rollouts on this page
+
+RolloutDetail, NamespacedRollout:
+  rollout: The rollout, without its content
+
+RolloutDetail:
+  applied: The number of clients that reported applying the canary content
+  failed: The number of clients that reported a failure with the canary content
+  content: The canary content, if it is valid UTF-8; absent for a secret that the caller may not reveal
+  contentBase64: The canary content in base64, instead of `content`, if it is not valid UTF-8
+  given: Whether the rollout targets the tested client; absent if no client was tested
+  why: Why the tested client is targeted or not; absent if no client was tested
+  revision: The revision that last modified the rollout, for `If-Match`
+
+RolloutSummary, ReportPage, ReportRecorded:
+  name: The item's name
+
+RolloutSummary:
+  revision: The revision of the canary content, as targeted clients receive it
+  state: One of `running`, `paused` and `halted`; a halted rollout serves the published content to all clients
+  why: Why the rollout is paused or halted; absent if there is no reason
+  percent: The percentage of matching clients that get the canary content, 0 to 100
+  where: The label selector that limits the clients `percent` applies to; empty if there is none
+  clients: The names of clients that are targeted regardless of `percent`
+  addresses: The source addresses and CIDR ranges that are targeted regardless of `percent`
+  steps: The automatic steps, such as `5:10m,25:1h,100`; absent if there are none
+  next: The percentage of the next automatic step; absent if none is pending
+  nextAt: When the next automatic step is due (RFC 3339); absent if none is pending
+  failures: The number of client failures tolerated before the rollout halts
+  service: The service whose canary instances must stay healthy; absent if there is no health gate
+  author: The rollout's author; may be empty
+  message: The reason given by the author; may be empty
+  contentType: The canary content's media type
+  size: The canary content's size in bytes
+  begun: When the rollout started (RFC 3339)
+  modified: When the rollout was last modified (RFC 3339)
+
+ClientReport, ReportRecorded, Confirmed:
+  client: The client's name, as in its `Muster-Client` header
+
+ClientReport, DeliveryStatus:
+  revision: The item's revision that the client received
+  result: "The delivery status: `received`, `applied` or `failed`"
+  failure: Why the client could not apply the revision; absent unless it failed
+  reported: When the delivery was recorded (RFC 3339)
+
+ClientReport:
+  behind: Whether the client has neither the published revision nor the canary
+  earlier: The client's previous deliveries, newest first
+
+ReportRecorded:
+  revision: The revision of the recorded report
+
+ReportPage:
+  current: The item's published revision; 0 if the item does not exist
+  ofRollout: The canary's revision, even if the rollout is halted; absent without a rollout
+  revisions: The client counts for each recent revision
+  clients: The number of clients with a delivery record, on all pages
+  failed: The number of clients whose latest delivery failed
+  behind: The number of clients that have neither the published revision nor the canary
+  reports: The latest delivery of each client on this page
+
+RevisionCounts:
+  revision: A revision of the item
+  received: The number of clients that received it, including those counted in `applied` and `failed`
+  applied: The number of clients that reported applying it
+  failed: The number of clients that reported a failure
+
+ClientStatus, Listener, Subscriber:
+  client: The name in the client's `Muster-Client` header; absent if it sends none
+  address: The client's network address
+  kind: "How the client watches: `poll` or `stream`"
+  node: The node that the client last contacted
+  connected: Whether the client has a waiting request or an open stream now
+  heardSecondsAgo: The seconds since the client was last seen
+
+Listener, Subscriber:
+  userAgent: The client's `User-Agent` header
+  query: The query parameters that identify the client's subscription
+  confirmed: The revision that the client has confirmed it has; absent if it has confirmed none
+  told: The newest revision sent to the client; absent if none was sent
+
+Listener:
+  behind: Whether the client has an older revision; a polling client is behind until its next poll confirms the new one
+  prefix: The prefix through which the client watches the item; absent if it watches the item by name
+
+ClientStatus:
+  agent: The client's `User-Agent` header
+  follows: The number of items, prefixes and services that the client watches
+  behind: The number of subscriptions in which the client has an older revision
+  some: A sample of the client's subscriptions
+
+ClientSubscription:
+  item: The watched item; absent for a prefix or a service
+  prefix: The watched prefix of item names; absent for an item or a service
+  service: The watched service; absent for an item or a prefix
+  revision: The revision that the client has
+  current: The current revision of the item, prefix or service
+  behind: Whether the client has an older revision
+  sinceMillis: When the revision that the client lacks was written, in Unix milliseconds; only for an item on which it is behind
+
+ClientList:
+  clients: The clients, furthest behind first, up to `limit`
+  total: The number of matching clients, including those beyond `limit`
+
+ClientList, ListenerList, SubscriberList, WatchedItemPage, DrainStatus:
+  notKept: The number of requests that are not tracked because a node's subscriber registry was full
+
+ListenerList:
+  item: The item's name
+  revision: The item's current revision; 0 if it does not exist
+  subscribers: The clients that watch the item, furthest behind first, up to `limit`
+
+ListenerList, SubscriberList:
+  total: The number of subscribers, including those beyond `limit`
+
+ListenerList, WatchedItem:
+  behind: The number of listeners that have an older revision
+
+WatchedItem:
+  name: The watched item or prefix
+  prefix: True if `name` is a prefix; otherwise absent
+  listeners: The number of listeners; those of a prefix are counted only in the prefix's entry
+
+WatchedItemPage:
+  items: The watched items and prefixes on this page
+
+SubscriberList:
+  service: The service's name
+  subscribers: The clients that watch the service, furthest behind first, up to `limit`
+
+ConfirmationBody:
+  revision: The revision up to which the client has applied the stream's events
+
+Confirmed:
+  confirmed: The revision that was confirmed

@@ -1,0 +1,229 @@
+# Services, instances and health checks.
+# ApiDescriptions explains the format.
+
+InstanceBody, ServiceInstance, InstanceDetail:
+  address: The IP address or host name at which consumers reach the instance
+  ports: The instance's named ports, up to 16
+  zone: The instance's rack, data center or availability zone, if any
+  region: The group of nearby zones that the instance is in, if any
+  version: The version of the instance's software, if any
+  tags: The instance's tags, an unordered set
+  metadata: Free-form text entries, which selectors can match
+
+InstanceBody:
+  port: The default port; if omitted, the first of `ports`
+  weight: The relative share of traffic, 0 (none) to 10,000; 1 by default
+  checks: The health checks that the cluster runs against the instance, up to 8
+  ttlSeconds: The seconds without a heartbeat after which the instance is critical, 2 to 86,400; 15 by default
+  graceSeconds: The seconds from lease expiry to removal, 0 to 86,400; the TTL by default
+  ephemeral: If false, the instance needs no heartbeats and stays until it is deregistered; true by default
+  session: The id of a session to bind the instance to, instead of a lease of its own; needs `Muster-Session-Secret`
+
+ServiceInstance, InstanceDetail, InstanceRegistered, InstanceRemoved, LeaseRenewed, DrainStatus, BulkRegister, BulkRenew, BulkDeregister:
+  id: The instance's id, which is unique within its service
+
+ServiceInstance, InstanceDetail, InstanceRegistered:
+  revision: The revision that last modified the instance
+  session: The id of the instance's lease or shared session; absent if the instance is not ephemeral
+  ttlSeconds: The seconds within which the next heartbeat must arrive; absent if the instance needs none
+
+ServiceInstance, InstanceDetail:
+  createdRevision: The revision that first registered the instance
+  health: The worst health among the instance's lease, heartbeat status and checks
+  reason: The output of the least healthy component when its health last changed; absent if the instance is passing
+  kept: True if mass-failure protection keeps the instance in traffic although its lease expired; otherwise absent
+  keptBy: Whether the protection is that of the `service` or the `zone`; absent unless `kept`
+  draining: True if the instance is being drained and gets no traffic; otherwise absent
+  drainingSinceMillis: When the drain began, in Unix milliseconds; absent unless draining
+  maintenance: The reason why the instance's host is in maintenance; absent if it is not
+  port: The default port; 0 if the instance has none
+  graceSeconds: The seconds from lease expiry to removal, if the instance has a grace period
+
+ServiceInstance:
+  weight: The relative share of traffic, after the service's weight rules; 0 gets none
+
+InstanceDetail:
+  weight: The registered share of traffic, before the service's weight rules; 0 gets none
+  flapping: True if the health changes so often that recoveries are delayed; otherwise absent
+  components: The health of each source (the lease, the heartbeat status and each check); one that has always passed may be missing
+  history: The last 10 changes of the overall health, oldest first
+  checks: The instance's health checks; header values and bodies are `<redacted>` without the `register` permission
+
+ComponentHealth:
+  health: The component's current health
+  sinceMillis: When the component's health last changed, in Unix milliseconds
+  output: The probe's output or the reported reason at that change
+
+HealthChange:
+  atMillis: When the health changed, in Unix milliseconds
+  health: The instance's overall health after the change
+  component: The component that caused the change
+  reason: That component's output
+
+PortBody:
+  name: The port's name, 1 to 15 characters of `a-z`, `0-9` and `-`
+  port: The port number
+  protocol: The protocol that the port serves, such as `grpc`
+
+InstancePage, CompactInstances, ServiceProtectionEnded, BulkRegister, BulkRenew, BulkDeregister:
+  service: The service's name
+
+InstancePage:
+  instances: The matching instances on this page, sorted by id, or nearest first with `zone` or `region`
+
+InstancePage, ServiceSummary, NamespacedService:
+  protected: The service's active mass-failure protection; absent if there is none
+
+CompactInstances:
+  endpoints: The matching instances, each as an array of id, address, port, weight and zone
+
+InstanceRemoved:
+  revision: The revision that removed the instance
+
+Heartbeat, BulkRenew:
+  status: The health that the instance reports for itself
+  output: The reason for the status; the first 200 bytes are stored
+
+LeaseRenewed:
+  session: The id of the instance's lease
+  ttlSeconds: The seconds within which the next heartbeat must arrive
+
+LeaseRenewed, BulkResult:
+  heldBackSeconds: The seconds for which flap damping still ignores a reported recovery; absent if it does not
+
+BulkBody:
+  register: The instances to register or update; a request holds up to 500 entries in total
+  renew: The leases to renew
+  deregister: The instances to deregister
+
+BulkRegister:
+  instance: The registration, as in a request for a single instance
+
+BulkResults:
+  results: The result of each entry
+  failed: The number of entries that failed; the response status is 200 regardless
+
+BulkResult:
+  action: "The entry's list: `register`, `renew` or `deregister`"
+  service: The entry's service name; absent if the entry has none
+  id: The entry's instance id; absent if the entry has none
+  status: The HTTP status that a single request would have had
+  revision: The revision of a successful registration or deregistration
+  session: The id of the instance's lease or session, after a successful registration or renewal
+  problem: The error, with the fields of `Problem`; absent on success
+
+DrainStatus:
+  draining: Whether the instance is being drained
+  drainingSinceMillis: When the drain began, in Unix milliseconds; absent unless draining
+  revision: The revision of the drain status, which subscribers must confirm while the instance is draining
+  drained: Whether every subscriber has confirmed a list without the instance; absent unless draining
+  unconfirmed: The subscribers that have not confirmed, up to 256 per node; absent unless draining
+  unconfirmedTotal: The number of subscribers that have not confirmed; absent unless draining
+  silentNodes: The nodes that did not respond, or started too recently to know their subscribers; absent unless draining
+
+HttpCheck, TcpCheck, GrpcCheck:
+  id: The check's id, which is unique within the instance
+  type: The kind of probe
+  address: Another host to probe, which requires a port number; the instance's address by default
+  port: A port number, or the name of one of the instance's ports; the instance's default port if omitted
+  intervalSeconds: The seconds between probes, with 10% jitter; 10 by default
+  timeoutMillis: The milliseconds allowed for DNS, connecting, TLS and the response; by default 3,000, capped at the interval
+  healthyThreshold: The number of consecutive better results that improve the health; 1 by default
+  unhealthyThreshold: The number of consecutive worse results that degrade the health; 3 by default
+  initial: The health before the first result; `critical` by default
+  secondOpinion: Confirms a failure from another node before the check turns critical; false by default
+
+HttpCheck:
+  scheme: The URL scheme; `http` by default
+  path: The request path, which may include a query; `/` by default
+  method: The request method; `GET` by default
+  body: The request body, up to 4 KiB
+  headers: The request headers; `host` overrides the address, and connection headers are rejected
+  expectedStatus: The status codes and ranges that pass, such as `200-299,304`; `200-299` by default
+  bodyContains: Text that the first 64 KiB of the response body must contain
+  tls: The TLS options, which require the `https` scheme
+
+GrpcCheck:
+  service: The service name to send to `grpc.health.v1.Health/Check`; the whole server by default
+  tls: The TLS options; without them, the probe uses plaintext HTTP/2
+
+CheckTls:
+  verify: Verifies the certificate chain and the host name; true by default
+  serverName: The name for SNI and verification; the instance's address by default
+  ca: The trusted certificates in PEM format; the JVM's trust store by default
+
+Service, ServiceReset, ServiceSummary, NamespacedService:
+  name: The service's name
+
+Service, ServiceBody, ServiceSummary, NamespacedService:
+  owner: The team or person responsible for the service, if set
+  description: A free-text description of the service, if set
+
+Service, ServiceBody:
+  metadata: Free-form text entries about the service
+  protectionThreshold: Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 0.5 by default, and 1 disables it
+  protectionMaxSeconds: The maximum duration of a mass-failure protection, in seconds
+
+Service, ServiceBody, Weights:
+  weights: Up to 16 rules, of which the first that matches overrides an instance's registered weight
+
+Service:
+  revision: The revision that last modified the settings; 0 if they are the defaults
+
+ServiceReset:
+  revision: The revision that reset the settings
+
+Weight:
+  where: The selector for the instances that the rule applies to, such as `version=2.1`
+  weight: The relative share of traffic for each matching instance; 0 gets none
+
+ServiceSummary, NamespacedService:
+  instances: The number of registered instances
+  passing: The number of instances that should get traffic
+  revision: The revision of the latest change to the service or its instances
+
+ServicePage, AllServicesPage:
+  services: The services on this page, with their instance counts
+  total: The number of services before filtering
+
+Protection:
+  sinceMillis: When the protection began, in Unix milliseconds
+  lost: The number of serving instances whose leases expired
+  of: The number of instances that were serving before
+  threshold: The fraction of expired instances above which the protection began
+  untilMillis: When the protection ends at the latest, in Unix milliseconds
+
+ServiceProtectionEnded, ZoneProtectionEnded:
+  revision: A revision at which the protection has ended
+
+Zone, ZoneProtectionEnded:
+  zone: The zone's name
+
+Zone:
+  instances: The number of instances in the zone, across all services and namespaces
+  serving: The number of instances that receive traffic
+  kept: The number of expired instances that mass-failure protection keeps in traffic
+  protected: The zone's active mass-failure protection; absent if there is none
+
+ZonePage:
+  zones: The zones on this page
+
+Host, MaintenanceChanged:
+  address: The host's IP address or name, in canonical form
+
+Host, Maintenance:
+  reason: Why the host is in maintenance, which its instances show as `maintenance`
+
+Host:
+  since: When the maintenance began (RFC 3339)
+
+HostPage:
+  hosts: The hosts in maintenance on this page
+
+MaintenanceChanged:
+  instances: The number of affected instances
+  revision: A revision at which all affected instances are updated
+
+PrometheusTarget:
+  targets: The instance's `host:port`, with the requested port, else the one named `metrics`, else the default port
+  labels: The instance's properties as `__meta_muster_*` labels, for relabeling

@@ -1,0 +1,7 @@
+# Fields that mean the same in every schema. A schema's own entry or annotation takes precedence.
+# ApiDescriptions explains the format.
+
+"*":
+  namespace: The namespace's name
+  next: The `cursor` for the next page; absent on the last page
+  silentNodes: The nodes that did not respond, whose data is missing from the result
