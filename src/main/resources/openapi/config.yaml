@@ -110,7 +110,7 @@ ReleasePage:
 Diff:
   from: The release on the old side; absent if that side is empty
   to: The release on the new side; absent if that side is the request body or empty
-  same: Whether both sides have the same content
+  same: Whether both sides are identical
   unified: The differences as a unified diff; absent for binary content
   rows: The rows of a side-by-side diff; only with `rows=true` and text content
   keys: The properties that differ, regardless of order and format; absent unless both sides can be read as properties

@@ -53,7 +53,7 @@ PermitHolder, PermitWaiter:
 LockWaiter, PermitWaiter, Candidate:
   sinceMillis: When the session joined the queue, in Unix milliseconds
   position: The position in the queue, starting at 1
-  together: The other locks that the claim acquires atomically with this one; absent if there are none
+  together: The names of all locks that the claim acquires atomically; absent unless it is for several locks
   waitsFor: The ids of the sessions that block the claim; behind the first position, that of the preceding waiter
 
 Lock:
@@ -294,7 +294,7 @@ DoubleBarrierDetail:
   members: The sessions in the open round and those waiting for the next
 
 DoubleBarrierSummary:
-  members: The number of sessions that have entered
+  members: The number of sessions in the open round or waiting for the next
 
 EnterBody:
   members: The size of a round including the caller, 1 to 1,000; all participants must send the same value

@@ -50,7 +50,7 @@ RequestedItem:
 
 RequestSummary, RequestWritten:
   number: The change request's number in its namespace
-  revision: The revision that last modified the change request
+  revision: The revision of the latest change to the request
 
 RequestSummary:
   state: One of `open`, `scheduled`, `published`, `rejected` and `withdrawn`
@@ -144,14 +144,14 @@ ClientReport, DeliveryStatus:
   revision: The item's revision that the client received
   result: "The delivery status: `received`, `applied` or `failed`"
   failure: Why the client could not apply the revision; absent unless it failed
-  reported: When the delivery was recorded (RFC 3339)
+  reported: When the client last received the revision (RFC 3339)
 
 ClientReport:
   behind: Whether the client has neither the published revision nor the canary
   earlier: The client's previous deliveries, newest first
 
 ReportRecorded:
-  revision: The revision of the recorded report
+  revision: The item's revision that the client reported on
 
 ReportPage:
   current: The item's published revision; 0 if the item does not exist
@@ -174,11 +174,11 @@ ClientStatus, Listener, Subscriber:
   kind: "How the client watches: `poll` or `stream`"
   node: The node that the client last contacted
   connected: Whether the client has a waiting request or an open stream now
-  heardSecondsAgo: The seconds since the client was last seen
+  heardSecondsAgo: The seconds since a request of the client last arrived or ended
 
 Listener, Subscriber:
   userAgent: The client's `User-Agent` header
-  query: The query parameters that identify the client's subscription
+  query: Distinguishes the client's subscriptions to the same resource, for example by their filters
   confirmed: The revision that the client has confirmed it has; absent if it has confirmed none
   told: The newest revision sent to the client; absent if none was sent
 

@@ -115,7 +115,7 @@ BulkResult:
 DrainStatus:
   draining: Whether the instance is being drained
   drainingSinceMillis: When the drain began, in Unix milliseconds; absent unless draining
-  revision: The revision of the drain status, which subscribers must confirm while the instance is draining
+  revision: The revision that last modified the instance
   drained: Whether every subscriber has confirmed a list without the instance; absent unless draining
   unconfirmed: The subscribers that have not confirmed, up to 256 per node; absent unless draining
   unconfirmedTotal: The number of subscribers that have not confirmed; absent unless draining

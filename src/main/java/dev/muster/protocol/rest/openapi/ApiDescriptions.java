@@ -8,12 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.OASFilter;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
 import org.eclipse.microprofile.openapi.models.Operation;
 import org.eclipse.microprofile.openapi.models.PathItem;
 import org.eclipse.microprofile.openapi.models.media.Content;
 import org.eclipse.microprofile.openapi.models.media.Schema;
+import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -60,7 +62,7 @@ public class ApiDescriptions implements OASFilter {
                 examples
                     .getOrDefault(name, Map.of())
                     .values()
-                    .forEach(byType -> setExamples(response.getContent(), byType)));
+                    .forEach(byType -> addExamples(response, byType)));
   }
 
   /** Returns the descriptions by schema and field. Fails if a field is described twice. */
@@ -114,7 +116,22 @@ public class ApiDescriptions implements OASFilter {
         .getAPIResponses()
         .forEach(
             (status, response) ->
-                setExamples(response.getContent(), examples.getOrDefault(status, Map.of())));
+                addExamples(response, examples.getOrDefault(status, Map.of())));
+  }
+
+  /** Copies the content first, because an operation's successful responses share theirs. */
+  private static void addExamples(APIResponse response, Map<String, Object> byType) {
+    if (byType.isEmpty() || response.getContent() == null) {
+      return;
+    }
+    Content copy = OASFactory.createContent();
+    response
+        .getContent()
+        .getMediaTypes()
+        .forEach(
+            (type, media) -> copy.addMediaType(type, SharedComponents.media(media.getSchema())));
+    setExamples(copy, byType);
+    response.setContent(copy);
   }
 
   private static void setExamples(@Nullable Content content, Map<String, Object> byType) {
