@@ -115,8 +115,7 @@ public class ApiDescriptions implements OASFilter {
         .getResponses()
         .getAPIResponses()
         .forEach(
-            (status, response) ->
-                addExamples(response, examples.getOrDefault(status, Map.of())));
+            (status, response) -> addExamples(response, examples.getOrDefault(status, Map.of())));
   }
 
   /** Copies the content first, because an operation's successful responses share theirs. */
