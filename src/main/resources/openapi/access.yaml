@@ -111,8 +111,8 @@ AuditRecord:
 
 CheckedJournal:
   node: The node's name
-  first: The number of the first record that was verified
-  last: The number of the last record that was verified
+  first: The number of the oldest record; 0 if the log is empty
+  last: The number of the newest record
   intact: Whether the node's audit log passed verification
   fault: What is wrong with the log; absent if it is intact
 

@@ -37,7 +37,7 @@ ServiceInstance, InstanceDetail:
   drainingSinceMillis: When the drain began, in Unix milliseconds; absent unless draining
   maintenance: The reason why the instance's host is in maintenance; absent if it is not
   port: The default port; 0 if the instance has none
-  graceSeconds: The seconds from lease expiry to removal, if the instance has a grace period
+  graceSeconds: The seconds from lease expiry to removal; absent if the registration set none, in which case the TTL applies
 
 ServiceInstance:
   weight: The relative share of traffic, after the service's weight rules; 0 gets none
