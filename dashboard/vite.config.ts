@@ -5,7 +5,7 @@ import { defineConfig } from "vitest/config";
 /** The server that `npm run dev` talks to. */
 const server = process.env.MUSTER ?? "http://127.0.0.1:8080";
 
-/** PatternFly's other themes, which nothing here switches on: a tenth of the first load. */
+/** PatternFly's unused themes, which would be a tenth of the first load. */
 const OTHER_THEMES = /pf-v6-theme-(high-contrast|felt)/;
 const withoutOtherThemes: Plugin = {
   postcssPlugin: "muster-without-other-themes",
@@ -15,13 +15,13 @@ const withoutOtherThemes: Plugin = {
 };
 
 export default defineConfig({
-  // Relative: the page works behind any path prefix.
+  // A relative base works behind any path prefix.
   base: "./",
   css: { postcss: { plugins: [withoutOtherThemes] } },
   plugins: [react()],
   build: {
     target: "es2022",
-    // The Content-Security-Policy allows no data: URIs but for pictures.
+    // The Content-Security-Policy allows data: URIs only for images.
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 1000,
   },
@@ -30,7 +30,7 @@ export default defineConfig({
     environment: "jsdom",
     include: ["src/**/*.test.{ts,tsx}"],
     setupFiles: "src/testing/setup.ts",
-    // They leave nothing behind, and would take ten times as long with an environment for each file.
+    // The tests clean up after themselves, and isolating each file would take ten times as long.
     isolate: false,
   },
 });

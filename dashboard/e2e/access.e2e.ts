@@ -3,7 +3,7 @@ import { Stage } from "./stage";
 
 const stage = Stage.of();
 
-test("a role and a token are made, tried out and taken away", async () => {
+test("creates, checks and deletes a role, a token and a user", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/access");

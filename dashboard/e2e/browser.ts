@@ -8,7 +8,7 @@ const PICTURES = resolve(import.meta.dirname, "../build/screenshots");
 export const WIDE = { width: 1440, height: 900 };
 export const NARROW = { width: 390, height: 844 };
 
-/** Debian's Chromium, or what `CHROMIUM` names. */
+/** Finds the Chromium executable: `CHROMIUM` if it is set, otherwise the first one on the PATH. */
 function executable(): string {
   if (process.env.CHROMIUM) return process.env.CHROMIUM;
   for (const name of ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"]) {
@@ -18,14 +18,14 @@ function executable(): string {
         accessSync(path, constants.X_OK);
         return path;
       } catch {
-        // The next one.
+        // Not installed here; try the next directory.
       }
     }
   }
   throw new Error("Chromium is not installed; see CONTRIBUTING.md");
 }
 
-/** A page that remembers what went wrong in it. */
+/** A browser window that records its script and console errors. */
 export class Visitor {
   private readonly complaints: string[] = [];
 
@@ -35,7 +35,7 @@ export class Visitor {
   ) {
     page.on("pageerror", (error) => this.complaints.push(String(error)));
     page.on("console", (message) => {
-      // A refused request is logged by the browser, too; what the page makes of it is tested.
+      // Chromium also logs rejected requests. Tests check how the page handles those.
       if (message.type() === "error" && !message.text().startsWith("Failed to load resource")) {
         this.complaints.push(message.text());
       }
@@ -47,13 +47,13 @@ export class Visitor {
     return new Visitor(await context.newPage(), base);
   }
 
-  /** Goes to a screen, such as `/ns/shop/configs`. */
+  /** Opens a route such as `/ns/shop/configs` and waits for its heading. */
   async go(path: string): Promise<void> {
     await this.page.goto(`${this.base}/#${path}`);
     await this.page.getByRole("heading", { level: 1 }).waitFor();
   }
 
-  /** What the page and the browser complained about: script errors, what the CSP refused. */
+  /** Fails if the page had script errors or Content-Security-Policy violations. */
   expectNoComplaints(): void {
     expect(this.complaints).toEqual([]);
   }
@@ -81,7 +81,7 @@ export class Visitor {
     await this.page.emulateMedia({ colorScheme: "light" });
   }
 
-  /** Waits until all is there, and colours and sizes are what they will be. */
+  /** Waits until loading has finished and all animations have ended. */
   private async settle(): Promise<void> {
     await expect.poll(() => this.page.locator(".pf-v6-c-skeleton").count()).toBe(0);
     await this.page.evaluate(async () => {
@@ -98,7 +98,7 @@ export class Visitor {
     });
   }
 
-  /** What axe finds, by all of its rules or by one. */
+  /** Returns the accessibility violations that axe finds, for all rules or for one. */
   private async violations(rule?: string): Promise<string[]> {
     if (!(await this.page.evaluate(() => "axe" in window))) await this.page.evaluate(axe.source);
     return this.page.evaluate(async (only) => {

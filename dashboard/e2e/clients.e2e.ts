@@ -4,7 +4,7 @@ import { Stage } from "./stage";
 const stage = Stage.of();
 const item = "namespaces/shop/configs/checkout.yaml";
 
-/** Kept until the test is over: a stream that nobody holds on to is closed at any time. */
+/** Keeps the streams open until the test ends. An unreferenced one can be garbage-collected. */
 let streams: Response[] = [];
 
 async function follow(path: string, client: string): Promise<void> {

@@ -4,7 +4,7 @@ import { Stage } from "./stage";
 
 const stage = Stage.of(3);
 
-test("every member tells how it does, and that it has the same state", async () => {
+test("shows each member's status and compares their state digests", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/cluster");
@@ -68,7 +68,7 @@ test("the data budget is set for the whole cluster", async () => {
   });
   await visitor.go("/cluster");
   const change = page.getByRole("button", { name: "Change" });
-  // Until it is known what is set.
+  // The button is disabled until the settings have loaded.
   await expect.poll(() => change.isDisabled()).toBe(true);
   answer();
   await change.click();
@@ -81,7 +81,7 @@ test("the data budget is set for the whole cluster", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a node that is killed is missed on the overview and among the members, until it is back", async () => {
+test("a killed node is shown as unreachable until it restarts", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/");
@@ -104,7 +104,7 @@ test("a node that is killed is missed on the overview and among the members, unt
   visitor.expectNoComplaints();
 });
 
-test("what a node shows that has lost the majority is not live", async () => {
+test("the page is not live while its node has no quorum", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/sessions");

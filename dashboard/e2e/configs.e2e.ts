@@ -27,7 +27,7 @@ const items = async (namespace: string, query = "") => {
   return (page.items as { name: string }[]).map(({ name }) => name);
 };
 
-test("who has nothing yet is led through the first steps", async () => {
+test("an empty cluster shows the first steps", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/namespaces");
@@ -46,7 +46,7 @@ test("who has nothing yet is led through the first steps", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a namespace is created, described anew and deleted with all that is in it", async () => {
+test("a namespace is created, edited and deleted with its contents", async () => {
   await stage.muster.call("PUT", "namespaces/billing", { description: "invoices and dunning" });
   await stage.muster.call("PUT", "namespaces/shop-prod", {
     description: "the web shop, for customers",
@@ -126,7 +126,7 @@ test("frozen and review-required namespaces are marked", async () => {
   visitor.expectNoComplaints();
 });
 
-test("folders open where they are, and tell of their items", async () => {
+test("folders expand in place and show item details", async () => {
   await fill("store");
   const visitor = await stage.visitor();
   const { page } = visitor;
@@ -139,7 +139,7 @@ test("folders open where they are, and tell of their items", async () => {
   await page.getByRole("row", { name: /limits.json JSON/ }).waitFor();
   await visitor.inspect("configs-folders");
 
-  // What somebody else publishes is there without asking.
+  // Another client's change appears without a reload.
   await publish("store", "checkout/eu/taxes.json", "{}", "author=dan");
   await page.getByRole("row", { name: /taxes.json JSON 2 B .* by dan/ }).waitFor();
 
@@ -149,7 +149,7 @@ test("folders open where they are, and tell of their items", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a long name of a folder leaves room for what is beside it", async () => {
+test("a long folder name does not hide the entry count", async () => {
   const folder = "a-name-that-says-all-".repeat(10);
   await stage.muster.call("PUT", "namespaces/long");
   await publish("long", `${folder}/a.yaml`, "a: 1");
@@ -184,7 +184,7 @@ test("items are found by name, by content and by label", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a new item is named here and written on its own screen", async () => {
+test("naming a new item opens its editor", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/store/configs?in=checkout");
@@ -197,7 +197,7 @@ test("a new item is named here and written on its own screen", async () => {
   await page.waitForURL("**/#/ns/store/configs/checkout/flags.yaml?new=true");
 });
 
-test("what was deleted is restored", async () => {
+test("a deleted item is restored", async () => {
   await publish("store", "old/banner.txt", "sale!", "author=cleo");
   const gone = "namespaces/store/configs/old/banner.txt?author=cleo&message=the+sale+is+over";
   await stage.muster.call("DELETE", gone);
@@ -211,7 +211,7 @@ test("what was deleted is restored", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a copy does what was shown, and nothing once that is no longer true", async () => {
+test("a copy applies its preview, and is rejected if the preview is stale", async () => {
   await stage.muster.call("PUT", "namespaces/store-prod");
   await publish("store-prod", "checkout/application.yaml", "db:\n  pool: 4\n");
   const visitor = await stage.visitor();
@@ -273,7 +273,7 @@ test("thousands of items are imported from a file, and scrolled through", async 
   visitor.expectNoComplaints();
 }, 120_000);
 
-test("an export is the archive that the API gives", async () => {
+test("Export downloads a zip archive", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/store/configs?in=search");

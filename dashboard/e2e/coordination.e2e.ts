@@ -47,7 +47,7 @@ beforeAll(async () => {
   await put(`double-barriers/load-test/members/${reports.id}`, { members: 2 }, reports);
 });
 
-test("a lock is taken away by force, and the next in the queue has it while one watches", async () => {
+test("force-releasing a lock passes it to the next waiter", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/coordination");
@@ -75,7 +75,7 @@ test("a lock is taken away by force, and the next in the queue has it while one 
   visitor.expectNoComplaints();
 });
 
-test("an election shows its leader and what it proclaims; settings are kept", async () => {
+test("shows elections and semaphores, and saves their settings", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/coordination/elections/scheduler");
@@ -112,7 +112,7 @@ test("an election shows its leader and what it proclaims; settings are kept", as
   visitor.expectNoComplaints();
 });
 
-test("a counter is created and set, with all its digits, and not over what somebody else has set", async () => {
+test("a counter keeps 64-bit precision and detects concurrent changes", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/coordination/counters");
@@ -158,7 +158,7 @@ test("a barrier is raised and lifted", async () => {
   visitor.expectNoComplaints();
 });
 
-test("queues show who works on what, groups what their members say, double barriers who has come", async () => {
+test("shows queue consumers, group members and double barrier arrivals", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/coordination/queues/mails");
@@ -180,7 +180,7 @@ test("queues show who works on what, groups what their members say, double barri
   visitor.expectNoComplaints();
 });
 
-test("sessions are found by their owner, and lead to what they own", async () => {
+test("sessions are filtered by owner and link to their resources", async () => {
   await Promise.all(Array.from({ length: 40 }, (_, index) => session(`worker ${index}`)));
   const visitor = await stage.visitor();
   const { page } = visitor;

@@ -8,13 +8,13 @@ function publish(content: string): Promise<unknown> {
   return stage.muster.call("PUT", `namespaces/shop/configs/${NAME}`, content);
 }
 
-/** Asks for the item, as programs do. */
+/** Reads the item as a named client. */
 async function read(client: string): Promise<void> {
   const headers = { "Muster-Client": client };
   await stage.muster.call("GET", `namespaces/shop/configs/${NAME}`, undefined, headers);
 }
 
-/** Says that a client has applied what is published, or why not. */
+/** Reports that the client applied the current release, or failed to. */
 async function say(client: string, failed?: string): Promise<void> {
   const { current } = await stage.muster.call("GET", `namespaces/shop/reports/${NAME}`);
   const result = failed === undefined ? "" : `&failed=${encodeURIComponent(failed)}`;

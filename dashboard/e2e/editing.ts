@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 
-/** Has the editor say something else. */
+/** Replaces the text in the item's editor. */
 export async function write(page: Page, name: string, text: string): Promise<void> {
   const editor = page.getByRole("textbox", { name: `Content of ${name}` });
   await editor.click();
@@ -8,7 +8,7 @@ export async function write(page: Page, name: string, text: string): Promise<voi
   await page.keyboard.insertText(text);
 }
 
-/** Says why, and does what a dialog asks about. */
+/** Enters the optional message, clicks the dialog's action and waits for the dialog to close. */
 export async function agree(page: Page, action: string, why?: string): Promise<void> {
   const dialog = page.getByRole("dialog");
   if (why !== undefined) await dialog.getByLabel("Message").fill(why);

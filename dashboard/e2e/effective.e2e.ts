@@ -70,14 +70,14 @@ test("shows the source, overrides and usages of each value", async () => {
   visitor.expectNoComplaints();
 });
 
-test("two configurations side by side show what differs, also after a change", async () => {
+test("a comparison highlights differences and updates after a change", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/effective?app=checkout");
   await page.getByRole("button", { name: "Compare" }).click();
   const right = page.getByRole("group", { name: "Right" });
   await right.getByLabel("Application").fill("");
-  // So slow that one types into the next field before the last one is drawn.
+  // Throttles the CPU so that typing in the next field starts before the last one has rendered.
   const browser = await page.context().newCDPSession(page);
   await browser.send("Emulation.setCPUThrottlingRate", { rate: 20 });
   await right.getByLabel("Application").pressSequentially("checkout");

@@ -9,7 +9,7 @@ async function publish(name: string, content: string, query = ""): Promise<void>
   await stage.muster.call("PUT", `namespaces/shop/configs/${name}?${query}`, content);
 }
 
-test("what happens is told as it happens, and can be narrowed and paused", async () => {
+test("live events appear immediately and can be filtered and paused", async () => {
   await stage.muster.call("PUT", "namespaces/shop");
   await publish("earlier.yaml", "a: 1", "author=bob");
   const visitor = await stage.visitor();
@@ -54,7 +54,7 @@ test("live events are numbered by revision, and configuration changes by release
   expect(await releases.innerText()).not.toMatch(/revision/i);
 });
 
-test("thousands of changes do not stop the page", async () => {
+test("the page stays responsive during thousands of changes", async () => {
   await stage.muster.call("PUT", "namespaces/many");
   const visitor = await stage.visitor();
   const { page } = visitor;
@@ -81,7 +81,7 @@ test("thousands of changes do not stop the page", async () => {
   visitor.expectNoComplaints();
 });
 
-test("changes of configuration are found by author, with what they changed", async () => {
+test("configuration changes are filtered by author and show their diffs", async () => {
   await publish("db.yaml", "url: db-1\npool: 5\n", "author=cy&message=first");
   await publish("db.yaml", "url: db-2\npool: 5\n", "author=dan&message=the+new+database");
   const visitor = await stage.visitor();
@@ -98,7 +98,7 @@ test("changes of configuration are found by author, with what they changed", asy
   visitor.expectNoComplaints();
 });
 
-test("what was done by force is told with who and why, and so is who was given access", async () => {
+test("admin actions list forced releases and access changes with author and reason", async () => {
   const session = await stage.muster.call("POST", "sessions", { ttlSeconds: 60 });
   const claim = `namespaces/shop/locks/orders/claims/${String(session.id)}`;
   const secret = { "Muster-Session-Secret": String(session.secret) };
@@ -107,7 +107,7 @@ test("what was done by force is told with who and why, and so is who was given a
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/events");
-  // What the test before has registered is given up about now, all at once.
+  // Filters out the previous test's instances, whose leases all expire about now.
   await page.getByRole("combobox", { name: "Category" }).selectOption("cluster");
   await page.getByRole("status").getByText("Live", { exact: true }).waitFor();
   await stage.muster.call("PUT", "access/users/gil", { roles: ["reader"] });
@@ -118,7 +118,7 @@ test("what was done by force is told with who and why, and so is who was given a
   visitor.expectNoComplaints();
 });
 
-test("the audit trail tells who did what, and whether somebody has changed it", async () => {
+test("the audit log is listed, filtered and verified", async () => {
   await publish("audited.yaml", "a: 1", "author=eve&message=a+first+try");
   await stage.muster.call("PUT", "namespaces/audited");
   await stage.muster.call("PUT", "access/users/finn", { roles: ["reader"] });
@@ -148,7 +148,7 @@ test("the audit trail tells who did what, and whether somebody has changed it", 
   visitor.expectNoComplaints();
 });
 
-test("the audit trail leads to rollouts and change requests", async () => {
+test("the audit log links to rollouts and change requests", async () => {
   await publish("asked.yaml", "a: 1");
   await stage.muster.call("PUT", "namespaces/shop/rollouts/asked.yaml?percent=5", "a: 2");
   const changes = [{ item: "other.yaml", content: "a: 1" }];
@@ -168,7 +168,7 @@ test("the audit trail leads to rollouts and change requests", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a narrow screen shows the tab that is chosen", async () => {
+test("a narrow screen scrolls the active tab into view", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await page.setViewportSize(NARROW);
@@ -178,7 +178,7 @@ test("a narrow screen shows the tab that is chosen", async () => {
   await visitor.inspect("events-tabs");
 });
 
-test("what silent nodes recorded is missing, on whichever page, and not taken for nothing", async () => {
+test("warns about unresponsive nodes from every page of the audit log", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await page.route(/\/api\/v1\/audit\?/, (route) =>

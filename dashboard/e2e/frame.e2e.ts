@@ -114,7 +114,7 @@ test("the first load is small", async () => {
   expect(sum, JSON.stringify(loaded, null, 1)).toBeLessThan(FIRST_LOAD_BYTES_MAX);
 });
 
-test("a few letters lead anywhere, and the theme stays chosen", async () => {
+test("the command palette navigates, and the theme survives a reload", async () => {
   await stage.muster.call("PUT", "namespaces/shop");
   await stage.muster.call("PUT", "namespaces/shop/configs/checkout/limits.json", "{}", {
     "Content-Type": "application/json",
@@ -145,7 +145,7 @@ test("a few letters lead anywhere, and the theme stays chosen", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a namespace that is not there is no place to work in", async () => {
+test("an unknown namespace shows a not-found page until it is created", async () => {
   await stage.muster.call("PUT", "namespaces/shop");
   const visitor = await stage.visitor();
   const { page } = visitor;
@@ -153,13 +153,13 @@ test("a namespace that is not there is no place to work in", async () => {
   await page.getByText("Namespace not found").waitFor();
   await visitor.inspect("no-namespace");
   expect(await page.getByRole("link", { name: "Configs" }).count()).toBe(0);
-  // Somebody does what the screen says.
+  // Creating the namespace updates the page.
   await stage.muster.call("PUT", "namespaces/sohp");
   await page.getByText("No services registered").waitFor();
   visitor.expectNoComplaints();
 });
 
-test("a page whose server is gone says since when it is not live", async () => {
+test("the page shows that it is not live while the server is down", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/cluster");
@@ -168,11 +168,11 @@ test("a page whose server is gone says since when it is not live", async () => {
   await page.getByText(/Not live since/).waitFor();
   await visitor.inspect("not-live");
   await page.setViewportSize(NARROW);
-  // What is last in the bar is still in the window.
+  // The last button of the top bar still fits in the window.
   const theme = await page.getByRole("button", { name: "Dark theme" }).boundingBox();
   expect((theme?.x ?? Infinity) + (theme?.width ?? 0)).toBeLessThanOrEqual(NARROW.width);
   await page.setViewportSize(WIDE);
-  // A screen that was not loaded yet comes with the server.
+  // A page whose code was not loaded yet appears once the server is back.
   await page.getByRole("link", { name: "Sessions" }).click();
   stage.muster.node(0).start();
   await stage.muster.node(0).ready();

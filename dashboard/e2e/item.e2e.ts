@@ -36,7 +36,7 @@ function published(name: string): Promise<unknown> {
   return stage.muster.call("GET", `namespaces/shop/configs/${name}`);
 }
 
-test("a change is published with its diff seen, its author and its reason", async () => {
+test("publishing shows the diff and records the author and message", async () => {
   const name = "checkout/application.yaml";
   await publish(name, APPLICATION.replace("pool: 8", "pool: 4"), "ann", "first");
   await publish(name, APPLICATION, "bob", "more connections for the sale");
@@ -50,7 +50,7 @@ test("a change is published with its diff seen, its author and its reason", asyn
   await dialog.getByRole("row", { name: /db\.pool/ }).waitFor();
   await dialog.getByLabel("Your name").fill("cid");
   await visitor.inspect("item-publish");
-  // One below the other, the two texts are one pane.
+  // A narrow screen shows a unified diff.
   await page.setViewportSize(NARROW);
   await dialog.getByText("Published → Draft", { exact: true }).waitFor();
   await page.setViewportSize(WIDE);
@@ -63,7 +63,7 @@ test("a change is published with its diff seen, its author and its reason", asyn
   visitor.expectNoComplaints();
 });
 
-test("what is not of its format is refused, shown at its line, and kept", async () => {
+test("invalid content is rejected with its line number, and the draft is kept", async () => {
   const name = "bad.yaml";
   await publish(name, APPLICATION);
   const visitor = await stage.visitor();
@@ -71,21 +71,21 @@ test("what is not of its format is refused, shown at its line, and kept", async 
   await visitor.go(`/ns/shop/configs/${name}`);
   await write(page, name, `${APPLICATION}db:\n  pool: 32\n`);
   await page.keyboard.press("Control+s");
-  // The server may have told before it was asked to publish.
+  // Validation may report the error before the publish attempt does.
   await agree(page, "Publish");
   await page.getByText("Publish failed").waitFor();
   await page.getByRole("button", { name: "Line 15" }).click();
   await visitor.inspect("item-content");
   expect(await published(name)).toBe(APPLICATION);
 
-  // It is still there after a look at the history.
+  // The draft survives switching tabs.
   await page.getByRole("tab", { name: "History" }).click();
   await page.getByRole("tab", { name: "Content" }).click();
   await page.getByText("pool: 32").waitFor();
   visitor.expectNoComplaints();
 });
 
-test("who publishes over somebody else's change merges both", async () => {
+test("a draft is merged with a concurrent release", async () => {
   const name = "conflict.yaml";
   await publish(name, APPLICATION);
   const visitor = await stage.visitor();
@@ -108,7 +108,7 @@ test("who publishes over somebody else's change merges both", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a line more leaves the ends of all others as they are", async () => {
+test("editing preserves mixed line endings", async () => {
   const name = "mixed.properties";
   await publish(name, "a=1\r\nb=2\nc=3\r\n");
   const visitor = await stage.visitor();
@@ -123,7 +123,7 @@ test("a line more leaves the ends of all others as they are", async () => {
   visitor.expectNoComplaints();
 });
 
-test("lines that both added at one place are all published", async () => {
+test("a merge conflict can keep the lines of both sides", async () => {
   const name = "appended.yaml";
   await publish(name, APPLICATION);
   const visitor = await stage.visitor();
@@ -147,7 +147,7 @@ test("lines that both added at one place are all published", async () => {
   visitor.expectNoComplaints();
 });
 
-test("an old release is published again after a look at what that changes", async () => {
+test("a rollback shows its diff and publishes the old release", async () => {
   const name = "rollback.yaml";
   await publish(name, APPLICATION, "ann", "as it was");
   await publish(name, APPLICATION.replace("threads: 64", "threads: 6"), "bob", "save memory");
@@ -163,8 +163,8 @@ test("an old release is published again after a look at what that changes", asyn
     .getByRole("dialog")
     .getByRole("row", { name: /server\.threads/ })
     .waitFor();
-  // What comes meanwhile is not replaced before it was looked at.
-  await publish(name, APPLICATION.replace("threads: 64", "threads: 60"), "bob", "mended");
+  // A concurrent release must be acknowledged before it is replaced.
+  await publish(name, APPLICATION.replace("threads: 64", "threads: 60"), "bob", "fixed");
   await page.getByRole("button", { name: "Compare with latest" }).waitFor();
   const rollBack = page.getByRole("dialog").getByRole("button", { name: "Roll back" });
   expect(await rollBack.isDisabled()).toBe(true);
@@ -175,7 +175,7 @@ test("an old release is published again after a look at what that changes", asyn
   visitor.expectNoComplaints();
 });
 
-test("an item is described, deleted by its name, and restored", async () => {
+test("an item's metadata is edited, and the item is deleted and restored", async () => {
   const name = "gone.yaml";
   await publish(name, APPLICATION);
   await stage.muster.call("PUT", `namespaces/shop/schemas/${name}`, { type: "object" });
@@ -207,7 +207,7 @@ test("an item is described, deleted by its name, and restored", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a release that comes while one deletes the item is not deleted unseen", async () => {
+test("deleting an item requires acknowledging a concurrent release", async () => {
   const name = "kept.yaml";
   await publish(name, APPLICATION);
   const visitor = await stage.visitor();

@@ -10,7 +10,7 @@ beforeAll(async () => {
   await stage.muster.call("PUT", "namespaces/shop");
 });
 
-/** What has the focus, as it is called; "nothing" if that is lost. */
+/** Returns the name of the focused element, or "nothing" if the focus is lost. */
 function focused(page: Page): Promise<string> {
   return page.evaluate(() => {
     let element = document.activeElement;
@@ -26,7 +26,7 @@ function expectFocus(page: Page, name: string | RegExp): Promise<void> {
   return typeof name === "string" ? poll.toBe(name) : poll.toMatch(name);
 }
 
-/** Goes on with Tab until it is there. */
+/** Presses Tab until the named element has the focus. */
 async function reach(page: Page, name: string | RegExp): Promise<void> {
   const seen: string[] = [];
   for (let count = 0; count < TABS_MAX; count++) {
@@ -55,7 +55,7 @@ test("a namespace and its first item are made without a mouse", async () => {
   await reach(page, "zoo");
   await keyboard.press("Enter");
   await page.getByRole("heading", { level: 1, name: "Configs" }).waitFor();
-  // Not at the top of the page: all that is around the screens would be on the way.
+  // The focus starts at the main content, so that Tab skips the navigation.
   await expectFocus(page, "main");
   await reach(page, "New item");
   await keyboard.press("Enter");
@@ -77,7 +77,8 @@ test("a namespace and its first item are made without a mouse", async () => {
   await expectFocus(page, "Content of lions.yaml");
   expect(await stage.muster.call("GET", "namespaces/zoo/configs/lions.yaml")).toBe("count: 2");
 
-  // The list is shown as it was before there was an item, and typing is faster than the server.
+  // Delays the counts: the cached list predates the item, and the user types faster than the server
+  // responds.
   await page.route(/counts=true/, async (route) => {
     await new Promise((resolve) => setTimeout(resolve, SLOW_MILLIS));
     await route.continue();
@@ -127,7 +128,7 @@ test("Escape leaves an editor, and not the dialog around it", async () => {
   visitor.expectNoComplaints();
 });
 
-test("the keyboard goes from an instance to what can be done with it, and back", async () => {
+test("the focus moves between the instance list and the instance panel", async () => {
   for (const id of ["cart-1", "cart-2", "cart-3"]) {
     const instance = { address: "10.0.0.1", port: 8080, ttlSeconds: 600 };
     await stage.muster.call("PUT", `namespaces/shop/services/cart/instances/${id}`, instance);

@@ -6,13 +6,13 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
-/** What `./mvnw package` made, unless `MUSTER_JAR` names another. */
+/** The server built by `./mvnw package`, unless `MUSTER_JAR` is set. */
 const JAR =
   process.env.MUSTER_JAR ??
   resolve(import.meta.dirname, "../../target/quarkus-app/quarkus-run.jar");
 /** The startup cache that `./verify build` creates. */
 const CACHE = resolve(JAR, "../../cache/server.jsa");
-/** For servers that live for a minute. */
+/** JVM options that favor fast startup, since test servers are short-lived. */
 const JVM = [
   "-Xmx384m",
   "-XX:TieredStopAtLevel=1",
@@ -69,7 +69,7 @@ export class Node {
     throw new Error(`${this.name} is not ready: see ${this.log}`);
   }
 
-  /** Ends the process at once; answers when it has ended. */
+  /** Kills the process and waits for it to exit. */
   async kill(): Promise<void> {
     const running = this.process;
     if (running === undefined || running.exitCode !== null || running.signalCode !== null) return;
@@ -79,7 +79,7 @@ export class Node {
   }
 }
 
-/** A cluster of real processes, with a temporary folder; to be closed. */
+/** A cluster of server processes in a temporary directory. Call `close` to stop it. */
 export class Muster {
   private constructor(
     readonly nodes: readonly Node[],
@@ -126,7 +126,7 @@ export class Muster {
     return node;
   }
 
-  /** The cluster's first token, once it is there. */
+  /** Waits until the initial admin token is accepted, and returns it. */
   async firstToken(): Promise<string> {
     const until = Date.now() + READY_MILLIS;
     while (Date.now() < until) {
@@ -140,7 +140,7 @@ export class Muster {
     throw new Error(`there is no first token: see ${this.folder}`);
   }
 
-  /** Calls the API, as another client would; answers the body. */
+  /** Calls the REST API and returns the response body. Throws on an error status. */
   async call(method: string, path: string, body?: unknown, headers: Record<string, string> = {}) {
     const text = typeof body === "string";
     const answer = await fetch(`${this.url}/api/v1/${path}`, {

@@ -4,7 +4,7 @@ import { Stage } from "./stage";
 const stage = Stage.of();
 const cart = "namespaces/shop/services/cart/instances";
 
-test("an empty cluster says how to begin", async () => {
+test("an empty cluster shows the welcome panel", async () => {
   const visitor = await stage.visitor();
   await visitor.go("/");
   await visitor.page.getByRole("heading", { name: "Cluster: no alerts" }).waitFor();
@@ -13,7 +13,7 @@ test("an empty cluster says how to begin", async () => {
   visitor.expectNoComplaints();
 });
 
-test("nothing is called well that was not read", async () => {
+test("an area is not reported healthy while its data is loading or has failed to load", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   let answer = () => {};
@@ -29,7 +29,7 @@ test("nothing is called well that was not read", async () => {
   await page.getByText("The disk is broken").waitFor();
 });
 
-test("failing services raise an alert, and the last changes are told of", async () => {
+test("failing services raise an alert, and recent releases are listed", async () => {
   const { muster } = stage;
   await muster.call("PUT", "namespaces/shop");
   for (const [name, author, message] of [
@@ -45,17 +45,17 @@ test("failing services raise an alert, and the last changes are told of", async 
   await visitor.go("/");
   await page.getByRole("heading", { name: "Services: no alerts" }).waitFor();
   const why = page.getByText("twice as much for the sale");
-  // As it was written: in lines.
+  // Line breaks in the message are preserved.
   await expect.poll(() => why.innerText()).toBe("twice as much for the sale\n\nuntil Monday");
 
-  // One instance says that it fails, the other just falls silent.
+  // One instance reports a failure, and the other stops sending heartbeats.
   const instance = { address: "10.0.0.1", port: 8080, graceSeconds: 600 };
   await muster.call("PUT", `${cart}/cart-1`, instance);
   await muster.call("PUT", `${cart}/cart-1/lease`, { status: "fail", output: "no database" });
   await muster.call("PUT", `${cart}/cart-2`, { ...instance, ttlSeconds: 2 });
   await page.getByText("shop/cart: no healthy instances").waitFor();
 
-  // That is no failure, but worth to know.
+  // A drained service is a notice, not an alert.
   const search = "namespaces/shop/services/search/instances/search-1";
   await muster.call("PUT", search, instance);
   await muster.call("PUT", `${search}/drain`);

@@ -13,7 +13,7 @@ beforeAll(async () => {
   await demand(1);
 });
 
-/** From now on, so many have to approve what changes the namespace. */
+/** Sets the number of approvals that the namespace requires. */
 function demand(approvals: number): Promise<unknown> {
   return stage.muster.call("PUT", "namespaces/store", { approvals });
 }
@@ -22,7 +22,7 @@ function published(name: string): Promise<unknown> {
   return stage.muster.call("GET", `namespaces/store/configs/${name}`);
 }
 
-/** Writes another text, and comes to the dialog that asks what to do with it. */
+/** Edits the item and opens the publish dialog. */
 async function write(visitor: Visitor, name: string, text: string): Promise<void> {
   const { page } = visitor;
   await visitor.go(`/ns/store/configs/${name}`);
@@ -39,7 +39,7 @@ async function agree(page: Page, action: string): Promise<void> {
   await dialog.waitFor({ state: "detached" });
 }
 
-/** Asks for another text; somebody else approves it. Leaves the request on the page. */
+/** Creates a change request, has another user approve it, and stays on its page. */
 async function requestApproved(visitor: Visitor, name: string, text: string): Promise<void> {
   const { page } = visitor;
   await write(visitor, name, text);
@@ -48,7 +48,7 @@ async function requestApproved(visitor: Visitor, name: string, text: string): Pr
   await approve(page);
 }
 
-/** As somebody else than whoever looks at the request. */
+/** Approves the request on the page as another user. */
 async function approve(page: Page): Promise<void> {
   await page.getByText("Not ready to publish").waitFor();
   const number = /\d+$/.exec(page.url())?.[0];
@@ -57,18 +57,18 @@ async function approve(page: Page): Promise<void> {
   await page.getByText("approved by bob (unverified)").waitFor();
 }
 
-/** Has the request on the page published so many seconds from now. */
+/** Schedules the request on the page for this many seconds from now. */
 async function schedule(page: Page, seconds: number): Promise<void> {
   await page.getByRole("button", { name: /Schedule|Reschedule/ }).click();
   const at = new Date(Date.now() + seconds * 1_000);
   const here = new Date(at.getTime() - at.getTimezoneOffset() * 60_000);
-  // The field leaves out seconds that are none.
+  // A datetime-local field omits zero seconds.
   const text = here.toISOString().slice(0, 19).replace(/:00$/, "");
   await page.getByLabel("Publish at").fill(text);
   await agree(page, "Schedule");
 }
 
-test("two items are changed together once somebody else has approved it", async () => {
+test("a request with two items is published after another user approves it", async () => {
   const ann = await stage.visitor();
   await write(ann, "limits.yaml", "max: 9\n");
   await ann.page.getByLabel("Your name").fill("ann");
@@ -154,7 +154,7 @@ test("a reviewer comments, withdraws an approval and rejects", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a request is published at its time", async () => {
+test("a scheduled request is published on time", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await requestApproved(visitor, "banner.txt", "Happy new year!\n");
@@ -170,7 +170,7 @@ test("a request is published at its time", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a request that cannot be published at its time says why", async () => {
+test("a request that misses its schedule shows the reason", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await requestApproved(visitor, "banner.txt", "Sold out\n");
@@ -189,7 +189,7 @@ test("a request that cannot be published at its time says why", async () => {
   visitor.expectNoComplaints();
 });
 
-test("once it is approved, a change is given to some clients first", async () => {
+test("an approved request starts a canary rollout", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await write(visitor, "pool.yaml", "size: 16\n");
@@ -221,7 +221,7 @@ test("once it is approved, a change is given to some clients first", async () =>
   visitor.expectNoComplaints();
 });
 
-test("who may change a namespace, and when, is set where it is described", async () => {
+test("the namespace form sets required approvals and freeze windows", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/namespaces");

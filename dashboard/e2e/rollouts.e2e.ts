@@ -19,14 +19,14 @@ function published(name: string): Promise<unknown> {
   return stage.muster.call("GET", `namespaces/shop/configs/${name}`);
 }
 
-/** Writes another text, and says that some clients are to be given it first. */
+/** Edits the item and selects a canary rollout in the publish dialog. */
 async function giveFirst({ page }: Visitor, name: string, text: string): Promise<void> {
   await write(page, name, text);
   await page.keyboard.press("Control+s");
   await page.getByRole("dialog").getByLabel("Roll out as a canary").check();
 }
 
-/** What a client says of an item, as programs do. */
+/** Reports that the client applied the canary or current release, or failed to. */
 async function say(client: string, name: string, failed?: string): Promise<void> {
   const told = await stage.muster.call("GET", `namespaces/shop/reports/${name}`);
   const revision = String(told.ofRollout ?? told.current);
@@ -49,7 +49,7 @@ test("a canary is started, halted by a failure and promoted", async () => {
   await page.getByText("Next step: 25%").waitFor();
   expect(await published(name)).toContain("pool: 8");
 
-  // The leader halts it.
+  // A reported failure makes the leader halt the rollout.
   await say("cart-1", name, "no pool");
   await page.getByText("All clients receive the published release").waitFor();
   await page.getByRole("list", { name: "Failed clients" }).getByText("no pool").waitFor();

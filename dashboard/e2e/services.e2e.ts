@@ -3,11 +3,11 @@ import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Stage } from "./stage";
 
-// Nodes check what this file serves.
+// Lets the server's health checks reach this file's loopback backend.
 process.env.MUSTER_CHECKS_ALLOW = "127.0.0.1/32";
 const stage = Stage.of();
 
-/** An hour: nobody falls silent who shall not. */
+/** One hour, so that leases expire only where a test wants them to. */
 const LONG = 3600;
 
 interface Entry {
@@ -58,7 +58,7 @@ beforeAll(async () => {
     ...several("cart", 3),
     ...several("checkout", 12),
     ...several("payment", 4),
-    // Of these nobody hears again.
+    // These instances never send a heartbeat.
     ...[1, 2, 3].map((number) => instance("search", number, { ttlSeconds: 2, zone: "us-1" })),
     ...[1, 2].map((number) => instance("images", number, { ttlSeconds: 2, zone: "us-1" })),
   ]);
@@ -70,7 +70,7 @@ beforeAll(async () => {
 
 afterAll(() => void backend.close());
 
-test("services appear and fall silent while one watches", async () => {
+test("the page updates as instances register and their leases expire", async () => {
   await stage.muster.call("PUT", "namespaces/market");
   const visitor = await stage.visitor();
   const { page } = visitor;
@@ -96,7 +96,7 @@ test("services appear and fall silent while one watches", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a service that loses most of itself is marked, and found", async () => {
+test("a service that loses most of its instances is marked as protected", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/services");
@@ -114,7 +114,7 @@ test("a service that loses most of itself is marked, and found", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a zone that fell silent is protected until somebody knows better", async () => {
+test("a zone without heartbeats is protected until an operator ends the protection", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/services?tab=zones");
@@ -127,7 +127,7 @@ test("a zone that fell silent is protected until somebody knows better", async (
   visitor.expectNoComplaints();
 });
 
-test("a host is taken out of traffic with a reason, and brought back", async () => {
+test("host maintenance is started with a reason and ended", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/services?tab=hosts");
@@ -148,7 +148,7 @@ test("a host is taken out of traffic with a reason, and brought back", async () 
   visitor.expectNoComplaints();
 });
 
-test("an instance tells why it is not well", async () => {
+test("an unhealthy instance shows the reason", async () => {
   await register("shop", [
     instance("checkout", 13, {
       address: "127.0.0.1",
@@ -177,7 +177,7 @@ test("an instance tells why it is not well", async () => {
   visitor.expectNoComplaints();
 });
 
-test("instances are picked, and one is looked at beside the others", async () => {
+test("instances are filtered by selector and opened in the side panel", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/services/checkout");
@@ -222,7 +222,7 @@ test("traffic is shifted between two versions in one step", async () => {
   visitor.expectNoComplaints();
 });
 
-test("settings are saved with what others set beside them", async () => {
+test("saving settings preserves weights, and a reset detects concurrent changes", async () => {
   await stage.muster.call("PUT", "namespaces/shop/services/payment/weights", {
     weights: [{ where: "version=2.1", weight: 5 }],
   });
@@ -257,7 +257,7 @@ test("settings are saved with what others set beside them", async () => {
   visitor.expectNoComplaints();
 });
 
-test("ten thousand services stay at hand", async () => {
+test("a list of ten thousand services scrolls to its end", async () => {
   await stage.muster.call("PUT", "namespaces/big");
   const entries = Array.from({ length: 10_000 }, (_, index) => ({
     service: `service-${String(index).padStart(5, "0")}`,
@@ -278,7 +278,7 @@ test("ten thousand services stay at hand", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a drain is proven once the last subscriber has said that it knows", async () => {
+test("a drain completes when the last subscriber confirms it", async () => {
   const path = "namespaces/shop/services/cart/instances";
   const poll = (etag: string) =>
     fetch(`${stage.muster.url}/api/v1/${path}?health=passing`, {
@@ -297,7 +297,7 @@ test("a drain is proven once the last subscriber has said that it knows", async 
   await proof.getByText("waiting for frontend-late").waitFor();
   await visitor.inspect("service-drain");
   const next = poll(told.headers.get("ETag") ?? "");
-  // A node that has just started cannot know for a minute whom it told before.
+  // For a minute after it starts, a node cannot rule out subscribers from before the restart.
   await page.getByText("Drained: safe to stop").waitFor({ timeout: 80_000 });
 
   await page.getByRole("button", { name: "Undo drain" }).click();
@@ -309,7 +309,7 @@ test("a drain is proven once the last subscriber has said that it knows", async 
   visitor.expectNoComplaints();
 }, 120_000);
 
-test("an instance is deregistered by its name", async () => {
+test("deregistering an instance requires typing its ID", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/services/cart?instance=cart-3");

@@ -7,7 +7,7 @@ const stage = Stage.of(
   `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`,
 );
 
-test("who has a token gets in, sees what it gives, and is out when it is over", async () => {
+test("a token signs in, shows only permitted pages and stops working when deleted", async () => {
   const { muster } = stage;
   const admin = { Authorization: `Bearer ${await muster.firstToken()}` };
   for (const name of ["shop", "secret"]) {
@@ -34,7 +34,7 @@ test("who has a token gets in, sees what it gives, and is out when it is over", 
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { level: 1, name: "Configs" }).waitFor();
 
-  // The menu has what one may see.
+  // The navigation lists only permitted pages.
   const menu = page.getByRole("navigation", { name: "Main" });
   await expect.poll(() => menu.getByRole("link", { name: "Members" }).count()).toBe(0);
   expect(await menu.getByRole("link").allTextContents()).toEqual([
@@ -48,7 +48,7 @@ test("who has a token gets in, sees what it gives, and is out when it is over", 
     "Events",
   ]);
 
-  // What one may not see is not live either: its changes are not told.
+  // Live updates include only the changes that the user may read.
   await page.getByText("Live", { exact: true }).waitFor();
   await muster.call("PUT", "namespaces/shop/configs/web.yaml", "a: 1", admin);
   await page.getByRole("link", { name: "web.yaml" }).waitFor();
@@ -60,7 +60,7 @@ test("who has a token gets in, sees what it gives, and is out when it is over", 
   await page.getByLabel("Token").waitFor();
 });
 
-test("who may see configs but not services finds the configs", async () => {
+test("a user who can read configs but not services can search configs", async () => {
   const { muster } = stage;
   const admin = { Authorization: `Bearer ${await muster.firstToken()}` };
   await muster.call("PUT", "namespaces/depot", undefined, admin);
@@ -87,7 +87,7 @@ test("who may see configs but not services finds the configs", async () => {
   await page.getByRole("link", { name: "depot", exact: true }).waitFor();
 });
 
-test("who may not reveal a secret sees that there is one, and no more", async () => {
+test("a user without the reveal permission cannot see a secret's content", async () => {
   const { muster } = stage;
   const admin = { Authorization: `Bearer ${await muster.firstToken()}` };
   await muster.call("PUT", "namespaces/vault", undefined, admin);
@@ -116,7 +116,7 @@ test("who may not reveal a secret sees that there is one, and no more", async ()
   visitor.expectNoComplaints();
 });
 
-test("who signs out is asked again, also after a reload", async () => {
+test("signing out survives a reload", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await page.goto(stage.url);
@@ -133,7 +133,7 @@ test("who signs out is asked again, also after a reload", async () => {
   visitor.expectNoComplaints();
 });
 
-test("a user signs in by name, and chooses a password of their own", async () => {
+test("a user signs in with a password and changes it", async () => {
   const { muster } = stage;
   const admin = { Authorization: `Bearer ${await muster.firstToken()}` };
   const { password } = await muster.call("PUT", "access/users/mary", { roles: ["reader"] }, admin);
@@ -182,7 +182,7 @@ test("administrators do not lock themselves out", async () => {
   await page.getByRole("button", { name: "Edit bill" }).click();
   await drawn.waitFor();
   await page.getByRole("button", { name: "Cancel" }).click();
-  // It would end the sign-in that shows it.
+  // Resetting the user's own password would end the session that displays it.
   await page.getByRole("button", { name: "Edit ada" }).click();
   await page.getByRole("checkbox", { name: "reader", exact: true }).waitFor();
   expect(await drawn.count()).toBe(0);
@@ -223,7 +223,7 @@ describe("permissions", () => {
     });
   });
 
-  /** A browser that is signed in with a new token that has a single grant. */
+  /** Opens a browser that is signed in with a new token that has a single grant. */
   async function signedIn(name: string, verbs: readonly string[], on: string) {
     await put(`access/roles/${name}`, { grants: [{ verbs, on }] });
     const { token } = await stage.muster.call(

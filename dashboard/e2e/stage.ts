@@ -3,12 +3,12 @@ import { afterAll, afterEach, beforeAll } from "vitest";
 import { launch, Visitor } from "./browser";
 import { Muster } from "./muster";
 
-/** As the server sends it with its page. */
+/** The Content-Security-Policy that the server sends with the dashboard. */
 const POLICY =
   "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; " +
   "font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-/** A server of its own, and browsers that visit it, for the tests of one file. */
+/** The cluster and browser that the tests of one file share. */
 export class Stage {
   private running: Muster | undefined;
   private browser: Browser | undefined;
@@ -22,9 +22,10 @@ export class Stage {
   ) {}
 
   /**
-   * To be called where tests are declared.
+   * Creates the environment and registers its setup and teardown hooks. Call it at the top level of
+   * a test file.
    *
-   * @param settings of the servers, such as `-Dname=value`
+   * @param settings server options, such as `-Dname=value`
    */
   static of(size: 1 | 3 = 1, ...settings: string[]): Stage {
     const stage = new Stage(size, settings);
@@ -39,12 +40,12 @@ export class Stage {
     return this.running;
   }
 
-  /** Where the dashboard is. */
+  /** The base URL of the dashboard. */
   get url(): string {
     return this.address;
   }
 
-  /** A new browser window with nothing in its memory; closed after the test. */
+  /** Opens a browser window with empty storage. It is closed after the test. */
   async visitor(): Promise<Visitor> {
     if (this.browser === undefined) throw new Error("the browser has not started");
     const visitor = await Visitor.at(this.browser, this.address);
@@ -56,8 +57,8 @@ export class Stage {
     this.browser = await launch();
     this.running = await Muster.start(this.size, this.settings);
     this.address = this.running.url;
-    // What is tested is the server's own dashboard, as it is shipped. With DASHBOARD=dist it is what
-    // `npm run build` made, in front of the same server: for quick rounds while one works on it.
+    // Tests use the dashboard packaged in the server. DASHBOARD=dist serves the output of `npm run
+    // build` in front of the same server instead, which is quicker during development.
     if (process.env.DASHBOARD === "dist") await this.openPreview(this.running.url);
   }
 

@@ -20,7 +20,7 @@ async function createChildren(parent: string): Promise<void> {
 
 beforeAll(() => createChildren("many"));
 
-test("a node is created, edited against what others write, and deleted with all below", async () => {
+test("a node is created, edited despite a concurrent write, and deleted recursively", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   const { muster } = stage;
@@ -53,7 +53,7 @@ test("a node is created, edited against what others write, and deleted with all 
   visitor.expectNoComplaints();
 });
 
-test("thousands of children are loaded as one scrolls, and what comes meanwhile is seen", async () => {
+test("thousands of children load on scroll, and new ones appear live", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/tree/many");
@@ -81,7 +81,7 @@ test("thousands of children are loaded as one scrolls, and what comes meanwhile 
   visitor.expectNoComplaints();
 });
 
-test("what Muster keeps is read only, and leads to its own screen", async () => {
+test("a node managed by Muster is read-only and links to its page", async () => {
   const { muster } = stage;
   await muster.call("PUT", "namespaces/shop");
   const yaml = { "Content-Type": "application/yaml" };

@@ -16,8 +16,8 @@ import { Lost } from "./shell/Lost";
 import { Shell } from "./shell/Shell";
 
 /**
- * Each screen is loaded when somebody goes there. The addresses are behind the `#`: so the page
- * works under any path that a proxy gives it, and no path of the API is ever taken for a screen.
+ * Pages are loaded lazily. Hash routing works under any proxy path prefix, and keeps page URLs from
+ * colliding with API paths.
  */
 export const router = createHashRouter([
   {
@@ -25,7 +25,7 @@ export const router = createHashRouter([
     errorElement: <Lost />,
     children: [
       {
-        // A screen that fails leaves what is around it.
+        // A page that fails is replaced by the error page, while the shell stays.
         errorElement: <Lost />,
         children: [
           ...overview,

@@ -14,7 +14,7 @@ import { useDecision, useTokens, useUsers, VERBS } from "./api";
 
 const TYPING_MILLIS = 300;
 
-/** Before the name of a user, for a token may have the same; no name has a slash. */
+/** Distinguishes a user from a token with the same name. Names cannot contain a slash. */
 const USER = "user/";
 
 /** Tests a permission for a user or token and shows the server's explanation. */

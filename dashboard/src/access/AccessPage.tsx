@@ -8,7 +8,7 @@ import { Roles } from "./Roles";
 import { Tokens } from "./Tokens";
 import { Users } from "./Users";
 
-/** Who gets in, and may do what. */
+/** Manages tokens, users and roles. */
 export function AccessPage() {
   const lets = useMe().data?.lets;
   return (

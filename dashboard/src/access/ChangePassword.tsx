@@ -8,7 +8,7 @@ import { changePassword } from "./api";
 
 const CHARACTERS_MIN = 12;
 
-/** Gives whoever is signed in another password. */
+/** Changes the signed-in user's password. */
 export function ChangePassword({ name, onClose }: { name: string; onClose: () => void }) {
   const [old, setOld] = useState("");
   const [password, setPassword] = useState("");
@@ -47,7 +47,7 @@ export function ChangePassword({ name, onClose }: { name: string; onClose: () =>
         />
         <Hint>At least {CHARACTERS_MIN} characters. Your other sessions will be signed out.</Hint>
       </FormGroup>
-      {/* So that the browser knows whose password it is to remember. */}
+      {/* Tells the browser's password manager which account this is. */}
       <input hidden readOnly autoComplete="username" value={name} />
     </FormDialog>
   );

@@ -2,7 +2,7 @@ import { Checkbox, FormGroup } from "@patternfly/react-core";
 import { Loaded } from "../ui/Loaded";
 import { useRoles } from "./api";
 
-/** Lets one choose among all roles. */
+/** A checkbox for each role. */
 export function ChosenRoles({
   id,
   chosen,

@@ -16,14 +16,14 @@ export function CredentialDialog({
   onClose,
 }: {
   what: "token" | "password";
-  /** Whose it is. */
+  /** The name of the token or user. */
   name: string;
   secret: string;
   onClose: () => void;
 }) {
   const title = `New ${what} for ${name}`;
   return (
-    // Not closed by a click beside it: nobody can tell it again.
+    // There is no onClose, because dismissing the dialog by accident would lose the credential.
     <Modal isOpen variant="small" aria-label={title}>
       <ModalHeader title={title} />
       <ModalBody>

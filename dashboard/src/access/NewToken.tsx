@@ -16,7 +16,7 @@ const TERMS = [
   ["Never", 0],
 ] as const;
 
-/** Creates a token, and shows it: the one time that anybody sees it. */
+/** Creates a token and shows it once. */
 export function NewToken({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState("");
   const [chosen, setChosen] = useState<readonly string[]>([]);

@@ -22,7 +22,7 @@ interface Draft {
 
 const NEW: Draft = { verbs: ["read"], on: "/namespaces/" };
 
-/** Creates a role, or changes what it gives to all who have it. */
+/** Creates or edits a role. */
 export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }) {
   const [name, setName] = useState(role?.name ?? "");
   const [description, setDescription] = useState(role?.description ?? "");
@@ -31,7 +31,7 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
   );
   const [holders, setHolders] = useState(role?.holders.join("\n") ?? "");
   const roles = useRoles();
-  // The server refuses it, too.
+  // The server also rejects a duplicate name.
   const isTaken = role === undefined && roles.data?.some((other) => other.name === name) === true;
   const client = useQueryClient();
   const saving = useMutation({

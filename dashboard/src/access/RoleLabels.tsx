@@ -1,6 +1,6 @@
 import { Label, LabelGroup } from "@patternfly/react-core";
 
-/** The names of somebody's roles. */
+/** The roles of a user or token. */
 export function RoleLabels({ of, roles }: { of: string; roles: readonly string[] }) {
   if (roles.length === 0) return "none";
   return (

@@ -12,7 +12,7 @@ type Doing =
   | { readonly what: "save"; readonly role?: Role }
   | { readonly what: "delete"; readonly role: Role };
 
-/** What the roles give. */
+/** Lists the roles and their grants. */
 export function Roles() {
   const roles = useRoles();
   const [doing, setDoing] = useState<Doing>();

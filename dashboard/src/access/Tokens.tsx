@@ -16,7 +16,7 @@ import { RoleLabels } from "./RoleLabels";
 
 const SHOWN_MAX = 200;
 
-/** Who has a token, for what, and whether it is used. */
+/** Lists the tokens with their roles and last use. */
 export function Tokens() {
   const tokens = useTokens();
   const [search, setSearch] = useUrlState("find");

@@ -9,7 +9,7 @@ import { saveUser, useUsers, type User } from "./api";
 import { ChosenRoles } from "./ChosenRoles";
 import { CredentialDialog } from "./CredentialDialog";
 
-/** Creates a user, or changes what one may do; shows the password if one is drawn. */
+/** Creates or edits a user, and shows the password if the server generates one. */
 export function UserForm({ user, onClose }: { user?: User; onClose: () => void }) {
   const [name, setName] = useState(user?.name ?? "");
   const [chosen, setChosen] = useState<readonly string[]>(user?.roles ?? []);
@@ -17,9 +17,10 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
   const [drawPassword, setDrawPassword] = useState(false);
   const users = useUsers();
   const me = useMe().data;
-  // A drawn password would end the sign-in that shows it; one changes one's own instead.
+  // Resetting your own password would end the session that displays it. Use "Change password"
+  // instead.
   const isOwn = me?.kind === "user" && me.name === user?.name;
-  // The server refuses it, too.
+  // The server also rejects a duplicate name.
   const isTaken = user === undefined && users.data?.some((other) => other.name === name) === true;
   const client = useQueryClient();
   const saving = useMutation({

@@ -21,7 +21,7 @@ type Doing =
   | { readonly what: "save"; readonly user?: User }
   | { readonly what: "delete"; readonly user: User };
 
-/** Who signs in with a name and a password. */
+/** Lists the users who sign in with a password. */
 export function Users() {
   const users = useUsers();
   const [search, setSearch] = useUrlState("find");

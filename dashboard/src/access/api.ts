@@ -7,7 +7,7 @@ export type Role = Schemas["RoleInfo"];
 
 const HOLDERS_MAX = 10_000;
 
-/** What a role can give, with what it lets one do. */
+/** The verbs that a role can grant, with their descriptions. */
 export const VERBS = [
   ["read", "Read and watch"],
   ["reveal", "Read secrets"],
@@ -54,7 +54,7 @@ export function deleteToken(name: string) {
   return call("DELETE", `access/tokens/${encodeURIComponent(name)}`);
 }
 
-/** @param revision of the user who was changed; 0: of a new one */
+/** Creates the user if `revision` is 0. Otherwise updates the user if still at that revision. */
 export async function saveUser(name: string, revision: number, body: Schemas["UserBody"]) {
   const path = `access/users/${encodeURIComponent(name)}`;
   return (await call<Schemas["WrittenUser"]>("PUT", path, { body, ifRevision: revision })).data;
@@ -68,7 +68,7 @@ export function changePassword(body: Schemas["PasswordBody"]) {
   return call("PUT", "access/password", { body });
 }
 
-/** @param revision of the role that was changed; 0: of a new one */
+/** Creates the role if `revision` is 0. Otherwise updates it if it is still at that revision. */
 export function saveRole(name: string, revision: number, body: Schemas["RoleBody"]) {
   return call("PUT", `access/roles/${encodeURIComponent(name)}`, { body, ifRevision: revision });
 }
@@ -77,7 +77,7 @@ export function deleteRole(name: string) {
   return call("DELETE", `access/roles/${encodeURIComponent(name)}`);
 }
 
-/** Whether the owner of a token, or a user, may do something, and why; without either, oneself. */
+/** Checks a permission for a token or user, or for the current user if both are empty. */
 export function useDecision(token: string, user: string, verb: string, on: string) {
   return useQuery({
     queryKey: ["access", "can", token, user, verb, on],

@@ -1,18 +1,18 @@
 import type { Schemas } from "./http";
 
-/** One change of configuration, as `GET /changes` lists them over all namespaces. */
+/** A configuration change, as listed by `GET /changes` across namespaces. */
 export type ConfigChange = Schemas["RecentChange"];
 export type ChangePage = Schemas["RecentChangePage"];
 
 type Release = Pick<Schemas["ReleaseSummary"], "action" | "release" | "origin">;
 
-/** What a release did, for lists of releases: "created", "rolled back to release 3". */
+/** Describes a release's action, such as "created" or "rolled back to release 3". */
 export function describeRelease(change: Release): string {
   const action = describeAction(change);
   return change.action === "rolled-back" ? `${action} to release ${change.origin ?? "?"}` : action;
 }
 
-/** The same without a release number, for lists that are numbered by revision. */
+/** Describes the action without a release number, for lists that are numbered by revision. */
 export function describeAction(change: Release): string {
   switch (change.action) {
     case "published":

@@ -3,12 +3,12 @@ import { get, type Schemas } from "./http";
 import { useCan } from "./permissions";
 import { every } from "./queries";
 
-/** How a member does, as it says itself. */
+/** The status that a member reports about itself. */
 export type NodeFigures = Schemas["ClusterNode"];
 export type AllNodes = Schemas["ClusterNodeList"];
 
 export type ClusterStatus = Schemas["ClusterStatus"] & {
-  /** What the members say themselves; absent until they were asked. */
+  /** Each member's own status. Absent until the members have responded. */
   readonly all?: AllNodes;
 };
 
@@ -16,23 +16,23 @@ const POLLED_MILLIS = 3_000;
 const NODES_POLLED_MILLIS = 5_000;
 const PATIENCE_MILLIS = 5_000;
 
-/** It is not in the tree, so it is polled. */
+/** The cluster status is not in the tree, so it is polled. */
 const STATUS = queryOptions({
   queryKey: ["cluster"],
   queryFn: ({ signal }) =>
     get<Schemas["ClusterStatus"]>("cluster", { signal, patienceMillis: PATIENCE_MILLIS }),
   refetchInterval: every(POLLED_MILLIS),
-  // The next poll is the next try: until then nobody shall take what was for what is.
+  // The next poll is the retry. Failing at once keeps stale data from looking current.
   retry: false,
   staleTime: 0,
 });
 
-/** How the cluster does, as the node behind this page sees it; no other member is asked. */
+/** Polls the cluster status as the serving node sees it, without contacting other members. */
 export function useClusterStatus() {
   return useQuery({ ...STATUS, enabled: useCan("read", "/cluster") });
 }
 
-/** As {@link useClusterStatus}, and what all members say themselves: each poll asks every one. */
+/** Like {@link useClusterStatus}, but each poll also queries every member. */
 export function useCluster() {
   const all = useAllNodes();
   return useQuery({
@@ -41,7 +41,9 @@ export function useCluster() {
   });
 }
 
-/** One that hangs holds up this answer, so it is not waited for with what the page begins with. */
+/**
+ * Polls all members. This is a separate query because a hung member would delay the first render.
+ */
 function useAllNodes(): AllNodes | undefined {
   const { data, isError } = useQuery({
     queryKey: ["cluster", "nodes"],
@@ -58,7 +60,7 @@ export interface Quorum {
   readonly members: number;
   readonly reachable: number;
   readonly needed: number;
-  /** How many more may fail until nothing can be written. */
+  /** How many more voters can fail before writes stop. */
   readonly spare: number;
 }
 
@@ -77,26 +79,26 @@ export function quorumOf(status: ClusterStatus): Quorum {
   };
 }
 
-/** Whether the node behind this page is told what others write: it has a leader, and a majority with it. */
+/** Checks that the serving node has a leader and reaches a quorum, and so receives new writes. */
 export function isLed(status: ClusterStatus): boolean {
   const { reachable, needed } = quorumOf(status);
   return status.leader !== null && reachable >= needed;
 }
 
-/** A node that lacks this many positions of the log is behind, and not merely busy. */
+/** A node that lags by more log entries than this is reported as behind. */
 export const LAG_MAX = 1_000;
 
 export interface Lag {
-  /** How many positions the last one is behind the leader; absent if that is known of nobody. */
+  /** The largest lag in log entries. Absent if no member reported its lag. */
   readonly most?: number;
-  /** Members of whom it is not known. */
+  /** The members whose lag is unknown. */
   readonly unknown: readonly string[];
 }
 
-/** How far the members are behind the leader; nothing before they were asked. */
+/** Returns how far the members lag behind the leader, or undefined until they have responded. */
 export function lagOf({ all, members }: ClusterStatus): Lag | undefined {
   if (all === undefined) return undefined;
-  // One that has gone since then may have answered.
+  // A member may have become unreachable after it responded.
   const gone = new Set(members.filter(({ reachable }) => !reachable).map(({ name }) => name));
   const lags = new Map(
     all.nodes.filter(({ name }) => !gone.has(name)).map(({ name, lag }) => [name, lag]),

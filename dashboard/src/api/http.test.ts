@@ -6,7 +6,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** A server that takes requests and says nothing. */
+/** Simulates a server that accepts requests and never responds. */
 function hang() {
   vi.useFakeTimers();
   vi.stubGlobal("fetch", (_: URL, { signal }: { signal: AbortSignal }) => {
@@ -16,7 +16,7 @@ function hang() {
   });
 }
 
-test("a server that hangs is taken for one that is away", async () => {
+test("a read that times out fails as unreachable", async () => {
   hang();
   const answer = expect(call("GET", "cluster", { patienceMillis: 5_000 })).rejects.toMatchObject({
     status: 0,
@@ -26,7 +26,7 @@ test("a server that hangs is taken for one that is away", async () => {
   await answer;
 });
 
-test("a write is not given up: only its answer tells what became of it", async () => {
+test("a write has no timeout", async () => {
   hang();
   const settled = vi.fn();
   call("PUT", "namespaces/shop").then(settled, settled);

@@ -1,19 +1,19 @@
 import type { components } from "./schema";
 
-/** The bodies that the API's document describes, by name. */
+/** The schemas of the OpenAPI document, by name. */
 export type Schemas = components["schemas"];
 
-/** Where the API is: beside this page, whatever path prefix a proxy gives both. */
+/** The base URL of the API. It is relative to the page, so it works behind a path prefix. */
 export const API = new URL("api/v1/", document.baseURI);
 
-/** What the server refused, or could not do: RFC 9457 with a stable code. */
+/** An error response: RFC 9457 problem details with a stable code. */
 export class ApiProblem extends Error {
   constructor(
-    /** HTTP status; 0 if there was no answer at all. */
+    /** The HTTP status, or 0 if there was no response. */
     readonly status: number,
     readonly code: string,
     detail: string,
-    /** All that the answer says. */
+    /** The whole response body. */
     readonly body: Readonly<Record<string, unknown>> = {},
   ) {
     super(detail);
@@ -23,9 +23,9 @@ export class ApiProblem extends Error {
 
 export interface Answer<T> {
   readonly data: T;
-  /** The revision that last modified what was read; 0 if there is no tag. */
+  /** The revision that last modified the resource, or 0 if there is no ETag. */
   readonly etag: number;
-  /** The revision of the state that the answer was made from. */
+  /** The revision of the state that the response was read from. */
   readonly revision: number;
   readonly headers: Headers;
 }
@@ -33,40 +33,42 @@ export interface Answer<T> {
 export interface Options {
   readonly query?: Readonly<Record<string, string | number | boolean | undefined>>;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Sent as JSON, unless it is a text or a file: then as what `Content-Type` says. */
+  /** Sent as JSON, except that a string or Blob is sent unchanged. */
   readonly body?: unknown;
-  /** Only if this revision was the last to modify it; 0: only if it does not exist. */
+  /**
+   * Writes only if the resource was last modified at this revision; 0 means that it must not exist.
+   */
   readonly ifRevision?: number;
   readonly signal?: AbortSignal;
-  /** How long a GET waits until its answer begins; 15 s if it does not say. */
+  /** How long a GET waits for the response headers. The default is 15 s. */
   readonly patienceMillis?: number;
 }
 
 /**
- * The newest revision that any answer told of. Reads ask for at least that, so that a balancer
- * between this page and the nodes never makes it go back.
+ * The highest revision seen so far. Reads require at least this revision, so the page never goes
+ * back in time when a load balancer switches nodes.
  */
 let newestRevision = 0;
 
-/** The oldest revision that anything on the page may be of; none if nothing was read yet. */
+/** The lowest revision of any response so far, or undefined before the first read. */
 let oldestRevision: number | undefined;
 
-/** From where to follow changes, so that nothing on the page misses one. */
+/** Returns the revision to watch from, so that no loaded data misses a change. */
 export async function followFrom(): Promise<number> {
   return oldestRevision ?? (await call("GET", "cluster")).revision;
 }
 
-/** Everything is about to be read again. */
+/** Resets the watch start revision. Call it before reloading all queries. */
 export function forgetWhatWasRead(): void {
   oldestRevision = undefined;
 }
 
-/** Tells of a revision that was learned of otherwise than by an answer. */
+/** Raises the minimum revision of later reads. */
 export function sawRevision(revision: number): void {
   newestRevision = Math.max(newestRevision, revision);
 }
 
-/** The path of something with a hierarchical name: slashes stay what they are. */
+/** URL-encodes each segment of a hierarchical name, keeping the slashes. */
 export function encodePath(name: string): string {
   return name.split("/").map(encodeURIComponent).join("/");
 }
@@ -115,12 +117,12 @@ function isSentAsItIs(body: unknown): body is string | Blob {
   return typeof body === "string" || body instanceof Blob;
 }
 
-/** How long a question waits for its answer: a server that hangs keeps the connection. */
+/** The default timeout of a read. A hung server keeps the connection open indefinitely. */
 const PATIENCE_MILLIS = 15_000;
 
 async function send(method: string, path: string, options: Options): Promise<Response> {
   const silent = new AbortController();
-  // What becomes of a write is known only by its answer.
+  // Writes have no timeout, because only the response reveals whether they were applied.
   const patience = method === "GET" ? (options.patienceMillis ?? PATIENCE_MILLIS) : undefined;
   const silence = patience && setTimeout(() => silent.abort(), patience);
   let response: Response;
@@ -128,7 +130,7 @@ async function send(method: string, path: string, options: Options): Promise<Res
     response = await fetch(urlOf(path, options.query), {
       method,
       headers: headersOf(method, options),
-      // A browser's cache would poll with the tags that it has, and count as a listener.
+      // The browser cache would send conditional requests, which the server counts as a listener.
       cache: "no-store",
       ...(options.body === undefined
         ? {}
@@ -158,10 +160,10 @@ async function answer<T>(
 }
 
 /**
- * Asks for JSON, or writes.
+ * Sends a request and parses the JSON response.
  *
- * @param path below `/api/v1/`, its parts encoded; see {@link encodePath}
- * @throws ApiProblem what the server refuses
+ * @param path relative to `/api/v1/` and already encoded; see {@link encodePath}
+ * @throws ApiProblem if the server returns an error or is unreachable
  */
 export async function call<T>(
   method: "GET" | "PUT" | "POST" | "PATCH" | "DELETE",
@@ -174,12 +176,12 @@ export async function call<T>(
   });
 }
 
-/** As {@link call}, for the body alone. */
+/** Sends a GET and returns only the body. See {@link call}. */
 export async function get<T>(path: string, options: Options = {}): Promise<T> {
   return (await call<T>("GET", path, options)).data;
 }
 
-/** Asks for a content as it is: its bytes, and its type in the headers. */
+/** Sends a GET and returns the raw bytes. The content type is in the headers. */
 export async function getBytes(path: string, options: Options = {}): Promise<Answer<Uint8Array>> {
   return answer(
     await send("GET", path, options),
@@ -187,18 +189,18 @@ export async function getBytes(path: string, options: Options = {}): Promise<Ans
   );
 }
 
-/** What Muster's nodes serve beside the API, such as `q/metrics`. */
+/** Reads a path outside the API, such as `q/metrics`, as text. */
 export async function getText(path: string, signal?: AbortSignal): Promise<string> {
   const url = new URL(`../../${path}`, API).href;
   return (await send("GET", url, signal ? { signal } : {})).text();
 }
 
 /**
- * All pages of a listing, up to a number of entries.
+ * Reads the pages of a listing until it ends or has `max` entries.
  *
- * @param entries what a page calls them
+ * @param entries the name of the array field in each page
  */
-// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- as of `get`: what the document says
+// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- the caller supplies the OpenAPI type, as with `get`
 export async function getAll<E>(
   path: string,
   entries: string,
@@ -214,7 +216,7 @@ export async function getAll<E>(
     });
     found.push(...(page[entries] as E[]));
     cursor = page.next as string | undefined;
-    // What such nodes know is missing.
+    // The listing lacks the entries of nodes that did not respond.
     silent ||= Array.isArray(page.silentNodes) && page.silentNodes.length > 0;
   } while (cursor !== undefined && found.length < options.max);
   return { entries: found, complete: cursor === undefined && !silent };

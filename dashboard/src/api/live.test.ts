@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { LiveStream, type Liveness, type TreeEvent } from "./live";
 
-/** What the browser's EventSource is to the stream; the test is the server. */
+/** A fake EventSource whose events the test emits. */
 class Source extends EventTarget {
   readyState = 1;
   onerror: (() => void) | null = null;
@@ -34,7 +34,7 @@ let stop: () => void;
 
 const newest = () => {
   const source = sources.at(-1);
-  if (source === undefined) throw new Error("nothing was opened");
+  if (source === undefined) throw new Error("no EventSource was opened");
   return source;
 };
 
@@ -67,11 +67,11 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-test("it begins at the revision of what the page has read", () => {
+test("starts at the revision that the page has read", () => {
   expect(newest().url).toMatch(/tree\?recursive=true&from=7$/);
 });
 
-test("all changes of a revision are told together", async () => {
+test("delivers the events of a revision together", async () => {
   newest().say("created", 8, "/a", false);
   await vi.advanceTimersByTimeAsync(1_000);
   expect(told).toEqual([]);
@@ -80,7 +80,7 @@ test("all changes of a revision are told together", async () => {
   expect(told.map((events) => events.map((event) => event.path))).toEqual([["/a", "/b"]]);
 });
 
-test("a connection that breaks is resumed where it was, and half a revision is not told twice", async () => {
+test("resumes after a disconnect without repeating a partial revision", async () => {
   newest().say("changed", 8);
   newest().say("created", 9, "/half", false);
   newest().fail(false);
@@ -95,7 +95,7 @@ test("a connection that breaks is resumed where it was, and half a revision is n
   expect(resets).toBe(0);
 });
 
-test("silence is taken for a broken connection", async () => {
+test("reconnects when no event arrives in time", async () => {
   newest().say("bookmark", 8);
   await vi.advanceTimersByTimeAsync(34_000);
   expect(sources).toHaveLength(1);
@@ -103,7 +103,7 @@ test("silence is taken for a broken connection", async () => {
   expect(sources).toHaveLength(2);
 });
 
-test("when changes are no longer known, everything is read again", async () => {
+test("resets when the revision is no longer available", async () => {
   newest().say("bookmark", 8);
   newest().fail(true);
   expect(resets).toBe(1);
@@ -111,7 +111,7 @@ test("when changes are no longer known, everything is read again", async () => {
   expect(newest().url).toContain("from=7");
 });
 
-test("a hidden tab gives its connection back, and resumes when it is seen", async () => {
+test("disconnects in a hidden tab and resumes when it is visible", async () => {
   newest().say("bookmark", 8);
   const hidden = vi.spyOn(document, "hidden", "get").mockReturnValue(true);
   document.dispatchEvent(new Event("visibilitychange"));

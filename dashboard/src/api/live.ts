@@ -1,6 +1,6 @@
 import { API, followFrom, forgetWhatWasRead, sawRevision } from "./http";
 
-/** One change of the tree, as the stream of the API tells it. */
+/** A change of the tree, as sent by the watch stream. */
 export interface TreeEvent {
   readonly kind: "created" | "changed" | "attributes" | "deleted";
   readonly path: string;
@@ -10,42 +10,42 @@ export interface TreeEvent {
 
 export type Liveness =
   | { readonly live: true }
-  /** Since when this page may be behind, in milliseconds of `Date.now()`. */
+  /** `sinceMillis` is the `Date.now()` at which the stream disconnected. */
   | { readonly live: false; readonly sinceMillis: number };
 
 interface Listener {
-  /** Changes, in their order; several of one revision are never parted. */
+  /** Receives events in order. The events of one revision are always delivered together. */
   changes?(events: readonly TreeEvent[]): void;
-  /** Changes were missed: read everything again. */
+  /** Signals that events were missed, so the listener must reload its data. */
   reset?(): void;
   liveness?(liveness: Liveness): void;
 }
 
 export const KINDS = ["created", "changed", "attributes", "deleted"] as const;
 
-/** What an event of the stream tells; its data has a `kind`, too: that of the node. */
+/** Parses a stream event. The `kind` in its data is the node's kind, and is ignored. */
 export function parseEvent(kind: TreeEvent["kind"], event: MessageEvent<string>): TreeEvent {
   const { path, revision, bytes } = JSON.parse(event.data) as Omit<TreeEvent, "kind">;
   return { kind, path, revision, ...(bytes !== undefined && { bytes }) };
 }
 
-/** Events that come together are told together, at most this late. */
+/** Events are batched for at most this long. */
 const GATHER_MILLIS = 200;
-/** The server says something at least every 15 s. */
+/** The server sends an event or a bookmark at least every 15 s. */
 const SILENT_MILLIS = 35_000;
 const RETRY_MILLIS = 2_000;
-/** A browser has six connections to a server: tabs that nobody looks at must not take them. */
+/** A browser allows six connections per host, so a hidden tab disconnects after this time. */
 const HIDDEN_MILLIS = 10_000;
 
 /**
- * The one stream that keeps the page live: every change of the tree, resumed by revision when the
- * connection breaks or the tab was hidden.
+ * Watches the whole tree over one server-sent event stream. It resumes from the last revision after
+ * a disconnect, or when a hidden tab becomes visible.
  */
 export class LiveStream {
   private readonly listeners = new Set<Listener>();
   private source: EventSource | undefined;
   private seen = 0;
-  /** Counts attempts to open: one that was given up must not begin late. */
+  /** Identifies the current connection attempt, so that a cancelled one does not connect late. */
   private attempt = 0;
   private gathered: TreeEvent[] = [];
   private gathering: ReturnType<typeof setTimeout> | undefined;
@@ -62,7 +62,10 @@ export class LiveStream {
     return this.current;
   }
 
-  /** Follows while somebody listens; answers how to stop. */
+  /**
+   * Adds a listener and returns the function that removes it. The stream is open while it has
+   * listeners.
+   */
   subscribe(listener: Listener): () => void {
     this.listeners.add(listener);
     if (this.listeners.size === 1) this.start();
@@ -114,7 +117,7 @@ export class LiveStream {
     source.addEventListener("reset", () => this.lost());
     source.addEventListener("problem", () => this.again());
     source.onerror = () => {
-      // A refusal, such as 410 for a revision that is no longer known, closes the source for good.
+      // An error response, such as 410 for a compacted revision, closes the source permanently.
       if (source.readyState === EventSource.CLOSED) this.lost();
       else this.again();
     };
@@ -132,7 +135,7 @@ export class LiveStream {
   private take(kind: TreeEvent["kind"], event: MessageEvent<string>): void {
     const change = parseEvent(kind, event);
     this.gathered.push(change);
-    // The last change of a revision carries it as its id: only then has all of it come.
+    // The last event of a revision has the revision as its ID, which marks the revision complete.
     if (event.lastEventId === String(change.revision)) this.heard(event);
     else this.awaitSign();
   }
@@ -156,7 +159,7 @@ export class LiveStream {
     for (const listener of [...this.listeners]) listener.changes?.(whole);
   }
 
-  /** What changed meanwhile is not known any more. */
+  /** Starts over after the events since the last revision became unavailable. */
   private lost(): void {
     this.seen = 0;
     this.gathered = [];

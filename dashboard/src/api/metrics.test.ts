@@ -11,12 +11,12 @@ muster_commands_seconds_count_other 1000
     millis,
   );
 
-test("series of one name are added up, picked by their labels", () => {
+test("sums the series of a metric that match the labels", () => {
   expect(total(at(0, 5), "muster_commands_seconds_count")).toBe(7);
   expect(total(at(0, 5), "muster_commands_seconds_count", 'kind="Transact"')).toBe(5);
 });
 
-test("a rate is what came a second; a node that began anew has none for a moment", () => {
+test("computes per-second rates, with 0 across a restart", () => {
   const count = (metrics: ReturnType<typeof at>) => total(metrics, "muster_commands_seconds_count");
   expect(rates([at(0, 0), at(2_000, 100), at(4_000, 0), at(5_000, 3)], count)).toEqual([50, 0, 3]);
 });

@@ -1,14 +1,14 @@
 import { useQuery } from "@tanstack/react-query";
 import { getText } from "./http";
 
-/** What a node measures of itself, as it is at one moment. */
+/** One scrape of a node's metrics. */
 export interface Metrics {
   readonly atMillis: number;
-  /** The value of a name, labels included as they are printed: `muster_sessions`, `x{kind="a"}`. */
+  /** Values by series, as Prometheus prints it: `muster_sessions`, `x{kind="a"}`. */
   readonly values: ReadonlyMap<string, number>;
 }
 
-/** Reads the text format of Prometheus, as far as its samples go. */
+/** Parses the samples of the Prometheus text format. */
 export function parseMetrics(text: string, atMillis: number): Metrics {
   const values = new Map<string, number>();
   for (const line of text.split("\n")) {
@@ -19,7 +19,7 @@ export function parseMetrics(text: string, atMillis: number): Metrics {
   return { atMillis, values };
 }
 
-/** The sum over all series of a name whose labels have these texts in them. */
+/** Sums the series of a metric that contain all the given labels. */
 export function total(metrics: Metrics, name: string, ...labels: readonly string[]): number {
   let sum = 0;
   for (const [series, value] of metrics.values) {
@@ -29,12 +29,12 @@ export function total(metrics: Metrics, name: string, ...labels: readonly string
   return sum;
 }
 
-/** How fast a counter grew between each two of these moments, a second. */
+/** Returns a counter's per-second rate between consecutive scrapes. */
 export function rates(history: readonly Metrics[], read: (metrics: Metrics) => number): number[] {
   return history.slice(1).map((now, index) => {
     const before = history[index];
     if (before === undefined) return 0;
-    // A node that was started anew counts from zero.
+    // A restart resets the counter to zero.
     const grown = Math.max(0, read(now) - read(before));
     return (grown * 1000) / Math.max(1, now.atMillis - before.atMillis);
   });
@@ -44,7 +44,7 @@ const POLLED_MILLIS = 3_000;
 const KEPT_MAX = 100;
 let history: readonly Metrics[] = [];
 
-/** The last minutes of what the node behind this page measures, the oldest first. */
+/** Polls the serving node's metrics and returns the last few minutes, oldest first. */
 export function useMetrics() {
   return useQuery({
     queryKey: ["metrics"],

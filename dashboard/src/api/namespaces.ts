@@ -3,7 +3,7 @@ import { getAll, type Schemas } from "./http";
 
 export type Namespace = Schemas["Namespace"];
 
-/** The path of something in a namespace, for the API. */
+/** Returns the API path of a resource in a namespace. */
 export function pathIn(namespace: string, rest: string): string {
   return `namespaces/${encodeURIComponent(namespace)}/${rest}`;
 }
@@ -24,7 +24,7 @@ export function useNamespaces() {
   });
 }
 
-/** Tells whether it is certain that there is no such namespace: it was deleted, or never created. */
+/** Returns a predicate that is true only if a namespace is known not to exist. */
 export function useUnknown(): (name: string) => boolean {
   const { data } = useNamespaces();
   return (name) =>

@@ -12,7 +12,7 @@ import { concerns, createQueryClient, every, keepLive } from "./queries";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** Has a client follow changes that the test makes. */
+/** Connects the query client to a fake stream whose events the test emits. */
 function live(client: QueryClient) {
   const listeners: { changes: (events: readonly TreeEvent[]) => void }[] = [];
   const stream = {
@@ -27,7 +27,7 @@ function live(client: QueryClient) {
   return { change, stop };
 }
 
-test("an answer that takes longer than changes are apart comes all the same, and then anew", async () => {
+test("a slow query completes despite frequent changes, and is then refetched", async () => {
   const client = createQueryClient();
   const { change, stop } = live(client);
   let reads = 0;
@@ -55,7 +55,7 @@ test("an answer that takes longer than changes are apart comes all the same, and
 test.each([
   [403, 1],
   [404, 4],
-])("after a %i, what is polled and watched is asked for %i times", async (status, times) => {
+])("after a %i, a polled and watched query is fetched %i times", async (status, times) => {
   const client = createQueryClient();
   const { change, stop } = live(client);
   const ask = vi.fn(() => Promise.reject(new ApiProblem(status, "", "")));
@@ -73,7 +73,7 @@ test.each([
   stop();
 });
 
-test("what cannot be sent without a network fails, and is not done later", async () => {
+test("an offline mutation fails instead of being queued", async () => {
   onlineManager.setOnline(false);
   const writing = new MutationObserver(createQueryClient(), {
     mutationFn: () => Promise.reject(new ApiProblem(0, "unreachable", "no answer")),
@@ -90,17 +90,17 @@ const event = (path: string, kind: TreeEvent["kind"] = "changed"): TreeEvent => 
 const watching = (...watches: string[]) => ({ meta: { watches } });
 
 test.each<[string, TreeEvent, boolean]>([
-  ["itself", event("/config/shop"), true],
-  ["what is under it", event("/config/shop/a/b.yaml"), true],
-  ["what only begins alike", event("/config/shopping"), false],
-  ["the data of what is above it", event("/config"), false],
-  ["the end of what is above it", event("/config", "deleted"), true],
-  ["something else", event("/services/shop"), false],
-])("a query about /config/shop is concerned by %s: %s", (_, change, expected) => {
+  ["a change of that node", event("/config/shop"), true],
+  ["a change of a descendant", event("/config/shop/a/b.yaml"), true],
+  ["a sibling with the same prefix", event("/config/shopping"), false],
+  ["a data change of an ancestor", event("/config"), false],
+  ["the deletion of an ancestor", event("/config", "deleted"), true],
+  ["an unrelated change", event("/services/shop"), false],
+])("a query that watches /config/shop is affected by %s", (_, change, expected) => {
   expect(concerns([change], watching("/config/shop"))).toBe(expected);
 });
 
-test("everything concerns a query that watches all, and nothing one that watches nothing", () => {
+test("an empty watch path matches every event, and no watch matches none", () => {
   expect(concerns([event("/x")], watching(""))).toBe(true);
   expect(concerns([event("/x")], { meta: undefined })).toBe(false);
 });

@@ -8,24 +8,24 @@ declare module "@tanstack/react-query" {
     defaultError: ApiProblem;
     queryMeta: {
       /**
-       * The paths of the tree that the answer is made of: it is read again when something at, under
-       * or above one of them changes; "" is everything. What is not in the tree needs a
-       * `refetchInterval` instead: see {@link every}.
+       * The tree paths that the response depends on. The query is refetched when one of them or a
+       * descendant changes, or an ancestor is created or deleted; "" matches everything. Data
+       * outside the tree needs a `refetchInterval` instead: see {@link every}.
        */
       readonly watches?: readonly string[];
     };
   }
 }
 
-/** Queries that many changes concern are read again at most this often. */
+/** The minimum interval between refetches caused by events. */
 const PAUSE_MILLIS = 1_000;
 
 export function createQueryClient(): QueryClient {
-  // At once: a button must know that it was pressed before it is pressed again.
+  // Notifies at once, so that a button is disabled before it can be clicked twice.
   notifyManager.setScheduler(queueMicrotask);
   const client = new QueryClient({
     queryCache: new QueryCache({
-      // The token is over: then who one is has changed, too, and the page asks for another.
+      // The credentials have expired. Refetching the current user shows the sign-in page.
       onError: (problem, { queryKey }) => {
         if (problem.status === 401 && queryKey[0] !== ME) {
           void client.invalidateQueries({ queryKey: [ME] });
@@ -34,15 +34,15 @@ export function createQueryClient(): QueryClient {
     }),
     defaultOptions: {
       queries: {
-        // A server on this machine or network answers without the internet, too.
+        // The server may be reachable even when the browser reports being offline.
         networkMode: "always",
-        // The stream tells when something is stale.
+        // The watch stream invalidates queries, so they can stay fresh for long.
         staleTime: 30_000,
         refetchOnWindowFocus: false,
         retry: (failures, problem) => isPassing(problem) && failures < 3,
         retryDelay: (failures) => Math.min(500 * 2 ** failures, 5_000),
       },
-      // What cannot be sent now fails at once, instead of being done later without a word.
+      // An offline write fails at once instead of being silently queued.
       mutations: { retry: false, networkMode: "always" },
     },
   });
@@ -53,12 +53,12 @@ interface Asked {
   readonly state: { readonly error: ApiProblem | null };
 }
 
-/** Whether one may not see it. Each time that one asks all the same is recorded in the audit trail. */
+/** Checks whether the query got a 403. It is not repeated, because each denial is audited. */
 function isRefused({ state }: Asked): boolean {
   return state.error?.status === 403;
 }
 
-/** As `refetchInterval`: has a query read again, as long as one may see it. */
+/** Returns a `refetchInterval` that polls until the server denies access. */
 export function every(millis: number): (query: Asked) => number | false {
   return (query) => !isRefused(query) && millis;
 }
@@ -71,21 +71,23 @@ function touches(event: TreeEvent, watched: string): boolean {
   return (
     event.path === watched ||
     event.path.startsWith(`${watched}/`) ||
-    // What is deleted, or comes into being, above it.
+    // An ancestor was created or deleted, or its attributes changed.
     (event.kind !== "changed" && watched.startsWith(`${event.path}/`))
   );
 }
 
-/** Whether any of these changes concerns a query. */
+/** Checks whether any of the events affects a path that the query watches. */
 export function concerns(events: readonly TreeEvent[], query: Pick<Query, "meta">): boolean {
   const watches = query.meta?.watches ?? [];
   return watches.some((watched) => events.some((event) => touches(event, watched)));
 }
 
-/** Has queries read again as soon as what they watch changes; answers how to stop. */
+/**
+ * Refetches queries when the paths that they watch change. Returns the function that stops this.
+ */
 export function keepLive(client: QueryClient, stream: LiveStream): () => void {
   let waiting: TreeEvent[] = [];
-  /** Queries that were being read when something changed, by their hash. */
+  /** The hashes of queries that were being fetched when an event affected them. */
   let late = new Set<string>();
   let pause: ReturnType<typeof setTimeout> | undefined;
 
@@ -103,7 +105,7 @@ export function keepLive(client: QueryClient, stream: LiveStream): () => void {
       predicate: (query) => {
         if (!again.has(query.queryHash) && !concerns(events, query)) return false;
         if (isRefused(query)) return false;
-        // Begun anew with each change, an answer of many pages would never be complete.
+        // Restarting the fetch on every event would keep a multi-page query from ever completing.
         if (query.state.fetchStatus === "fetching") late.add(query.queryHash);
         return query.state.fetchStatus !== "fetching";
       },
@@ -117,7 +119,7 @@ export function keepLive(client: QueryClient, stream: LiveStream): () => void {
     },
     reset: () => void client.invalidateQueries(),
     liveness(liveness) {
-      // What is polled may have failed while the server was away.
+      // Queries may have failed while the server was unreachable.
       if (liveness.live) {
         void client.invalidateQueries({ predicate: (query) => query.state.status === "error" });
       }

@@ -1,13 +1,15 @@
 import { API } from "./http";
 import { KINDS, parseEvent, type TreeEvent } from "./live";
 
-/** What is known comes without a pause; revisions that changed nothing in the tree are not told of. */
+/**
+ * The server sends past events without pausing, but none for revisions that left the tree
+ * unchanged. A pause this long therefore ends the replay.
+ */
 const SILENCE_MILLIS = 700;
 
 /**
- * The changes after a revision, up to another, as far as they are of the newest.
- *
- * @returns nothing if the node does not know them any more
+ * Reads the events after revision `from` up to `to`. Of a long history, it keeps at least the
+ * newest `max`. @returns undefined if the node no longer has these events
  */
 export function replay(
   from: number,

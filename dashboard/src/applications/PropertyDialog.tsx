@@ -21,7 +21,10 @@ import { PropertyValue } from "./PropertyValue";
 import { TargetChoice } from "./TargetChoice";
 import { originOf, overrideOf, type Cell, type Target } from "./targets";
 
-/** Why the namespace accepts only change requests now; undefined if it accepts direct writes. */
+/**
+ * Returns why the namespace accepts only change requests now, or undefined if it accepts direct
+ * writes.
+ */
 function useRestriction(namespace: string): string | undefined {
   const now = useNow();
   const settings = useNamespaces().data?.find(({ name }) => name === namespace);
@@ -32,7 +35,9 @@ function useRestriction(namespace: string): string | undefined {
   return settings?.approvals ? `${namespace} requires review` : undefined;
 }
 
-/** The places where the cell can be written, narrowest first, and why an override is not among them. */
+/**
+ * Returns where the cell can be written, narrowest first, with a hint if no override is possible.
+ */
 function useTargets(namespace: string, cell: Cell): { targets?: Target[]; hint?: string } {
   const usage = useKey(namespace, cell.key);
   if (usage.isFetching && !usage.isFetchedAfterMount) return {};

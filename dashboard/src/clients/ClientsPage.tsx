@@ -12,7 +12,7 @@ import { ClientTable } from "./ClientTable";
 
 const TYPING_MILLIS = 300;
 
-/** Who waits for changes, of what, and whether they have the newest. */
+/** Lists the clients that watch for changes, and whether they are up to date. */
 export function ClientsPage() {
   const [search, setSearch] = useUrlState("find");
   const [only, setOnly] = useUrlState("only");

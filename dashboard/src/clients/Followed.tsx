@@ -6,7 +6,7 @@ import { whole } from "../ui/numbers";
 import { When } from "../ui/time";
 import type { Follows } from "./api";
 
-/** What a client follows, and how much of it it has. */
+/** The resources that a client watches, with the revision that it has of each. */
 export function Followed({ some }: { some: readonly Follows[] }) {
   return (
     <Table aria-label="Watches" variant="compact" borders={false} gridBreakPoint="">
@@ -21,7 +21,7 @@ export function Followed({ some }: { some: readonly Follows[] }) {
       <Tbody>
         {some.map((each, index) => {
           const { name, to } = targetOf(each);
-          // It may have been told of later revisions, which changed something else.
+          // An up-to-date client may have a later revision that changed other resources.
           const has = each.behind ? each.revision : each.current;
           return (
             <Tr key={index}>

@@ -3,13 +3,13 @@ import { get, type Schemas } from "../api/http";
 import { every } from "../api/queries";
 
 export type Client = Schemas["ClientStatus"];
-/** Something that a client keeps up with: an item, all items under a prefix, or a service. */
+/** A client's watch on an item, a prefix or a service. */
 export type Follows = Schemas["ClientSubscription"];
 
 const POLLED_MILLIS = 3_000;
 const SHOWN_MAX = 200;
 
-/** Who listens, on all nodes, furthest behind first. */
+/** Polls the watching clients of all nodes, most outdated first. */
 export function useClients(search: string, behind: boolean) {
   return useQuery({
     queryKey: ["clients", search, behind],

@@ -5,7 +5,7 @@ import { listed, whole } from "../ui/numbers";
 import { useDigests } from "./api";
 import { verdictOf, type Verdict } from "./compare";
 
-/** A state of this size is read in a moment; a larger one when somebody wants it. */
+/** Digests load automatically up to this data size. Above it, the user must request them. */
 const AT_ONCE_BYTES_MAX = 64 * 2 ** 20;
 
 const VARIANTS = {
@@ -15,7 +15,9 @@ const VARIANTS = {
   alone: "warning",
 } as const satisfies Record<Verdict, string>;
 
-/** Whether members have the same state; they watch each other for that, this is to see it oneself. */
+/**
+ * Compares the members' state digests on demand. The members also do this continuously themselves.
+ */
 export function Agreement({ status }: { status: ClusterStatus }) {
   const digests = useDigests(status.dataBytes <= AT_ONCE_BYTES_MAX);
   const isAsked = digests.isFetching || digests.data !== undefined || digests.isError;

@@ -8,7 +8,7 @@ import { SetBudget } from "./SetBudget";
 
 const HIGH = 0.8;
 
-/** How much the tree weighs, and how much it may. */
+/** Shows how much of the data budget is used. */
 export function Budget({ status }: { status: ClusterStatus }) {
   const [setting, setSetting] = useState(false);
   const settings = useSettings();

@@ -9,7 +9,7 @@ import "./cluster.css";
 import { Features } from "./Features";
 import { Members } from "./Members";
 
-/** Who makes up the cluster, how far each is, and what the cluster holds. */
+/** Shows the members, their replication status and the data budget. */
 export function ClusterPage() {
   const cluster = useCluster();
   return (

@@ -2,7 +2,7 @@ import { Label, LabelGroup, Title } from "@patternfly/react-core";
 import { Loaded } from "../ui/Loaded";
 import { useSettings } from "./api";
 
-/** What all members can do, and the cluster therefore does. */
+/** Lists the features that are enabled because every member supports them. */
 export function Features() {
   const settings = useSettings();
   return (

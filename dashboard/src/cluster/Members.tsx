@@ -18,8 +18,8 @@ type Dialog = ComponentType<MemberDialogProps>;
 type Member = ClusterStatus["members"][number];
 
 /**
- * A line for each member: what this node knows of it, and what it says itself. On narrow screens
- * each child of a cell gets a line and the whole width, hence the spans.
+ * Lists the members, combining the serving node's view with each member's own status. Cell contents
+ * are wrapped in spans because narrow screens put each child of a cell on its own line.
  */
 export function Members({ status }: { status: ClusterStatus }) {
   const canChange = useCan("admin", "/cluster") && status.members.length > 1;

@@ -4,7 +4,7 @@ import { call, get, type Options, type Schemas } from "../api/http";
 import { every } from "../api/queries";
 import { verdictOf } from "./compare";
 
-/** What is set for all members; it is not in the tree. */
+/** Polls the cluster-wide settings, which are not in the tree. */
 export function useSettings() {
   return useQuery({
     queryKey: ["cluster", "settings"],
@@ -13,7 +13,7 @@ export function useSettings() {
   });
 }
 
-/** @param seen what somebody looked at before; nothing newer is replaced */
+/** Sets the data budget. Fails if the settings changed since `base` was read. */
 export function useSetBudget(seen: Schemas["ClusterSettingsInfo"]) {
   const client = useQueryClient();
   return useMutation({
@@ -41,17 +41,20 @@ export function useMembership() {
   };
 }
 
-/** While the members are written to they may answer at several positions: then they are asked again. */
+/**
+ * During writes, members may respond at different log indexes, so one comparison makes up to this
+ * many requests.
+ */
 const ASKED_MAX = 5;
-/** When it is tried again if not all have told the same position, and how often it is made at most. */
+/** The interval and maximum number of automatic comparisons while the result is inconclusive. */
 const PAUSE_MILLIS = 5_000;
 const COMPARED_MAX = 6;
-/** Longer than the server waits for one that is silent. */
+/** Longer than the server waits for an unresponsive member. */
 const PATIENCE_MILLIS = 40_000;
 
 /**
- * The digests of all members. Each goes over a whole state: they are made when this is first shown,
- * if at all, and when somebody asks.
+ * Fetches the state digests of all members. Each hashes the whole state, so this runs only on
+ * `refetch`, or on mount if `isAutomatic` is set.
  */
 export function useDigests(atOnce: boolean) {
   return useQuery({
@@ -70,7 +73,7 @@ export function useDigests(atOnce: boolean) {
     enabled: atOnce,
     retry: false,
     staleTime: Infinity,
-    // A member that has just started may have been silent.
+    // A member that has just started may not have responded.
     refetchInterval: ({ state: { data, status, dataUpdateCount } }) =>
       atOnce &&
       status !== "error" &&

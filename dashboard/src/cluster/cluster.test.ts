@@ -24,7 +24,7 @@ test("digests are compared at the same position only", () => {
   expect(verdictOf(digests([7, "a"], null))).toBe("alone");
 });
 
-test("a budget is told and taken in the unit that fits", () => {
+test("converts a budget to and from the best-fitting unit", () => {
   expect(inUnit(2 ** 30)).toEqual({ amount: 1, unit: "GiB" });
   expect(inUnit(1.5 * 2 ** 20)).toEqual({ amount: 1.5, unit: "MiB" });
   expect(toBytes("1.5", "GiB")).toBe(1_610_612_736);

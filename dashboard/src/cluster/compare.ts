@@ -2,7 +2,7 @@ import type { AllNodes } from "../api/cluster";
 
 export type Verdict = "agree" | "differ" | "other positions" | "alone";
 
-/** What the digests of the nodes say: only of the same position they must be the same. */
+/** Compares the nodes' digests. Only digests of the same log index must match. */
 export function verdictOf({ nodes }: AllNodes): Verdict {
   const byPosition = new Map<number, string>();
   let told = 0;

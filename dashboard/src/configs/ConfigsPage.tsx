@@ -49,7 +49,7 @@ export function ConfigsPage() {
     label: useLater(label, TYPING_MILLIS),
   };
   const filtered = [search, content, label].some((wanted) => wanted !== "");
-  // What is found is a list, whatever it is found in.
+  // Search results are always shown as a list.
   const shown = filtered ? "list" : view;
   const open = (Shown: Dialog) => () => setDialog({ Shown });
 
@@ -140,7 +140,7 @@ function exportOf(namespace: string, folder: string): string {
   return url.href;
 }
 
-/** The folders above one. */
+/** Returns the breadcrumbs of the folder's ancestors. */
 function trailOf(namespace: string, folder: string): readonly (readonly [string, string])[] {
   if (folder === "") return [];
   const home = `/ns/${encodeURIComponent(namespace)}/configs`;

@@ -11,7 +11,7 @@ import { restore, useGone, type Gone } from "./api";
 import { useCanPublish } from "./permissions";
 import { useApprovals } from "./requests/api";
 
-/** What was deleted and is still kept: it can be had back. */
+/** Lists the deleted items that are still retained, and restores them. */
 export function DeletedItems({ namespace }: { namespace: string }) {
   const gone = useGone(namespace);
   const rows = gone.data?.pages.flatMap((page) => page.items) ?? [];

@@ -16,12 +16,12 @@ import { UnderWay, UnderWayIn } from "./RolloutState";
 import { rowsOf, type TreeRow } from "./tree";
 
 const READ_FIRST = 1_000;
-/** Each time more of a folder is wanted, so many times as much is read. */
+/** "Show more" multiplies the number of loaded entries by this factor. */
 const GROWTH = 5;
-/** No name has two slashes in a row. */
+/** Separates the open folders in the URL. A name cannot contain two consecutive slashes. */
 const BETWEEN = "//";
 
-/** The folders below one; each is read when it is opened. */
+/** A tree of folders and items. Each folder is loaded when it is expanded. */
 export function FolderTree({
   namespace,
   folder,

@@ -11,10 +11,12 @@ import type { Listening } from "./listening";
 import { splitName } from "./names";
 import { UnderWay } from "./RolloutState";
 
-/** A search may look through thousands of items for a few rows: it goes on until there are so many. */
+/**
+ * A page of search results can be almost empty, so pages are loaded until there are this many rows.
+ */
 const ROWS_MIN = 50;
 
-/** The items that a filter picks, one below the other. */
+/** A flat list of the items that match a filter. */
 export function ItemList({
   namespace,
   filter,
@@ -88,7 +90,7 @@ function ItemName({ namespace, item }: { namespace: string; item: Item }) {
     <Link
       className="config-name"
       to={itemAddress(namespace, item.name)}
-      // What is shown in two parts is read, and found, as one name.
+      // Gives the two spans a single accessible name.
       aria-label={item.name}
       title={[item.name, item.description].filter(Boolean).join("\n")}
     >

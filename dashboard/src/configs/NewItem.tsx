@@ -7,7 +7,7 @@ import { Hint } from "../ui/Hint";
 import { faultOf, prefixOf } from "./names";
 import { useCanPublish } from "./permissions";
 
-/** Asks for the name of a new item, and leads to where its content is written. */
+/** Asks for the name of a new item and opens its editor. */
 export function NewItem({
   namespace,
   folder,

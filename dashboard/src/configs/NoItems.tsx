@@ -4,7 +4,7 @@ import { Teach } from "../ui/Teach";
 import { folderQuery } from "./api";
 import { useFolderActions } from "./permissions";
 
-/** Whether a namespace is known to have no items at all. */
+/** Returns true once the namespace is known to have no items. */
 export function useIsEmpty(namespace: string): boolean {
   return useQuery(folderQuery(namespace, "", 1)).data?.children.length === 0;
 }

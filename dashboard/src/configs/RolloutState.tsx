@@ -5,13 +5,13 @@ import { counted, whole } from "../ui/numbers";
 import { useRollouts, type RolloutLine } from "./api";
 import { prefixOf } from "./names";
 
-/** How a rollout goes, in a word. */
+/** A label with a rollout's state and percentage. */
 export function RolloutState({
   rollout,
   prefix = "",
 }: {
   rollout: RolloutLine;
-  /** What is said before it, where nothing else tells what it is about. */
+  /** Text before the state, for places where the context does not mention a rollout. */
   prefix?: string;
 }) {
   const { state, percent, where } = rollout;
@@ -34,12 +34,12 @@ export function RolloutState({
   );
 }
 
-/** The clients and addresses that are given it whatever the share. */
+/** Returns the client names and addresses that receive the canary regardless of the percentage. */
 export function namedOf({ clients, addresses }: RolloutLine): readonly string[] {
   return [...clients, ...addresses];
 }
 
-/** Tells in a list that an item has a rollout, and leads there. */
+/** Links to an item's rollout, if it has one. */
 export function UnderWay({ namespace, name }: { namespace: string; name: string }) {
   const rollout = useRollouts(namespace)?.get(name);
   return (
@@ -51,7 +51,7 @@ export function UnderWay({ namespace, name }: { namespace: string; name: string 
   );
 }
 
-/** Tells the same of a folder whose items are not seen. */
+/** Counts the rollouts inside a collapsed folder. */
 export function UnderWayIn({ namespace, folder }: { namespace: string; folder: string }) {
   const inside = [...(useRollouts(namespace)?.values() ?? [])].filter(({ name }) =>
     name.startsWith(prefixOf(folder)),

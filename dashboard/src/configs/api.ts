@@ -19,9 +19,9 @@ export type Gone = Schemas["HistorySummary"];
 export type RolloutLine = Schemas["RolloutSummary"];
 
 const PAGE = 1_000;
-/** More changes at once than these are not looked up one by one. */
+/** If more items than this change at once, the whole list is refetched instead of each item. */
 const LOOKED_UP_MAX = 20;
-/** While so many change, all is read again at most this often. */
+/** The minimum interval between such full refetches. */
 const MANY_MILLIS = 5_000;
 const READING_MILLIS = 300;
 
@@ -33,8 +33,8 @@ export interface Filter {
 }
 
 /**
- * The items that a filter picks, by pages. Changes are put into the pages that were read: with tens
- * of thousands of items it would not do to read all of them again.
+ * Lists the matching items page by page. Changes are patched into the loaded pages, because
+ * refetching tens of thousands of items would be too slow.
  */
 export function useItems(namespace: string, filter: Filter) {
   const { prefix, search, searchContent, label } = filter;
@@ -76,7 +76,7 @@ function useChangedItems(namespace: string, filter: Filter, queryKey: readonly u
     const flush = () => {
       timer = undefined;
       if (waiting.size === 0) return;
-      // A page that is on its way would be put in place of what is set here.
+      // A fetch in flight would overwrite the patched pages.
       if (client.isFetching({ queryKey, exact: true }) > 0) {
         timer = setTimeout(flush, READING_MILLIS);
         return;
@@ -113,7 +113,7 @@ export interface Folder {
   readonly complete: boolean;
 }
 
-/** What is directly in a folder: up to `max` items and folders. */
+/** Returns the query for up to `max` direct children of a folder. */
 export function folderQuery(namespace: string, folder: string, max: number) {
   const path = folder === "" ? namespace : `${namespace}/${folder}`;
   return queryOptions({
@@ -131,7 +131,7 @@ export function folderQuery(namespace: string, folder: string, max: number) {
   });
 }
 
-/** Rows that are scrolled past ask for nothing. */
+/** Delays per-row requests, so that rows that scroll past quickly send none. */
 const SETTLED_MILLIS = 120;
 
 function settled(signal: AbortSignal): Promise<void> {
@@ -144,7 +144,7 @@ function settled(signal: AbortSignal): Promise<void> {
   });
 }
 
-/** The release that an item was last changed by; its revision tells when that is another one. */
+/** Fetches an item's latest release. The revision is in the query key, so a change refetches it. */
 export function useNewest(namespace: string, name: string, revision: number, wanted: boolean) {
   return useQuery({
     queryKey: ["configs", "newest", namespace, name, revision],
@@ -162,7 +162,7 @@ export function useNewest(namespace: string, name: string, revision: number, wan
 
 const ROLLOUTS_MAX = 10_000;
 
-/** The rollouts of a namespace by their items; nothing until that is known. */
+/** Returns the rollouts of a namespace by item name, or undefined while they load. */
 export function useRollouts(namespace: string): ReadonlyMap<string, RolloutLine> | undefined {
   return useQuery({
     queryKey: ["configs", "rollouts", namespace],
@@ -172,12 +172,12 @@ export function useRollouts(namespace: string): ReadonlyMap<string, RolloutLine>
       return new Map(found.entries.map((rollout) => [rollout.name, rollout]));
     },
     meta: { watches: [`/muster/rollouts/${namespace}`] },
-    // Each row of a list asks for it: whoever may not know is refused once, not with every row.
+    // Every row mounts this query, so a 403 must not be retried for each one.
     retryOnMount: ({ state }) => !(state.error instanceof ApiProblem && state.error.status === 403),
   }).data;
 }
 
-/** What was deleted and can be restored. */
+/** Lists the deleted items whose history is retained. */
 export function useGone(namespace: string) {
   return useInfiniteQuery({
     queryKey: ["configs", "gone", namespace],
@@ -192,7 +192,7 @@ export function useGone(namespace: string) {
   });
 }
 
-/** Publishes the last content of a deleted item again, unless somebody else has by now. */
+/** Republishes the last content of a deleted item. Fails if the item exists again. */
 export async function restore(namespace: string, gone: Gone): Promise<void> {
   const { data } = await call("POST", pathIn(namespace, `history/${encodePath(gone.name)}`), {
     query: { rollback: gone.restorable, author: AUTHOR.get(), message: "restored" },

@@ -8,7 +8,9 @@ import { useNewest, type Item, type Release } from "./api";
 import { formatOf } from "./formats";
 import { countByPrefix, type Line, type Listening } from "./listening";
 
-/** An item as a listing or the tree knows it; what is missing is read from its newest release. */
+/**
+ * An item in the list or folder tree. Without `item`, its metadata comes from its latest release.
+ */
 export interface Entry {
   readonly name: string;
   readonly revision: number;
@@ -17,7 +19,7 @@ export interface Entry {
 
 type About = Pick<Release, "contentType" | "size" | "owner" | "labels">;
 
-/** What is known of an item; while it is looked up, nothing. */
+/** Renders its children once the item's metadata is available. */
 function Known({
   namespace,
   entry,
@@ -50,7 +52,7 @@ function LastChange({ namespace, entry }: { namespace: string; entry: Entry }) {
   );
 }
 
-/** Whether those who listen have what there is. */
+/** Shows how many listeners are up to date. */
 export function Listeners({ line }: { line: Line }) {
   if (line.behind === 0) return <>{whole(line.listeners)} up to date</>;
   return (
@@ -68,7 +70,7 @@ function ListenersOfItem({ listening, name }: { listening: Listening; name: stri
   return listening.complete && <span className="muster-subtle">none</span>;
 }
 
-/** Labels, each leading to all items that have it. */
+/** An item's labels. Each links to the list filtered by that label. */
 function Labels({ labels }: { labels: Readonly<Record<string, string>> }) {
   const { pathname } = useLocation();
   const entries = Object.entries(labels);
@@ -87,7 +89,7 @@ function Labels({ labels }: { labels: Readonly<Record<string, string>> }) {
   });
 }
 
-/** The columns that the tree and the list have in common, for what `entryOf` finds an item in. */
+/** Returns the columns shared by the list and the folder tree. `entryOf` extracts a row's item. */
 export function aboutColumns<T>(
   namespace: string,
   listening: Listening | undefined,

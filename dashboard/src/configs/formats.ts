@@ -4,12 +4,14 @@ export interface Format {
   readonly name: string;
   readonly contentType: string;
   readonly language: Language;
-  /** Also this is of the format. */
+  /** Matches every content type of this format. */
   readonly types: RegExp;
   readonly names: RegExp;
 }
 
-/** What can be written here, as the server tells formats apart: by type, and else by name. */
+/**
+ * The editable formats. Like the server, the dashboard detects them by content type, then by name.
+ */
 export const FORMATS: readonly Format[] = [
   {
     name: "YAML",
@@ -64,12 +66,12 @@ export const FORMATS: readonly Format[] = [
 
 const TEXT = FORMATS.find((format) => format.name === "Text");
 
-/** What a new item of this name is; none if its name does not tell. */
+/** Returns the format that an item's name implies, if any. */
 export function formatOfName(name: string): Format | undefined {
   return FORMATS.find((format) => format.names.test(name));
 }
 
-/** What a content is: where its type says text or bytes and no more, its name decides. */
+/** Returns an item's format. The name decides if the content type is generic text or unknown. */
 export function formatOf(contentType: string, name: string): Format | undefined {
   const type = contentType.replace(/;.*/, "").trim().toLowerCase();
   const byType = FORMATS.find((format) => format.types.test(type));

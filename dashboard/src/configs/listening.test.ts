@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { countByPrefix, prefixesAbove, type Line } from "./listening";
 
-test("folders are in others, and all in the namespace", () => {
+test("lists the prefixes of a folder's ancestors", () => {
   expect(prefixesAbove("")).toEqual([]);
   expect(prefixesAbove("checkout/")).toEqual([""]);
   expect(prefixesAbove("checkout/eu/")).toEqual(["", "checkout/"]);
 });
 
-test("who follows a folder follows its items", () => {
+test("counts a folder's listeners for its items", () => {
   const line = (name: string, listeners: number): [string, Line] => [
     name,
     { name, listeners, behind: 0, prefix: true },

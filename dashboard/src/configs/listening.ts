@@ -7,31 +7,31 @@ import { prefixOf } from "./names";
 export type Line = Schemas["WatchedItem"];
 
 export interface Listening {
-  /** Who follows an item by its name. */
+  /** The listeners of single items, by name. */
   readonly items: ReadonlyMap<string, Line>;
-  /** Who follows all items whose names begin so; they are not counted at each item. */
+  /** The listeners of whole prefixes. They are not included in `items`. */
   readonly prefixes: ReadonlyMap<string, Line>;
-  /** Whether what has no line has no listeners. */
+  /** Whether the listing is complete, so that a missing entry means no listeners. */
   readonly complete: boolean;
 }
 
 const POLLED_MILLIS = 10_000;
 const LINES_MAX = 5_000;
 
-/** The prefixes of all folders around that of `prefix`: of `a/b/` the namespace's, "", and `a/`. */
+/** Returns the prefixes of a folder's ancestors: "" and `a/` for `a/b/`. */
 export function prefixesAbove(prefix: string): readonly string[] {
   const names = prefix.split("/").slice(0, -1);
   return names.map((_, depth) => prefixOf(names.slice(0, depth).join("/")));
 }
 
-/** How many follow an item as one of all whose names begin like its own. */
+/** Counts the listeners that watch an item through a prefix. */
 export function countByPrefix({ prefixes }: Listening, name: string): number {
   let count = 0;
   for (const [prefix, { listeners }] of prefixes) if (name.startsWith(prefix)) count += listeners;
   return count;
 }
 
-/** Who listens to the items below a prefix; nothing until that is known. */
+/** Polls the listener counts under a prefix. Returns undefined while they load. */
 export function useListening(namespace: string, prefix: string): Listening | undefined {
   return useQuery({
     queryKey: ["configs", "listening", namespace, prefix],
@@ -39,7 +39,7 @@ export function useListening(namespace: string, prefix: string): Listening | und
       const path = pathIn(namespace, "listeners");
       const [found, ...above] = await Promise.all([
         getAll<Line>(path, "items", { query: { prefix }, signal, max: LINES_MAX }),
-        // In the order of names, a prefix comes before all that begins with it.
+        // Entries are sorted by name, so a prefix's own entry comes first.
         ...prefixesAbove(prefix).map(async (each) => {
           const query = { prefix: each, limit: 1 };
           const { items } = await get<Schemas["WatchedItemPage"]>(path, { query, signal });

@@ -1,4 +1,4 @@
-/** The order of the server's listings: by segments, so that a folder's items stay together. */
+/** Compares names by path segment, as the server does, so that a folder's items stay together. */
 export function compareNames(one: string, other: string): number {
   const left = one.split("/");
   const right = other.split("/");
@@ -15,17 +15,17 @@ export function splitName(name: string): readonly [string, string] {
   return [name.slice(0, end), name.slice(end)];
 }
 
-/** A name below a folder; "" is the namespace itself. */
+/** Joins a folder and a name. The folder "" is the namespace root. */
 export function below(folder: string, name: string): string {
   return folder === "" ? name : `${folder}/${name}`;
 }
 
-/** What names below a folder begin with. */
+/** Returns the name prefix of the items in a folder. */
 export function prefixOf(folder: string): string {
   return folder === "" ? "" : `${folder}/`;
 }
 
-/** Why something cannot be an item's name; "" if it can. The server has the last word. */
+/** Returns why an item name is invalid, or "" if it looks valid. The server validates it too. */
 export function faultOf(name: string): string {
   if (name === "") return "";
   if (name.startsWith("/") || name.endsWith("/"))

@@ -18,12 +18,12 @@ function listing(...pages: readonly (readonly string[])[]): ItemPages {
 
 const names = (pages: ItemPages) => pages.pages.map((page) => page.items.map(({ name }) => name));
 
-test("names are in the order of the server: a folder's items before what only begins alike", () => {
+test("sorts names by path segment, like the server", () => {
   const inOrder = ["B", "a", "a/b", "a/c/d.yaml", "a-b.txt", "a.yaml", "empty", "empty/x"];
   expect([...inOrder].reverse().sort(compareNames)).toEqual(inOrder);
 });
 
-test("a new item gets its place, whichever page that is on", () => {
+test("inserts a new item into the right page", () => {
   const pages = listing(["a", "c"], ["e", "g"]);
   expect(names(withItem(pages, "b", item("b")))).toEqual([
     ["a", "b", "c"],
@@ -39,13 +39,13 @@ test("a new item gets its place, whichever page that is on", () => {
   ]);
 });
 
-test("what belongs behind the pages read so far comes with them", () => {
+test("ignores an item that sorts after the loaded pages", () => {
   const pages = listing(["a", "c"], ["e"]);
   const first: ItemPages = { pages: pages.pages.slice(0, 1), pageParams: [undefined] };
   expect(names(withItem(first, "d", item("d")))).toEqual([["a", "c"]]);
 });
 
-test("a changed item is replaced where it is, a deleted one goes", () => {
+test("replaces a changed item and removes a deleted one", () => {
   const pages = listing(["a", "c"], ["e"]);
   expect(withItem(pages, "c", item("c", 7)).pages[0]?.items[1]?.revision).toBe(7);
   expect(names(withItem(pages, "c", undefined))).toEqual([["a"], ["e"]]);

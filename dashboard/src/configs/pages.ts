@@ -6,8 +6,8 @@ export type Item = Schemas["Item"];
 export type ItemPages = InfiniteData<Schemas["ItemPage"], string | undefined>;
 
 /**
- * The pages after an item was written, or after it was deleted (`undefined`). One that belongs
- * behind the pages that were read so far is left out: it will come with them.
+ * Inserts or replaces an item in the loaded pages, or removes it if `item` is undefined. An item
+ * that sorts after the loaded pages is skipped, since a later page will contain it.
  */
 export function withItem(listing: ItemPages, name: string, item: Item | undefined): ItemPages {
   let placed = item === undefined;

@@ -11,10 +11,10 @@ export type TreeRow =
       readonly isFolder: boolean;
       readonly isOpen: boolean;
     }
-  /** There is more in the folder than was read, or nothing was read yet. */
+  /** A placeholder for a folder that is partly loaded or still loading. */
   | { readonly kind: "more" | "loading"; readonly path: string; readonly depth: number };
 
-/** The rows of a tree whose open folders are `folders`, as far as they have been read. */
+/** Flattens a folder into rows. `folders` has an entry for each expanded folder. */
 export function rowsOf(
   folder: string,
   folders: ReadonlyMap<string, Folder | undefined>,

@@ -5,7 +5,7 @@ import { SessionLink } from "../ui/SessionLink";
 import { When } from "../ui/time";
 import type { Claim, ReleaseHandler } from "./sync";
 
-/** Who it is: what the owner of the session is called, and the way to the session. */
+/** The owner of a claim, with a link to its session. */
 export function Who({ claim: { owner, session } }: { claim: Pick<Claim, "owner" | "session"> }) {
   return (
     <>
@@ -15,13 +15,13 @@ export function Who({ claim: { owner, session } }: { claim: Pick<Claim, "owner" 
   );
 }
 
-/** How a session holds something, or wants to. */
+/** The mode of a claim, or its number of permits. */
 export function How({ claim: { mode, permits } }: { claim: Claim }) {
   if (permits !== undefined) return counted(permits, "permit");
   return mode === "read" ? "shared" : "exclusive";
 }
 
-/** What the tables of holders and of those who wait end with. */
+/** The trailing cells that the holder and waiter tables share. */
 export function LastCells({
   claim,
   action,

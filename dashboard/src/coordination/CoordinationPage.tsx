@@ -17,10 +17,10 @@ import { addressOf, ALL_KINDS, isKind, KINDS, namespaceResource, type Kind } fro
 import { TEACHING } from "./teaching";
 import "./coordination.css";
 
-/** The id of what the tabs lead to. */
+/** The ID of the panel that the tabs control. */
 const LISTING = "coordination-listing";
 
-/** What the programs of a namespace agree by, a list of each kind. */
+/** Lists the coordination primitives of a namespace, with a tab for each kind. */
 export function CoordinationPage() {
   const { namespace = "", kind: named } = useParams();
   const { can, canWithin } = usePermissions();

@@ -69,7 +69,7 @@ export function CounterPage(of: PageOf) {
   );
 }
 
-/** Sets it, if it still is what is seen here; or adds to whatever it is. */
+/** Sets the counter if it is still at the displayed revision, or adds to it unconditionally. */
 function Change({ counter, resource }: { counter: Counter; resource: string }) {
   const [number, setNumber] = useState("");
   const changing = useMutation({

@@ -9,7 +9,7 @@ import { useListing } from "./api";
 import { setCounter } from "./counters";
 import { addressOf, KINDS, resourceOf, type Kind } from "./kinds";
 
-/** Kinds of which an operator makes one; the others are there as soon as a session uses them. */
+/** The kinds that an operator can create. The others are created on first use. */
 type Creatable = "semaphores" | "counters" | "barriers";
 
 const NUMBERS = { semaphores: "Permits", counters: "Value", barriers: undefined } as const;
@@ -30,7 +30,7 @@ export function CreateThing({
   const [name, setName] = useState("");
   const [number, setNumber] = useState(kind === "semaphores" ? "1" : "0");
   const navigate = useNavigate();
-  // To create a semaphore anew would set the permits of the one that is there.
+  // Creating an existing semaphore would overwrite its permits.
   const isTaken = useListing(namespace, kind).data?.entries.some((each) => each.name === name);
   const creating = useMutation({
     mutationFn: () => {

@@ -9,7 +9,7 @@ import { useThing } from "./api";
 import { Nothing } from "./Section";
 import { ThingScreen, type PageOf } from "./ThingScreen";
 
-/** Who is in, who waits to be let in, and how many it takes. */
+/** Shows which members have entered a double barrier and which are waiting. */
 export function DoubleBarrierPage(of: PageOf) {
   const barrier = useThing<Schemas["DoubleBarrierDetail"]>(
     of.namespace,

@@ -4,7 +4,7 @@ import { SessionLink } from "../ui/SessionLink";
 import { When } from "../ui/time";
 import { Section } from "./Section";
 
-/** What operators took away by force, and why: from the audit trail. */
+/** Lists a primitive's forced releases from the audit log. */
 export function Forced({ records }: { records: readonly Schemas["AuditEvent"][] }) {
   if (records.length === 0) return null;
   return (

@@ -12,7 +12,7 @@ import { ThingScreen, type PageOf } from "./ThingScreen";
 
 const LISTED_MAX = 200;
 
-/** Who works together now, and what each says of itself. */
+/** Lists a group's members and their data. */
 export function GroupPage(of: PageOf) {
   const group = useThing<Schemas["GroupDetail"]>(of.namespace, "groups", of.name, LISTED_MAX);
   return (

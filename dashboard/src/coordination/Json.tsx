@@ -1,7 +1,7 @@
-/** What fits in a line is shown in one. */
+/** JSON up to this length is shown on one line. */
 const LINE_MAX = 72;
 
-/** What a program says of itself. */
+/** Shows client-supplied JSON data. */
 export function Json({ value }: { value: unknown }) {
   const line = JSON.stringify(value);
   return (

@@ -16,7 +16,7 @@ import { Json } from "./Json";
 import { Nothing, Section } from "./Section";
 import type { Claim, ReleaseHandler } from "./sync";
 
-/** Who leads, since when, and what it tells of itself. */
+/** Shows an election's leader, its term and its proclaimed data. */
 export function Leader({
   leader,
   onRelease,

@@ -46,7 +46,7 @@ const COLUMNS: readonly Column<ItemLine>[] = [
   },
 ];
 
-/** The items of a queue, the oldest first, and who works on them. */
+/** Lists a queue's items, oldest first, with the sessions that claimed them. */
 export function QueuePage(of: PageOf) {
   const queue = useThing<Schemas["QueueDetail"]>(of.namespace, "queues", of.name, LISTED_MAX);
   return (

@@ -1,7 +1,7 @@
 import { Title } from "@patternfly/react-core";
 import type { ReactNode } from "react";
 
-/** A part of the page of one thing. */
+/** A titled section of a primitive's page. */
 export function Section({ title, children }: { title: string; children: ReactNode }) {
   return (
     <section aria-label={title}>
@@ -13,7 +13,7 @@ export function Section({ title, children }: { title: string; children: ReactNod
   );
 }
 
-/** Says that there is nothing to list. */
+/** A muted note, such as for an empty or truncated list. */
 export function Nothing({ children }: { children: ReactNode }) {
   return <p className="muster-subtle">{children}</p>;
 }

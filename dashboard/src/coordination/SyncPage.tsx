@@ -21,7 +21,7 @@ import { Waiters } from "./Waiters";
 
 type Shown = Schemas["Lock"] | Schemas["Election"] | Schemas["Semaphore"];
 
-/** Who holds a lock, an election or a semaphore, who waits, and for whom. */
+/** Shows the holders and waiters of a lock, election or semaphore. */
 export function SyncPage({ kind, ...of }: PageOf & { kind: SyncKind }) {
   const thing = useThing<Shown>(of.namespace, kind, of.name);
   const forced = useForced(of.namespace, kind, of.name);

@@ -7,7 +7,7 @@ import { Hint } from "../ui/Hint";
 import { notify } from "../ui/notices";
 import type { Sync } from "./sync";
 
-/** What is set for a lock, an election or a semaphore. */
+/** Edits the settings of a lock, election or semaphore. */
 export function SyncSettings({
   name,
   resource,

@@ -22,7 +22,7 @@ const PAGES: Readonly<Record<Kind, ComponentType<PageOf>>> = {
   "double-barriers": DoubleBarrierPage,
 };
 
-/** One lock, election, semaphore, ... by its name. */
+/** Renders the page for the kind of primitive in the URL. */
 export function ThingPage() {
   const { namespace = "", kind, name = "" } = useParams();
   if (!isKind(kind)) return <Lost />;

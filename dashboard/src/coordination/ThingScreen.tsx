@@ -2,13 +2,13 @@ import type { ReactNode } from "react";
 import { Screen } from "../ui/Page";
 import { addressOf, KINDS, type Kind } from "./kinds";
 
-/** Which thing a page is about. */
+/** Identifies a primitive of a given kind. */
 export interface PageOf {
   readonly namespace: string;
   readonly name: string;
 }
 
-/** The frame of the page of one thing. */
+/** The layout that the pages of all primitives share. */
 export function ThingScreen({
   of: { namespace, name },
   kind,

@@ -5,7 +5,7 @@ import { How, LastCells, Who } from "./ClaimCells";
 import { Nothing, Section } from "./Section";
 import type { Claim, ReleaseHandler, Sync, SyncKind } from "./sync";
 
-/** The queue, in the order in which it will be served. */
+/** Lists the waiters in queue order. */
 export function Waiters({
   sync,
   kind,

@@ -5,10 +5,10 @@ import type { Named } from "./columns";
 import { listCounters } from "./counters";
 import { namespaceResource, nodeOf, resourceOf, type Kind } from "./kinds";
 
-/** What is listed of one kind at most. */
+/** The maximum number of primitives listed per kind. */
 export const LISTED_MAX = 5_000;
 
-/** All of one kind that are in use. */
+/** Lists the primitives of one kind in a namespace. */
 export function useListing(namespace: string, kind: Kind) {
   return useQuery({
     queryKey: ["coordination", namespace, kind],
@@ -35,7 +35,7 @@ export function useThing<T>(namespace: string, kind: Kind, name: string, limit?:
 
 const AUDITED_MAX = 1_000;
 
-/** What was taken away by force, as far as the newest records tell. */
+/** Finds a primitive's forced releases among the newest audit events. */
 export function useForced(namespace: string, kind: Kind, name: string) {
   return useQuery({
     queryKey: ["coordination", "audit"],
@@ -53,7 +53,7 @@ export function useForced(namespace: string, kind: Kind, name: string) {
   });
 }
 
-/** Takes away what a session holds, or its place in the queue, without its secret. */
+/** Releases a session's claim, or removes it from the queue, without the session's secret. */
 export function forceRelease(
   thing: string,
   kind: Kind,
@@ -63,7 +63,7 @@ export function forceRelease(
 ): Promise<unknown> {
   const claims = kind === "elections" ? "candidates" : "claims";
   return call("DELETE", `${thing}/${claims}/${claim.session}`, {
-    // The token sees to it that nothing goes that the session has acquired since.
+    // The fencing token protects a claim that the session has acquired since.
     query: { force: true, author, message, token: claim.token },
   });
 }

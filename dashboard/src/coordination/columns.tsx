@@ -6,7 +6,6 @@ import type { Column } from "../ui/VirtualTable";
 import { grouped, type Counter } from "./counters";
 import type { Kind } from "./kinds";
 
-/** What the lists of all kinds have in common. */
 export interface Named {
   readonly name: string;
 }
@@ -92,8 +91,8 @@ const COLUMNS = {
   ],
 };
 
-/** What a list of a kind shows beside the names. */
+/** Returns the columns of a kind's list, except for the name. */
 export function columnsOf(kind: Kind): readonly Column<Named>[] {
-  // Each kind's list has the lines that its columns are declared for.
+  // The cast is safe because each kind's listing returns the row type of its columns.
   return COLUMNS[kind] as unknown as readonly Column<Named>[];
 }

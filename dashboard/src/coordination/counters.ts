@@ -3,7 +3,7 @@ import { call, getBytes, type Options, type Schemas } from "../api/http";
 import { nodeOf, resourceOf } from "./kinds";
 
 export type Counter = Omit<Schemas["CounterValue"], "value"> & {
-  /** A whole number of 64 bits, as text: those beyond 2^53 would be rounded. */
+  /** A 64-bit integer as a string, because JavaScript numbers lose precision beyond 2^53. */
   readonly value: string;
 };
 
@@ -11,12 +11,12 @@ type CounterPage = Omit<Schemas["CounterPage"], "counters"> & {
   readonly counters: readonly Counter[];
 };
 
-/** Reads JSON in which the values of counters are whole numbers of any size. */
+/** Parses JSON, reading counter values as strings. */
 export function parseCounters(json: string): unknown {
   return JSON.parse(json.replace(/"value":(-?\d+)/g, '"value":"$1"'));
 }
 
-/** Such as "9,007,199,254,740,993". */
+/** Adds thousands separators: "9,007,199,254,740,993". */
 export function grouped(value: string): string {
   return value.replace(/\B(?=(\d{3})+$)/g, ",");
 }
@@ -26,7 +26,7 @@ async function read(path: string, options: Options): Promise<unknown> {
   return parseCounters(new TextDecoder().decode(data));
 }
 
-/** All counters, up to a number of them. */
+/** Reads pages of counters until there are `max`. */
 export async function listCounters(
   path: string,
   { signal, max }: { signal: AbortSignal; max: number },
@@ -51,7 +51,7 @@ export function useCounter(namespace: string, name: string) {
   });
 }
 
-/** @param value a whole number, as it is typed */
+/** Sets a counter. The value is a string of digits, sent as a JSON number. */
 export function setCounter(resource: string, value: string, ifRevision: number): Promise<unknown> {
   return call("PUT", resource, { body: `{"value":${value}}`, ifRevision });
 }

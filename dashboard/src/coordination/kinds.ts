@@ -1,4 +1,4 @@
-/** What programs agree by, as the API and the address name it. */
+/** The kinds of coordination primitives, keyed by their path segment in the API and the URL. */
 export const KINDS = {
   locks: { name: "Locks", one: "lock" },
   elections: { name: "Elections", one: "election" },
@@ -23,7 +23,7 @@ export function addressOf(namespace: string, kind: Kind, name?: string): string 
   return name === undefined ? list : `${list}/${encodeURIComponent(name)}`;
 }
 
-/** Where the API has a namespace. */
+/** Returns the API path of a namespace. */
 export function namespaceResource(namespace: string): string {
   return `namespaces/${encodeURIComponent(namespace)}`;
 }
@@ -32,7 +32,7 @@ export function resourceOf(namespace: string, kind: Kind, name: string): string 
   return `${namespaceResource(namespace)}/${kind}/${encodeURIComponent(name)}`;
 }
 
-/** Where the tree keeps what there is of a kind. */
+/** Returns the tree path under which the primitives of a kind are stored. */
 export function nodeOf(namespace: string, kind: Kind): string {
   return `/muster/coordination/${namespace}/${kind}`;
 }

@@ -1,20 +1,20 @@
 import type { Schemas } from "../api/http";
 
-/** Locks, elections and semaphores: sessions hold them, and others wait in a queue. */
+/** The primitives that have holders and a queue of waiters. */
 export type SyncKind = "locks" | "elections" | "semaphores";
 
-/** What one session holds, or waits for. */
+/** A session's hold on a primitive, or its place in the queue. */
 export interface Claim {
   readonly session: string;
   readonly owner: string;
   readonly sinceMillis: number;
   readonly note?: string;
-  /** Only of those who hold it. */
+  /** The fencing token. Set for holders only. */
   readonly token?: number;
   readonly mode?: "read" | "write";
   readonly permits?: number;
   readonly proclamation?: Schemas["Proclamation"];
-  /** Only of those who wait. */
+  /** Set for waiters only. */
   readonly position?: number;
   readonly waitsFor?: readonly string[];
   readonly together?: readonly string[];
@@ -35,7 +35,10 @@ export interface Sync {
   readonly free?: number;
 }
 
-/** An election in the words of locks: its leader holds it. */
+/**
+ * Normalizes the three kinds to one shape: an election's leader is its holder, and its candidates
+ * are the waiters.
+ */
 export function syncOf(shown: Schemas["Election"] | Schemas["Lock"] | Schemas["Semaphore"]): Sync {
   if (!("candidates" in shown)) return shown;
   const { leader, candidates, candidatesTotal, ...rest } = shown;

@@ -1,11 +1,11 @@
 import type { Kind } from "./kinds";
 
-/** The body of a request in JSON, as an argument of curl. */
+/** Returns the curl arguments for a JSON body. */
 function json(body: string): string {
   return `-H 'Content-Type: application/json' -d '${body}'`;
 }
 
-/** Opens a session, and claims something with it: two lines to paste into a shell. */
+/** Returns shell commands that open a session and send a PUT with it. */
 function asSession(command: string): string {
   return [
     `opened=$(curl -s -X POST $api/sessions ${json('{"ttlSeconds": 300, "owner": "me"}')})`,
@@ -15,7 +15,10 @@ function asSession(command: string): string {
   ].join("; ");
 }
 
-/** What each kind is good for, and a command that makes the first one. `$ns` is the namespace's resource. */
+/**
+ * The description and example command for each kind's empty state. `$ns` is the namespace's API
+ * URL.
+ */
 export const TEACHING: Readonly<Record<Kind, { readonly what: string; readonly curl: string }>> = {
   locks: {
     what: "A lock gives one session at a time exclusive access. It is created on first use.",

@@ -10,7 +10,7 @@ export function AskedFields({
   asked,
   onChange,
 }: {
-  /** What these fields are for, if there are two of them. */
+  /** The accessible name of the field group. */
   of: string;
   namespace: string;
   asked: Asked;

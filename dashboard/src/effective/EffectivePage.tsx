@@ -18,11 +18,11 @@ import { Made } from "./Made";
 import { Differences, Properties } from "./Properties";
 import { matches } from "./search";
 
-/** What the second configuration's fields are called in the address. */
+/** The URL parameters of the two compared configurations. */
 const OTHER = { app: "app2", profile: "profile2", labels: "labels2" } as const;
 const ONE = { app: "app", profile: "profile", labels: "labels" } as const;
 
-/** What the address asks for, and how to ask for something else. */
+/** Reads a selection from the URL, and returns it with its setter. */
 function useAsked(names: Readonly<Record<keyof Asked, string>>) {
   const [parameters] = useSearchParams();
   const changeUrl = useUrlChange();
@@ -31,7 +31,7 @@ function useAsked(names: Readonly<Record<keyof Asked, string>>) {
   ) as [string, string, string];
   const change = (field: keyof Asked, value: string) =>
     changeUrl((address) => {
-      // An application that is still to be named keeps its place.
+      // An empty application parameter stays in the URL, because it keeps the comparison open.
       if (value === "" && field !== "app") address.delete(names[field]);
       else address.set(names[field], value);
     });
@@ -43,7 +43,7 @@ function nameOf({ app, profile, labels }: Asked): string {
   return [app, profile, labels].filter((part) => part !== "").join(" · ");
 }
 
-/** What an application is configured with in the end, and why. */
+/** Shows an application's merged configuration and the source of each value. */
 export function EffectivePage() {
   const { namespace = "" } = useParams();
   const [one, changeOne] = useAsked(ONE);
@@ -134,7 +134,7 @@ function Shown({
   onSearch: (words: string) => void;
   onKey: (key: string) => void;
 }) {
-  // The one before stays, in grey, until what is asked for has come.
+  // The previous result stays, dimmed, while the new one loads.
   const isOld = left.isPlaceholderData || right?.isPlaceholderData;
   return (
     <div aria-busy={isOld}>

@@ -7,7 +7,7 @@ import { useKey, type Property } from "./api";
 import { Place } from "./Place";
 import { Value } from "./Value";
 
-/** All there is to know of a key: where it is written, who refers to it, whom a change would reach. */
+/** Shows where a key is defined, what references it and which applications use it. */
 export function KeyPanel({
   namespace,
   name,
@@ -16,7 +16,7 @@ export function KeyPanel({
 }: {
   namespace: string;
   name: string;
-  /** What it is in the configuration that is looked at. */
+  /** The key's property in the displayed configuration. */
   property: Property | undefined;
   onClose: () => void;
 }) {
@@ -98,7 +98,7 @@ export function KeyPanel({
   );
 }
 
-/** A list with a title; without entries its hint, or nothing. */
+/** A titled list. If it is empty, it shows the hint, or nothing without one. */
 function Part({ title, hint, children }: { title: string; hint: string; children: ReactNode }) {
   const empty = Array.isArray(children) && children.length === 0;
   if (empty && hint === "") return null;

@@ -4,7 +4,10 @@ import type { Configuration } from "./api";
 import { Place } from "./Place";
 import { Value } from "./Value";
 
-/** What a configuration is made of, the lowest layer first, and what is missing in it. */
+/**
+ * Lists a configuration's layers, lowest precedence first, with its ignored layers and unresolved
+ * references.
+ */
 export function Made({ configuration }: { configuration: Configuration }) {
   const { namespace, layers, ignored, properties, unresolved } = configuration;
   // What looks like a reference in a secret value may be part of a password.

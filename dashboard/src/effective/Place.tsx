@@ -1,7 +1,7 @@
 import { Link } from "react-router";
 import { itemAddress } from "../ui/addresses";
 
-/** Where something is written, leading there. */
+/** Links to the item that defines a value, showing the line if it is known. */
 export function Place({
   namespace,
   item,

@@ -21,7 +21,7 @@ function KeyButton({ name, onKey }: { name: string; onKey: (key: string) => void
   );
 }
 
-/** The properties of one configuration, each with its origin and what that overrides. */
+/** Lists a configuration's properties, each with its source and the values that it overrides. */
 export function Properties({
   configuration,
   properties,

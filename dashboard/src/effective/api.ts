@@ -7,7 +7,7 @@ export type Configuration = Schemas["Configuration"];
 export type Property = Schemas["EffectiveProperty"];
 export type Keys = Schemas["Keys"];
 
-/** Who a configuration is for. */
+/** Selects an effective configuration. */
 export interface Asked {
   readonly app: string;
   readonly profile: string;
@@ -24,7 +24,7 @@ function watchesOf(namespace: string) {
   return [`/config/${namespace}`, `/muster/namespaces/${namespace}`];
 }
 
-/** What an application is configured with, merged from all that applies to it. */
+/** Fetches an application's merged configuration. */
 export function useEffective(namespace: string, typed: Asked | undefined) {
   const asked = useLater(typed, TYPING_MILLIS);
   return useQuery({
@@ -92,7 +92,7 @@ export function useVariantLabels(namespace: string) {
   });
 }
 
-/** Where a key is defined, what refers to it, and whom it matters to. */
+/** Finds a key's definitions, references and the applications that use it. */
 export function useKey(namespace: string, key: string) {
   return useQuery({
     queryKey: ["effective", "key", namespace, key],

@@ -2,7 +2,7 @@ import type { Property } from "./api";
 
 export interface Compared {
   readonly key: string;
-  /** `left` and `right`: only there. */
+  /** `left` and `right` mean that the key exists only on that side. */
   readonly kind: "same" | "differs" | "left" | "right";
   readonly left?: Property | undefined;
   readonly right?: Property | undefined;
@@ -14,7 +14,7 @@ function kindOf(left: Property | undefined, right: Property | undefined): Compar
   return left.value === right.value ? "same" : "differs";
 }
 
-/** All keys of two configurations, each with what either says of it. */
+/** Compares two configurations key by key, sorted by key. */
 export function compared(left: readonly Property[], right: readonly Property[]): Compared[] {
   const ofLeft = new Map(left.map((property) => [property.key, property]));
   const ofRight = new Map(right.map((property) => [property.key, property]));

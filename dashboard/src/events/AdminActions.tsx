@@ -10,7 +10,7 @@ import { More } from "./More";
 
 type Act = Schemas["AuditEvent"];
 
-/** Who took something away from its holder, or changed who gets in: from where and why. */
+/** Lists forced releases and access changes, with their author, reason and source address. */
 export function AdminActions() {
   const found = useActs();
   return (
@@ -69,7 +69,7 @@ function Acts({ acts }: { acts: readonly Act[] }) {
 
 const ACTIONS: Readonly<Record<string, string>> = { "force-release": "force-released" };
 
-/** The subject is its path in the API: `namespaces/shop/locks/orders`. */
+/** Describes an event. Its subject is an API path such as `namespaces/shop/locks/orders`. */
 function What({ act }: { act: Act }) {
   const [, namespace, kind, name] = act.subject.split("/").map(decodeURIComponent);
   const done = ACTIONS[act.action.split(".").at(-1) ?? ""] ?? act.action;

@@ -18,7 +18,7 @@ type Entry = Schemas["AuditRecord"];
 
 const TYPING_MILLIS = 300;
 
-/** Who did what, from where, and what came of it; refusals too. */
+/** Lists and filters the audit log, which includes denied requests. */
 export function Audit() {
   const [subject, setSubject] = useUrlState("subject");
   const [who, setWho] = useUrlState("who");
@@ -81,7 +81,9 @@ export function Audit() {
   );
 }
 
-/** Whether anybody has changed the trail; reads all of it, so only when asked to. */
+/**
+ * Verifies the integrity of the audit log. This reads the whole log, so it runs only on request.
+ */
 function Check() {
   const check = useAuditCheck();
   return (
@@ -176,10 +178,10 @@ function Records({ records }: { records: readonly Entry[] }) {
 
 const OUTCOMES = { done: "green", refused: "red", failed: "orange", unknown: "grey" } as const;
 
-/** Who proved to be that is known; for whom it was used is what its owner says. */
+/** Shows the authenticated identity, and the self-declared author if that differs. */
 function Who({ record: { who, author, from, node, facts } }: { record: Entry }) {
-  if (from === undefined) return node; // did it by itself
-  // Who signs in, or tries to, has proved nothing before.
+  if (from === undefined) return node; // The node acted on its own.
+  // A sign-in attempt has no authenticated identity yet.
   if (who === undefined) {
     return author ?? facts.user ?? <span className="muster-subtle">anonymous</span>;
   }
@@ -193,13 +195,13 @@ function Who({ record: { who, author, from, node, facts } }: { record: Entry }) 
   );
 }
 
-/** `namespaces/shop/configs/web/app.yaml` leads to the item. */
+/** Links an audited resource, such as `namespaces/shop/configs/web/app.yaml`, to its page. */
 function Subject({ subject }: { subject: string }) {
   const to = screenOf(subject);
   return to === undefined ? subject : <Link to={to}>{subject}</Link>;
 }
 
-/** Where one sees what was changed, if anywhere. */
+/** Returns the page URL of an audited resource, if it has one. */
 function screenOf(subject: string): string | undefined {
   const [top, namespace = "", kind, ...name] = subject.split("/");
   if (top !== "namespaces" || name.length === 0) return undefined;

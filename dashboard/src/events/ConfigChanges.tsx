@@ -18,7 +18,7 @@ import { NamespaceFilter } from "./NamespaceFilter";
 
 const TYPING_MILLIS = 300;
 
-/** Who changed which configuration, when and why; with what it changed. */
+/** Lists configuration releases with their authors, messages and diffs. */
 export function ConfigChanges() {
   const [search, setSearch] = useUrlState("find");
   const [author, setAuthor] = useUrlState("author");

@@ -9,7 +9,7 @@ const KINDS = {
   "\\": "muster-subtle",
 } as const;
 
-/** What a release changed, line by line. */
+/** Shows the diff of a release against the previous one. */
 export function Diff({ change }: { change: ConfigChange }) {
   const diff = useDiff(change);
   return (
@@ -34,7 +34,7 @@ export function Diff({ change }: { change: ConfigChange }) {
   );
 }
 
-/** Without the two lines that name the files: those are known. */
+/** Splits a unified diff into lines, without its file name header. */
 function linesOf(unified: string): string[] {
   return unified
     .replace(/^--- .*\n\+\+\+ .*\n/, "")

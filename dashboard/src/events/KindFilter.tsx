@@ -1,6 +1,6 @@
 import { FormSelect, FormSelectOption } from "@patternfly/react-core";
 
-/** Chooses by what somebody proved to be who they are. */
+/** Filters by authentication method. */
 export function KindFilter({
   value,
   onChange,

@@ -32,7 +32,7 @@ const COLUMNS: readonly Column<Story>[] = [
   { name: "Revision", width: "7rem", wideOnly: true, cell: ({ revision }) => whole(revision) },
 ];
 
-/** Every change of the tree as it happens, the newest on top. */
+/** Shows changes as they happen, newest first. */
 export function LiveTail() {
   const [text, setText] = useUrlState("find");
   const [branch, setBranch] = useUrlState("branch");
@@ -87,7 +87,7 @@ export function LiveTail() {
       ) : (
         <div
           ref={table}
-          // Who reads further down does not want it to move.
+          // Scrolling down pauses the tail, so that rows do not move while the user reads.
           onScrollCapture={({ target }) => {
             if ((target as HTMLElement).scrollTop > 0) tail.pause();
           }}

@@ -1,7 +1,7 @@
 import { Button } from "@patternfly/react-core";
 import type { UseInfiniteQueryResult } from "@tanstack/react-query";
 
-/** Reads on, if there is more. */
+/** Loads the next page, if there is one. */
 export function More({
   query,
 }: {

@@ -1,7 +1,7 @@
 import { FormSelect, FormSelectOption } from "@patternfly/react-core";
 import { useNamespaces } from "../api/namespaces";
 
-/** Narrows to one namespace; "" is all. */
+/** Filters by namespace; "" means all. */
 export function NamespaceFilter({
   value,
   only,
@@ -14,7 +14,7 @@ export function NamespaceFilter({
 }) {
   const { data = [] } = useNamespaces();
   const names = only ?? data.map(({ name }) => name);
-  // One that was deleted is still in the address, and in what happened.
+  // A deleted namespace can still be in the URL and in past events.
   const options = value === "" || names.includes(value) ? names : [value, ...names];
   return (
     <FormSelect aria-label="Namespace" value={value} onChange={(_, chosen) => onChange(chosen)}>

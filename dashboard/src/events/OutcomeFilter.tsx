@@ -1,6 +1,6 @@
 import { FormSelect, FormSelectOption } from "@patternfly/react-core";
 
-/** Chooses what came of it. */
+/** Filters audit records by outcome. */
 export function OutcomeFilter({
   value,
   onChange,

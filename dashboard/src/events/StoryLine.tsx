@@ -6,7 +6,7 @@ import { When } from "../ui/time";
 import { useInstance, useRelease } from "./api";
 import { addressOf, type Story } from "./stories";
 
-/** What rushes by is not asked about. */
+/** Rows that scroll past within this time fetch no details. */
 const SETTLED_MILLIS = 300;
 
 function useSettled(): boolean {
@@ -18,7 +18,7 @@ function useSettled(): boolean {
   return settled;
 }
 
-/** What happened; who did it and why is asked for once the line stays in sight. */
+/** Describes a tail entry. Its author and reason are fetched once the row stays visible. */
 export function StoryLine({ story }: { story: Story }) {
   const settled = useSettled();
   const release = useRelease(story, settled).data;
@@ -46,7 +46,7 @@ function reasonOf(instance: Schemas["InstanceDetail"]): string | undefined {
   return instance.history.at(-1)?.reason;
 }
 
-/** When it happened, as far as that is known of what was before this page. */
+/** Shows when an entry happened. Of replayed entries, only releases have a known time. */
 export function StoryTime({ story }: { story: Story }) {
   const settled = useSettled();
   const at = useRelease(story, settled && story.heardMillis === undefined).data?.at;

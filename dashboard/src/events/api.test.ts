@@ -20,7 +20,7 @@ function render<T>(hook: () => T) {
 
 const pass = (millis: number) => act(() => vi.advanceTimersByTimeAsync(millis));
 
-test("the audit trail is read anew until somebody reads on in it", async () => {
+test("polls the audit log until the user loads older pages", async () => {
   const page = JSON.stringify({ records: [], silentNodes: [], next: "older" });
   const send = vi.fn(() => Promise.resolve(new Response(page)));
   vi.stubGlobal("fetch", send);
@@ -33,11 +33,11 @@ test("the audit trail is read anew until somebody reads on in it", async () => {
   expect(send).toHaveBeenCalledTimes(3);
 });
 
-test("the check of the audit trail has the minute that a node may take, and is not begun again", async () => {
+test("the integrity check waits a full minute and is not retried", async () => {
   const send = vi.fn(
     (_: string, { signal }: RequestInit) =>
       new Promise<Response>((done, fail) => {
-        signal?.addEventListener("abort", () => fail(new Error("given up")));
+        signal?.addEventListener("abort", () => fail(new Error("aborted")));
         setTimeout(() => done(new Response("{}", { status: 503 })), 60_000);
       }),
   );

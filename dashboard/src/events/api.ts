@@ -22,7 +22,7 @@ export interface ChangeFilter {
   readonly search: string;
 }
 
-/** Changes of configuration over all namespaces, the newest first. */
+/** Lists configuration changes, newest first. */
 export function useChanges(filter: ChangeFilter) {
   return useInfiniteQuery({
     queryKey: ["events", "changes", filter],
@@ -37,7 +37,7 @@ export function useChanges(filter: ChangeFilter) {
   });
 }
 
-/** What was done by force, and who was given access, the newest first. */
+/** Lists forced releases and access changes, newest first. */
 export function useActs() {
   return useInfiniteQuery({
     queryKey: ["events", "acts"],
@@ -57,15 +57,15 @@ export interface AuditFilter {
   readonly action: string;
   readonly subject: string;
   readonly outcome: string;
-  /** By what somebody proved to be who they are. */
+  /** The authentication method. */
   readonly kind: string;
 }
 
 const AUDIT_REFRESH_MILLIS = 10_000;
 
 /**
- * Who did what, the newest first. The trail is no part of the tree: it is asked for anew, but not by
- * those who read on in it, for all their pages would be read again.
+ * Lists audit records, newest first. The log is not in the tree, so it is polled. Polling stops
+ * once older pages are loaded, because each poll would refetch them all.
  */
 export function useAudit(filter: AuditFilter) {
   return useInfiniteQuery({
@@ -82,10 +82,10 @@ export function useAudit(filter: AuditFilter) {
   });
 }
 
-/** Longer than the server waits for a node that reads all it has. */
+/** Longer than the server waits for a node to read its whole log. */
 const CHECK_PATIENCE_MILLIS = 70_000;
 
-/** Whether the trail is as it was written, once somebody asks. */
+/** Verifies the audit log. It runs only on `refetch`. */
 export function useAuditCheck() {
   return useQuery({
     queryKey: ["events", "audit-check"],
@@ -100,7 +100,7 @@ export function useAuditCheck() {
   });
 }
 
-/** What a release changed; releases never do. */
+/** Fetches a release's diff. Releases are immutable, so it never goes stale. */
 export function useDiff({ namespace, name, release }: ConfigChange) {
   return useQuery({
     queryKey: ["events", "diff", namespace, name, release],
@@ -113,7 +113,7 @@ export function useDiff({ namespace, name, release }: ConfigChange) {
   });
 }
 
-/** What the history keeps of a release beside its content. */
+/** Fetches the metadata of the release that an entry describes. */
 export function useRelease(story: Story, enabled: boolean) {
   const more = story.more?.of === "release" ? story.more : undefined;
   return useQuery({
@@ -132,7 +132,7 @@ export function useRelease(story: Story, enabled: boolean) {
   });
 }
 
-/** The instance as the change left it; null if it has changed again since. */
+/** Fetches the instance that an entry describes, or null if it has changed again since. */
 export function useInstance(story: Story, enabled: boolean) {
   const more = story.more?.of === "instance" ? story.more : undefined;
   return useQuery({

@@ -11,7 +11,7 @@ function events(revision: number, ...told: readonly (readonly [TreeEvent["kind"]
 const said = (all: readonly TreeEvent[]) =>
   tell(all).map(({ subject, deed }) => `${subject} ${deed}`);
 
-test("a release is one deed, whatever it changes in the tree", () => {
+test("the tree events of a release become one entry", () => {
   const [story] = tell(
     events(
       4,
@@ -40,7 +40,7 @@ test("a release is one deed, whatever it changes in the tree", () => {
   ]);
 });
 
-test("instances, coordination and the cluster are told of in their own words", () => {
+test("describes service, coordination and cluster events", () => {
   expect(
     said([
       ...events(1, ["created", "/services/shop/cart"], ["created", "/services/shop/cart/cart-1"]),
@@ -61,7 +61,7 @@ test("instances, coordination and the cluster are told of in their own words", (
   ]);
 });
 
-test("a namespace that is deleted is told of once, not with all that was in it", () => {
+test("deleting a namespace produces one entry", () => {
   expect(
     said(
       events(
@@ -75,7 +75,7 @@ test("a namespace that is deleted is told of once, not with all that was in it",
   ).toEqual(["Namespace shop deleted"]);
 });
 
-test("the tail shows the newest first, and nothing twice", () => {
+test("the tail is newest first and has no duplicates", () => {
   const tail = new Tail();
   tail.add(tell([...events(5, ["created", "/e"]), ...events(6, ["created", "/f"])]));
   tail.precede(tell([...events(4, ["created", "/d"]), ...events(5, ["created", "/e"])]));
@@ -83,7 +83,7 @@ test("the tail shows the newest first, and nothing twice", () => {
   expect(tail.shown().stories.map(({ subject }) => subject)).toEqual(["/g", "/f", "/e", "/d"]);
 });
 
-test("a pause keeps what is shown, and counts what comes", () => {
+test("pausing freezes the view and counts new entries", () => {
   const tail = new Tail();
   tail.add(tell(events(1, ["created", "/a"])));
   tail.pause();
@@ -96,7 +96,7 @@ test("a pause keeps what is shown, and counts what comes", () => {
   expect(tail.shown().stories).toHaveLength(2);
 });
 
-test("what the filter lets pass stays, however much else comes, and memory is bounded", () => {
+test("matching entries outlast unrelated traffic, within a memory limit", () => {
   const tail = new Tail();
   tail.narrow({ branch: "", namespace: "", text: "Rare" });
   tail.add(tell(events(1, ["created", "/rare"])));
@@ -107,7 +107,7 @@ test("what the filter lets pass stays, however much else comes, and memory is bo
   expect(tail.shown().stories).toHaveLength(2_000);
 });
 
-test("a role that nobody holds is said to have no holders", () => {
+test("an empty fact is formatted with the word no", () => {
   expect(lineOf({ grants: "read /namespaces/shop", holders: "" })).toBe(
     "grants read /namespaces/shop, no holders",
   );

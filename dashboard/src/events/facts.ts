@@ -1,4 +1,6 @@
-/** What else a record tells, in a line; a list that is empty is a fact, too. */
+/**
+ * Formats an audit event's facts on one line. An empty value reads as "no holders", for example.
+ */
 export function lineOf(facts: Readonly<Record<string, string>>): string {
   return Object.entries(facts)
     .map(([fact, value]) => (value === "" ? `no ${fact}` : `${fact} ${value}`))

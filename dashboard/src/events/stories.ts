@@ -5,21 +5,21 @@ import { screenOf, treeAddress } from "../ui/treeScreens";
 export const BRANCHES = ["configs", "services", "coordination", "cluster", "data"] as const;
 export type Branch = (typeof BRANCHES)[number];
 
-/** What happened, as people say it: its subject, then what became of it. */
+/** A readable event in the live tail: a subject and the action that happened to it. */
 export interface Story {
   readonly key: string;
   readonly revision: number;
   readonly branch: Branch;
-  /** Nothing if it is in none. */
+  /** Empty for events outside a namespace. */
   readonly namespace: string;
   readonly subject: string;
   readonly path: string;
-  /** Where it is shown, if that does not follow from its path. */
+  /** The link target, if it cannot be derived from the path. */
   readonly to?: string;
   readonly deed: string;
-  /** When this page heard of it; what it read from before that is older. */
+  /** When the page received the event. Absent for replayed events. */
   readonly heardMillis?: number;
-  /** What can tell more of it. */
+  /** The resource that has further details. */
   readonly more?: More;
 }
 
@@ -27,7 +27,7 @@ export type More =
   | { readonly of: "release"; readonly item: string; readonly release: number }
   | { readonly of: "instance"; readonly service: string; readonly id: string };
 
-/** The screen that shows what a story is about. */
+/** Returns the URL of the page that shows an entry's subject. */
 export function addressOf({ path, to }: Pick<Story, "path" | "to">): string {
   return to ?? screenOf(path)?.to ?? treeAddress(path);
 }
@@ -36,8 +36,8 @@ type Told = Pick<Story, "branch" | "namespace" | "subject" | "deed"> &
   Partial<Pick<Story, "to" | "more">>;
 
 /**
- * Tells of changes, in their order. One deed is several changes of the tree: what is bookkeeping, or
- * follows from another change of the same revision, is not told.
+ * Converts tree events to tail entries, in order. One action changes several nodes, so internal
+ * events and those implied by another event of the same revision are skipped.
  */
 export function tell(events: readonly TreeEvent[], heardMillis?: number): Story[] {
   const stories: Story[] = [];
@@ -60,7 +60,7 @@ export function tell(events: readonly TreeEvent[], heardMillis?: number): Story[
   return stories;
 }
 
-/** The changes of one revision. */
+/** The events of one revision. */
 class Together {
   private kinds: ReadonlyMap<string, TreeEvent["kind"]> | undefined;
 
@@ -76,7 +76,7 @@ function tellOne(event: TreeEvent, together: Together): Told | undefined {
   const [branch, ...path] = event.path.split("/").slice(1);
   switch (branch) {
     case "config":
-      // The history tells of items, and the namespace of itself.
+      // Items are reported through their history events, and namespaces through their own node.
       return undefined;
     case "history":
       return ofItem(event, together, path);
@@ -133,7 +133,7 @@ function ofService(
   if (service === undefined || together.has("deleted", `/services/${namespace}`)) return undefined;
   const at = { branch: "services", namespace } as const;
   if (id === undefined) {
-    // It comes into being with its first instance.
+    // The service node is created with its first instance, which has its own entry.
     return event.kind === "deleted"
       ? { ...at, subject: service, deed: "has no instances" }
       : undefined;
@@ -208,7 +208,10 @@ function ofMuster(
   }
 }
 
-/** What it means that something like this is created, and that it is deleted; by the beginning of its name. */
+/**
+ * For each kind: the prefix of a child node's name, then the action for its creation, deletion and
+ * update.
+ */
 const OF_COORDINATION: Readonly<
   Record<string, readonly (readonly [string, string?, string?, string?])[]>
 > = {

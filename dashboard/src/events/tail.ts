@@ -6,17 +6,19 @@ export interface Filter {
   readonly text: string;
 }
 
-/** What is shown: the newest first. */
+/** The displayed entries, newest first. */
 export interface Shown {
   readonly stories: readonly Story[];
   readonly paused: boolean;
-  /** How many came since the pause. */
+  /** The number of matching entries received since the pause. */
   readonly meanwhile: number;
 }
 
-/** All that is remembered, to look through when the filter changes. */
+/** How many entries are retained for refiltering. */
 const KEPT_MAX = 10_000;
-/** What is remembered of that which the filter lets pass: it stays while other things come in masses. */
+/**
+ * Matching entries are retained separately, so that a flood of other events does not evict them.
+ */
 const FOUND_MAX = 2_000;
 
 export function matches(story: Story, { branch, namespace, text }: Filter): boolean {
@@ -27,7 +29,7 @@ export function matches(story: Story, { branch, namespace, text }: Filter): bool
   );
 }
 
-/** The newest of what happened, however much that is; for `useSyncExternalStore`. */
+/** A bounded, filtered buffer of recent entries, for `useSyncExternalStore`. */
 export class Tail {
   private kept: readonly Story[] = [];
   private found: readonly Story[] = [];
@@ -42,7 +44,7 @@ export class Tail {
 
   readonly shown = (): Shown => this.current;
 
-  /** Takes what happened, in its order; what is older than the newest is known already. */
+  /** Appends entries in order, skipping revisions that the tail already has. */
   add(stories: readonly Story[]): void {
     const newest = this.kept.at(-1)?.revision ?? 0;
     const more = stories.filter(({ revision }) => revision > newest);
@@ -56,7 +58,7 @@ export class Tail {
     } else this.show();
   }
 
-  /** Takes what happened before all that is known. */
+  /** Prepends entries that are older than all retained ones. */
   precede(stories: readonly Story[]): void {
     const oldest = this.kept[0]?.revision ?? Infinity;
     const before = stories.filter(({ revision }) => revision < oldest);

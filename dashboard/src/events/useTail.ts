@@ -5,7 +5,10 @@ import { useLiveStream } from "../ui/live";
 import { tell } from "./stories";
 import { Tail, type Filter } from "./tail";
 
-/** How many revisions before now are shown at first; a node that was started anew may know fewer. */
+/**
+ * How many past revisions to replay. The second value is the fallback for a restarted node with
+ * less history.
+ */
 const REPLAYED = [1_000, 50] as const;
 const REPLAYED_EVENTS_MAX = 10_000;
 
@@ -22,7 +25,7 @@ async function fill(tail: Tail, signal: AbortSignal): Promise<void> {
   }
 }
 
-/** What happens in the whole cluster, and did lately. */
+/** Tails the events of the whole cluster, starting with a replay of recent ones. */
 export function useTail({ branch, namespace, text }: Filter) {
   const [tail] = useState(() => new Tail());
   const stream = useLiveStream();
@@ -32,7 +35,7 @@ export function useTail({ branch, namespace, text }: Filter) {
     const begin = () => {
       filling.abort();
       filling = new AbortController();
-      // Without the past, what comes is shown all the same.
+      // Live events are still shown if the replay fails.
       fill(tail, filling.signal).catch(() => undefined);
     };
     const unsubscribe = stream.subscribe({

@@ -6,7 +6,7 @@ import { Loaded } from "../ui/Loaded";
 import { When } from "../ui/time";
 import { useLastChanges } from "./api";
 
-/** Who changed which configuration last. */
+/** Lists the most recent releases. */
 export function Changes() {
   const changes = useLastChanges();
   return (

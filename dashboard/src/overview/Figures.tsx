@@ -8,7 +8,7 @@ const revision = (metrics: Metrics) => total(metrics, "muster_revision");
 const commands = (metrics: Metrics) => total(metrics, "muster_commands_seconds_count");
 const seconds = (metrics: Metrics) => total(metrics, "muster_commands_seconds_sum");
 
-/** Who leads, how close the others follow, and what the node behind this page has to do. */
+/** Shows the leader, the replication lag and the serving node's load. */
 export function Figures({ status }: { status: ClusterStatus }) {
   const metrics = useMetrics().data ?? [];
   const writes = rates(metrics, revision);
@@ -19,7 +19,7 @@ export function Figures({ status }: { status: ClusterStatus }) {
   });
   const waiting = metrics.map((each) => total(each, "muster_watchers_parked"));
   const quorum = quorumOf(status);
-  // Others may write where this node sees nothing.
+  // Without a leader, this node cannot tell whether other members are writing.
   const cutOff = status.leader === null;
   const isIdle = !cutOff && (writes.at(-1) ?? 0) === 0;
   return (

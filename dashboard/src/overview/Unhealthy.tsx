@@ -9,7 +9,7 @@ import { When } from "../ui/time";
 import { isDrained } from "./alerts";
 import type { FailingService, FailingServices } from "./api";
 
-/** The services that do not do well, whatever namespace they are in. */
+/** Lists the unhealthy services of all namespaces. */
 export function Unhealthy({ query }: { query: UseQueryResult<FailingServices> }) {
   return (
     <section>

@@ -20,7 +20,7 @@ const STEPS = [
   ],
 ] as const;
 
-/** What to do first with a cluster that has nothing in it. */
+/** Shows the first steps for an empty cluster. */
 export function Welcome() {
   return (
     <section className="overview-welcome">

@@ -54,7 +54,7 @@ function service(name: string, passing: number, drained?: number) {
 
 const titles = (status: ClusterStatus) => clusterAlerts(status).map(({ title }) => title);
 
-test("a cluster without alerts is well, also while a host is in maintenance", () => {
+test("host maintenance is a notice, not an alert", () => {
   const hosts = [{ address: "10.0.0.1", reason: "new disk", since: "2026-01-01T00:00:00Z" }];
   expect(headline(clusterAlerts(cluster()), [])).toBe("no alerts");
   const alerts = serviceAlerts([], [], hosts);
@@ -62,7 +62,7 @@ test("a cluster without alerts is well, also while a host is in maintenance", ()
   expect(headline(alerts, [])).toBe("no alerts, 1 notice");
 });
 
-test("missing members are the worse the fewer may still fail", () => {
+test("the severity of unreachable members rises as fault tolerance falls", () => {
   const [one] = clusterAlerts(cluster(["n3"]));
   expect(one).toMatchObject({ severity: "warning", title: "n3 is unreachable" });
   expect(one?.next).toContain("tolerate 1 more failure");
@@ -79,8 +79,8 @@ test("an election is an alert of its own", () => {
   ]);
 });
 
-test("nodes that are behind are told of, whoever answers this page, and whether it is old", () => {
-  // A follower answers: of others it knows only what they say.
+test("reports lagging members, including the serving node", () => {
+  // A follower serves the page, so it knows the others' lag only from their own reports.
   const members = ["n1", "n2", "n3"].map((name) => ({
     name,
     role: "voter" as const,
@@ -93,7 +93,7 @@ test("nodes that are behind are told of, whoever answers this page, and whether 
   expect(lagOf(seen)).toEqual({ most: 2_000, unknown: [] });
 });
 
-test("a lag that nobody tells is not known", () => {
+test("an unreported lag is unknown", () => {
   expect(lagOf(cluster())).toBeUndefined();
   const alone: NodeFigures = node("n1");
   delete alone.lag;
@@ -111,7 +111,7 @@ test("a lag that nobody tells is not known", () => {
   expect(lagOf(cluster([], { all: before, members }))).toEqual({ most: 0, unknown: ["n2"] });
 });
 
-test("space that runs out is told of before it is gone", () => {
+test("warns before the data budget or a disk is full", () => {
   const GIB = 2 ** 30;
   expect(titles(cluster([], { dataBytes: 83 }))).toEqual(["83% of the data budget is used"]);
   const full = cluster([], { diskBytes: 100 * GIB, diskFreeBytes: 0.2 * GIB });
@@ -126,7 +126,7 @@ test("space that runs out is told of before it is gone", () => {
   expect(titles(cluster([], { all }))).toEqual(["Low disk space on n3: 5.0 GiB free"]);
 });
 
-test("what was drained on purpose is no failure", () => {
+test("a fully drained service is not a failure", () => {
   const services = [service("all", 0, 3), service("rest-fails", 0, 2)];
   const alerts = serviceAlerts(services);
   expect(alerts.map(({ severity, title }) => [severity, title])).toEqual([
@@ -136,7 +136,7 @@ test("what was drained on purpose is no failure", () => {
   expect(headline(serviceAlerts([service("all", 0, 3)]), [])).toBe("no alerts, 1 notice");
 });
 
-test("the worst comes first, and many services are told of in one line", () => {
+test("sorts by severity and summarizes many services in one alert", () => {
   const services = [service("cart", 2), ...["a", "b", "c", "d"].map((name) => service(name, 0))];
   const alerts = serviceAlerts(services);
   expect(alerts.map(({ severity }) => severity)).toEqual(["danger", "warning"]);
@@ -158,7 +158,7 @@ function rolloutOf(name: string, state: string, why?: string) {
   return { namespace: "shop", rollout };
 }
 
-test("what waits for a decision is told of, with the way there", () => {
+test("links to stalled rollouts and missed change requests", () => {
   const request = {
     ...{ number: 7, state: "open", version: 1, makers: [], approvals: [], items: ["a.yaml"] },
     ...{ author: "ann", message: "", revision: 3, missed: "it has 1 of 2 approvals" },
@@ -183,7 +183,7 @@ test("what waits for a decision is told of, with the way there", () => {
   ]);
 });
 
-test("of many halted rollouts some are told of, and the others counted", () => {
+test("lists the first halted rollouts and counts the rest", () => {
   const rollouts = ["a", "b", "c", "d", "e"].map((name) => rolloutOf(name, "halted"));
   const told = configAlerts(rollouts).map(({ title }) => title);
   expect(told).toHaveLength(4);

@@ -18,7 +18,7 @@ const SEVERITIES = ["danger", "warning", "info"] as const;
 const BUDGET_HIGH = 0.8;
 const BUDGET_FULL = 0.95;
 const DISK_LOW = 0.1;
-/** Below this a node neither leads nor writes. */
+/** Below this, a node cannot lead or accept writes. */
 const DISK_STOPPED_BYTES = 256 * 2 ** 20;
 /** Beyond this number, alerts of one kind are summarized. */
 const LISTED_MAX = 3;
@@ -223,7 +223,7 @@ function ofServices(services: readonly FailingService[]): Alert[] {
   ];
 }
 
-/** Whether somebody has taken all instances out of traffic, or their hosts. */
+/** Checks whether every instance is drained or on a host in maintenance. */
 export function isDrained({ drained, instances }: FailingService): boolean {
   return drained !== undefined && drained === instances;
 }
@@ -258,7 +258,7 @@ function isHalted({ rollout }: StillRollout): boolean {
   return rollout.state === "halted";
 }
 
-/** By somebody who wanted it, or because it was not allowed to go on when it should have. */
+/** A rollout is paused by a user, or because its next step was blocked. */
 function ofPaused({ namespace, rollout: { name, why } }: StillRollout): Alert {
   return {
     severity: "info",
@@ -290,7 +290,7 @@ function because(next: string, why: string | undefined): string {
   return why === undefined ? next : `${next} Reason: ${why}`;
 }
 
-/** The first ones; the others are counted, and come up as these are settled. */
+/** Keeps the first alerts and replaces the rest with a count. */
 function few(alerts: readonly Alert[], noun: string): readonly Alert[] {
   const [first] = alerts;
   const others = alerts.length - LISTED_MAX;

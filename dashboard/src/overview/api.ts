@@ -11,7 +11,7 @@ export type MissedRequest = Schemas["NamespacedRequest"];
 
 export interface FailingServices {
   readonly services: readonly FailingService[];
-  /** Services there are, well or not. */
+  /** The number of services, healthy or not. */
   readonly total: number;
   readonly complete: boolean;
 }
@@ -20,12 +20,12 @@ const SHOWN_MAX = 100;
 const CHANGES_MAX = 8;
 const HOSTS_MAX = 1_000;
 const ZONES_MAX = 10_000;
-/** Of what waits for a decision, so much is read. */
+/** The maximum number of stalled rollouts or missed requests to read. */
 const AWAITED_MAX = 1_000;
-/** What could not be read raises an alert, which must not stay for want of another try. */
+/** A failed query raises an alert, so these queries are polled to let it clear. */
 const JUDGED_MILLIS = 15_000;
 
-/** Services of all namespaces that do not do well. */
+/** Lists the unhealthy services of all namespaces. */
 export function useFailingServices() {
   return useQuery({
     queryKey: ["overview", "services"],
@@ -45,7 +45,7 @@ export function useFailingServices() {
       return { services: found, total, complete: cursor === undefined };
     },
     meta: { watches: ["/services"] },
-    // A protection is not in the tree.
+    // Protection state is not in the tree.
     refetchInterval: every(JUDGED_MILLIS),
   });
 }
@@ -83,7 +83,7 @@ export function useHosts() {
   });
 }
 
-/** Rollouts of all namespaces that do not go on until somebody decides, the halted ones first. */
+/** Lists the halted and then the paused rollouts of all namespaces. */
 export function useStillRollouts() {
   return useQuery({
     queryKey: ["overview", "rollouts"],
@@ -99,7 +99,7 @@ export function useStillRollouts() {
   });
 }
 
-/** Change requests of all namespaces that could not be published at their time. */
+/** Lists the change requests of all namespaces that missed their schedule. */
 export function useMissedRequests() {
   return useQuery({
     queryKey: ["overview", "requests"],

@@ -7,14 +7,14 @@ const READ = { isLoading: false, error: null };
 const LOADING = { isLoading: true, error: null };
 const FAILED = { isLoading: false, error: new ApiProblem(503, "", "No leader") };
 
-test("nothing is well before all that it depends on was read", () => {
+test("the headline names the sources that are still loading", () => {
   expect(headline([], awaitedOf({ services: READ, zones: READ }))).toBe("no alerts");
   expect(headline([], awaitedOf({ services: LOADING, zones: READ, hosts: LOADING }))).toBe(
     "checking services and hosts…",
   );
 });
 
-test("what could not be read, or not again, is an alert", () => {
+test("failed sources raise an alert", () => {
   const asked = { services: FAILED, zones: FAILED, hosts: READ };
   expect(awaitedOf(asked)).toEqual([]);
   const [alert, ...others] = ofUnread(asked);

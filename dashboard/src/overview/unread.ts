@@ -2,15 +2,15 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import { listed } from "../ui/numbers";
 import type { Alert } from "./alerts";
 
-/** What the overview asks for, by what it is about, in the plural. */
+/** The queries behind a panel's alerts, keyed by a plural noun such as "zones". */
 export type Asked = Readonly<Record<string, Pick<UseQueryResult, "isLoading" | "error">>>;
 
-/** What nothing is known of yet. */
+/** Returns the names of the sources that are still loading. */
 export function awaitedOf(asked: Asked): string[] {
   return Object.keys(asked).filter((name) => asked[name]?.isLoading);
 }
 
-/** What could not be read, or not again, is an alert: nobody knows what is wrong there. */
+/** Returns an alert if any source failed to load or refresh, since its alerts would be missing. */
 export function ofUnread(asked: Asked): Alert[] {
   const unread = Object.entries(asked).filter(([, { error }]) => error !== null);
   const [first] = unread;

@@ -6,7 +6,7 @@ import { notify } from "../ui/notices";
 import { counted } from "../ui/numbers";
 import { beginMaintenance } from "./api";
 
-/** Takes a host out of traffic, with a reason that everybody sees. */
+/** Starts maintenance on a host, which stops traffic to its instances. */
 export function BeginMaintenance({
   address: given = "",
   onClose,

@@ -7,7 +7,7 @@ import { subscriberKey } from "./traffic";
 
 const SHOWN_MAX = 20;
 
-/** Who knows already that an instance gets no more traffic: it may stop when all do. */
+/** Shows which subscribers have confirmed a drain. The instance can stop once all have. */
 export function DrainProof({ name, id }: { name: ServiceName; id: string }) {
   const query = useDrain(name, id);
   return (
@@ -62,7 +62,7 @@ function Proof({ drain, all }: { drain: Drain; all: Subscribers }) {
   );
 }
 
-/** Subscribers that nobody can tell of: nothing is proven while there may be some. */
+/** Warns that the subscriber list may be incomplete, which keeps a drain from completing. */
 export function Unknown({
   silentNodes,
   notKept,

@@ -13,13 +13,13 @@ import type { Instance } from "./api";
 import { SelectorField } from "./SelectorField";
 import { distinct, standingOf, STANDINGS, type Standing } from "./traffic";
 
-/** What picks instances: words, how they stand, where they are, their tags, and a selector. */
+/** Filters instances by text, status, zone, tag and selector. */
 export function Filters({
   instances,
   shown,
 }: {
   instances: readonly Instance[];
-  /** How many are picked. */
+  /** The number of matching instances. */
   shown: number;
 }) {
   const [where, setWhere] = useUrlState("where");

@@ -4,7 +4,7 @@ import type { InstanceDetail } from "./api";
 import { describeCheck, lookedAt } from "./checks";
 import { StandingLabel } from "./Parts";
 
-/** All that an instance's health is made of: its lease, what it says itself, and its checks. */
+/** Lists the components of an instance's health: its lease, self-reported status and checks. */
 export function HealthChecks({ instance }: { instance: InstanceDetail }) {
   const { components, checks = [], ttlSeconds } = instance;
   const looks = new Map<string, string>();

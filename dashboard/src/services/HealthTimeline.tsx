@@ -4,7 +4,7 @@ import type { InstanceDetail } from "./api";
 import { lookedAt } from "./checks";
 import { StandingLabel } from "./Parts";
 
-/** The last changes of an instance's health: how long each lasted, and why. */
+/** Shows an instance's recent health changes, with their durations and reasons. */
 export function HealthTimeline({ history }: { history: InstanceDetail["history"] }) {
   const now = useNow();
   if (history.length === 0) return null;

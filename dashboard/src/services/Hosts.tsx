@@ -11,7 +11,7 @@ import { endMaintenance, type Host } from "./api";
 import { BeginMaintenance } from "./BeginMaintenance";
 import { useAct } from "./Parts";
 
-/** Hosts whose instances get no traffic, over all namespaces. */
+/** Lists the hosts in maintenance. Maintenance applies to all namespaces. */
 export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
   const [beginning, setBeginning] = useState(false);
   const ending = useAct(async (address: string) => {

@@ -15,7 +15,7 @@ import {
 import { BeginMaintenance } from "./BeginMaintenance";
 import { useAct } from "./Parts";
 
-/** Takes an instance out of traffic and back, and out of the lists for good. */
+/** The drain, maintenance and deregister actions of an instance. */
 export function InstanceActions({
   name,
   instance,

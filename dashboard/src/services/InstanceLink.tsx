@@ -1,6 +1,6 @@
 import { Link, useSearchParams } from "react-router";
 
-/** Leads to an instance beside the list, with the list as it is. */
+/** Opens an instance in the side panel, preserving the list's filters. */
 export function InstanceLink({ id, chosen }: { id: string; chosen: boolean }) {
   const [parameters] = useSearchParams();
   const next = new URLSearchParams(parameters);

@@ -10,7 +10,7 @@ import { HealthChecks } from "./HealthChecks";
 import { InstanceStanding } from "./Parts";
 import { Registration } from "./Registration";
 
-/** All about one instance, and what can be done with it. */
+/** The side panel with an instance's details and actions. */
 export function InstancePanel({
   name,
   id,

@@ -13,7 +13,7 @@ import { fits, inOrder } from "./traffic";
 
 const NONE: readonly Instance[] = [];
 
-/** The instances of a service, and beside them the one that is looked at. */
+/** Lists a service's instances, with the selected one in a side panel. */
 export function Instances({ name }: { name: ServiceName }) {
   const [chosen, choose] = useUrlState("instance");
   return (

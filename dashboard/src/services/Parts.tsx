@@ -22,7 +22,7 @@ export function StandingLabel({ standing }: { standing: Standing }) {
   );
 }
 
-/** How an instance stands, and whether it is served on in spite of it. */
+/** Shows an instance's status, and whether protection keeps it in traffic. */
 export function InstanceStanding({ instance }: { instance: Instance }) {
   return (
     <>
@@ -37,7 +37,7 @@ export function InstanceStanding({ instance }: { instance: Instance }) {
   );
 }
 
-/** How many of all are well; those that somebody has drained are no failure. */
+/** Shows the healthy fraction of a service. Drained instances are not drawn as failures. */
 export function HealthBar({
   passing,
   drained,
@@ -62,7 +62,7 @@ export function HealthBar({
   );
 }
 
-/** Does something on the server; the corner of the page says what came of it, or why nothing did. */
+/** Returns a mutation that shows its result message or its error as a toast. */
 export function useAct<V = void>(act: (what: V) => Promise<string>) {
   return useMutation<string, ApiProblem, V>({
     mutationFn: act,

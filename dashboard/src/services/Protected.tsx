@@ -7,7 +7,10 @@ import { whole } from "../ui/numbers";
 import { When } from "../ui/time";
 import type { Protection } from "./api";
 
-/** Asks before those that are silent of a service or a zone lose their traffic after all. */
+/**
+ * Confirms ending the protection of a service or zone, which stops traffic to its expired
+ * instances.
+ */
 export function EndProtection({
   kind,
   name,
@@ -16,7 +19,7 @@ export function EndProtection({
 }: {
   kind: "service" | "zone";
   name: string;
-  /** Of the protection in the API. */
+  /** The API path of the protection. */
   path: string;
   onClose: () => void;
 }) {
@@ -39,7 +42,7 @@ export function EndProtection({
   );
 }
 
-/** A service that lost most of itself at once: what that means, and how to end it. */
+/** Explains that a service is protected after a mass failure, and offers to end the protection. */
 export function ProtectedAlert({
   name,
   path,

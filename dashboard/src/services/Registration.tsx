@@ -11,7 +11,7 @@ import { whole } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
 import type { InstanceDetail } from "./api";
 
-/** What an instance told of itself when it registered. */
+/** Shows the data that an instance registered with. */
 export function Registration({ instance }: { instance: InstanceDetail }) {
   const { address, port, ports = [], zone, region, version, weight, tags, metadata } = instance;
   const facts: readonly (readonly [string, ReactNode])[] = [

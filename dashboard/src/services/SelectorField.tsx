@@ -1,7 +1,7 @@
 import { TextInput } from "@patternfly/react-core";
 import { useState } from "react";
 
-/** A selector; the server is asked once it is complete: with Enter, or when the field is left. */
+/** A label selector input. It commits on Enter or blur, so that no partial selector is sent. */
 export function SelectorField({
   label,
   value,

@@ -34,7 +34,7 @@ export function ServiceList({ namespace }: { namespace: string }) {
   );
 }
 
-/** As the API's `failing`: what was drained fails only where nothing is left. */
+/** Mirrors the API's `failing` filter. Drained instances count only if no passing one is left. */
 function isFailing({ instances, passing, kept = 0, drained = 0, ...line }: ServiceLine): boolean {
   return (
     passing - kept + drained < instances ||

@@ -9,7 +9,7 @@ import { Subscribers } from "./Subscribers";
 import { Weights } from "./Weights";
 import "./services.css";
 
-/** One service: its instances, who gets how much traffic, who follows it, and what is set for it. */
+/** The page of one service: its instances, weights, subscribers and settings. */
 export function ServicePage() {
   const { namespace = "", service = "" } = useParams();
   return <Parts key={`${namespace}/${service}`} name={{ namespace, service }} />;

@@ -8,7 +8,7 @@ import { ServiceList } from "./ServiceList";
 import { Zones } from "./Zones";
 import "./services.css";
 
-/** The services of a namespace, and what takes whole zones and hosts out of traffic or keeps them in. */
+/** Lists the services of a namespace, and the cluster's zones and hosts in maintenance. */
 export function ServicesPage() {
   const { namespace = "" } = useParams();
   const zones = useZones();

@@ -16,7 +16,7 @@ import {
 import { SaveBar, useDraft } from "./draft";
 import { readMetadata, writeMetadata } from "./metadata";
 
-/** What operators set for a service: whose it is, and when it is protected. */
+/** Edits a service's owner, metadata and protection settings. */
 export function SettingsTab({ name }: { name: ServiceName }) {
   const settings = useSettings(name);
   return (
@@ -59,7 +59,7 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           metadata: readMetadata(fields.metadata),
           protectionThreshold: Number(fields.percent) / 100,
           protectionMaxSeconds: Math.round(60 * Number(fields.minutes)),
-          // What is left out would get its default.
+          // The PUT replaces all settings, so omitting the weights would reset them.
           weights: stored.weights,
         },
         ifRevision: draft.revision,
@@ -161,7 +161,7 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
   );
 }
 
-/** What is set, in short. */
+/** Summarizes the stored settings. */
 function Now({ settings }: { settings: Settings }) {
   const { owner, description, metadata, percent, minutes } = fieldsOf(settings);
   const set: readonly (readonly [string, string])[] = [

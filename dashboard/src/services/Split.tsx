@@ -2,7 +2,10 @@ import type { Weight } from "./api";
 import { split } from "./traffic";
 import type { Traffic } from "./Weights";
 
-/** Shifts traffic between two groups by percent, whatever the numbers of their instances. */
+/**
+ * A slider that splits traffic between two selectors by percentage, regardless of their instance
+ * counts.
+ */
 export function Split({
   weights,
   traffic,

@@ -1,6 +1,6 @@
 import type { Subscriber } from "./api";
 
-/** The name that a client gives itself; else where it comes from. */
+/** Shows a subscriber's client name, or its address if it has none. */
 export function SubscriberName({ subscriber }: { subscriber: Subscriber }) {
   const { client, address, userAgent, kind, node } = subscriber;
   return (

@@ -64,7 +64,7 @@ const COLUMNS: readonly Column<Subscriber>[] = [
   },
 ];
 
-/** Who follows the instances of a service, and which revision of them each has. */
+/** Lists the clients that watch a service, with the revision that each has confirmed. */
 export function Subscribers({ name }: { name: ServiceName }) {
   const query = useSubscribers(name);
   const at = `$api/namespaces/${name.namespace}/services/${encodeURIComponent(name.service)}/instances`;

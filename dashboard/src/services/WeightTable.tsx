@@ -6,7 +6,7 @@ import type { Weight } from "./api";
 import { SelectorField } from "./SelectorField";
 import type { Traffic } from "./Weights";
 
-/** Selectors with their weights, and what comes of them. */
+/** Lists the selectors with their weights and the resulting traffic. */
 export function WeightTable({
   weights,
   traffic,

@@ -21,7 +21,7 @@ import { WeightTable } from "./WeightTable";
 
 const WEIGHTS_MAX = 16;
 
-/** Who gets how much of the traffic, by selectors: blue and green, a canary. */
+/** Edits the weight overrides that shift traffic for canary and blue-green deployments. */
 export function Weights({ name }: { name: ServiceName }) {
   const settings = useSettings(name);
   const all = useInstances(name);
@@ -119,19 +119,22 @@ function Editor({
   );
 }
 
-/** A value as selectors have it: in quotes, unless it is a plain word. */
+/** Quotes a selector value unless it is a plain word. */
 function quoted(value: string): string {
   return /^[\w.-]+$/.test(value) ? value : JSON.stringify(value);
 }
 
 export interface Traffic {
-  /** How many instances that take traffic each selector decides about. */
+  /** The number of serving instances that each selector applies to. */
   readonly counts: readonly number[];
-  /** The part of the traffic of each; unknown while some others' own weight is. */
+  /**
+   * Each selector's fraction of the traffic. Undefined while an instance's registered weight is
+   * unknown.
+   */
   readonly shares: readonly (number | undefined)[];
-  /** Why a selector picks nothing at all. */
+  /** The server's error for each invalid selector. */
   readonly problems: readonly (string | undefined)[];
-  /** Instances in traffic that no selector picks. */
+  /** The number of serving instances that match no selector. */
   readonly others: number;
 }
 
@@ -154,7 +157,7 @@ function useTraffic(
   const others = instances.filter(
     (each) => isServing(each) && !picks.some((ids) => ids.has(each.id)),
   );
-  // What an instance asks for itself is not told while a stored selector overrules it.
+  // The API does not return an instance's registered weight while a stored selector overrides it.
   const overruled = stored.map(({ where }) => picked(where));
   const known = !others.some(({ id }) => overruled.some((ids) => ids.has(id)));
   const rest = others.reduce((sum, { weight }) => sum + weight, 0);

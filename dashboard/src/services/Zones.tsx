@@ -10,7 +10,7 @@ import { When } from "../ui/time";
 import type { Zone } from "./api";
 import { EndProtection } from "./Protected";
 
-/** The zones that instances say they are in, over all namespaces. */
+/** Lists the zones of the instances in all namespaces. */
 export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
   const [ending, setEnding] = useState<string>();
   const canManage = useCan("admin", "/zones");

@@ -24,7 +24,7 @@ export type Drain = Schemas["DrainStatus"];
 export type Zone = Schemas["Zone"];
 export type Host = Schemas["Host"];
 
-/** A service of a namespace. */
+/** Identifies a service. */
 export interface ServiceName {
   readonly namespace: string;
   readonly service: string;
@@ -36,7 +36,7 @@ const SUBSCRIBERS_MAX = 1_000;
 const POLLED_MILLIS = 3_000;
 const PROOF_POLLED_MILLIS = 1_000;
 
-/** Where the API has a service, or something of it. */
+/** Returns the API path of a service or one of its subresources. */
 export function pathOf({ namespace, service }: ServiceName, ...below: readonly string[]): string {
   return ["namespaces", namespace, "services", service, ...below].map(encodeURIComponent).join("/");
 }
@@ -62,7 +62,7 @@ export function useServices(namespace: string) {
   });
 }
 
-/** What operators have set for a service. */
+/** Fetches a service's settings. */
 export function useSettings(name: ServiceName) {
   return useQuery({
     queryKey: keyOf(name, "settings"),
@@ -77,9 +77,9 @@ interface Change {
 }
 
 /**
- * Sets something of a service, if nobody else did since the revision that was read.
+ * Writes a service's settings if they are still at the given revision.
  *
- * @param part of it alone, such as its weights
+ * @param part the subresource to write instead, such as `weights`
  */
 export function useSet(name: ServiceName, ...part: readonly string[]) {
   const queries = useQueryClient();
@@ -92,7 +92,7 @@ export function useSet(name: ServiceName, ...part: readonly string[]) {
 
 export interface Instances {
   readonly instances: readonly Instance[];
-  /** Whether these are all. */
+  /** False if the list was truncated. */
   readonly complete: boolean;
   readonly protected: Protection | undefined;
 }
@@ -125,17 +125,20 @@ function instancesOf(name: ServiceName, where: string) {
   });
 }
 
-/** The instances that a selector picks; all if it is empty. Until they are there, the last ones are shown. */
+/**
+ * Lists the instances that match a selector, or all if it is empty. The previous result stays while
+ * it loads.
+ */
 export function useInstances(name: ServiceName, where = "") {
   return useQuery({ ...instancesOf(name, where), placeholderData: keepPreviousData });
 }
 
-/** What each of several selectors picks. */
+/** Lists the matching instances for each selector. */
 export function usePicks(name: ServiceName, selectors: readonly string[]) {
   return useQueries({ queries: selectors.map((where) => instancesOf(name, where)) });
 }
 
-/** One instance with all that is known of its health. */
+/** Fetches an instance with its health details. */
 export function useInstance(name: ServiceName, id: string) {
   return useQuery({
     queryKey: keyOf(name, "instance", id),
@@ -158,7 +161,7 @@ export function useSubscribers(name: ServiceName) {
   });
 }
 
-/** Who knows already that an instance is drained, and who does not; asked again until it is proven, and after that as well. */
+/** Polls which subscribers have confirmed a drain. Polling continues after the drain completes. */
 export function useDrain(name: ServiceName, id: string) {
   return useQuery({
     queryKey: keyOf(name, "drain", id),

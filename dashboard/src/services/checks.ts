@@ -1,6 +1,6 @@
 import type { Schemas } from "../api/http";
 
-/** What a check does, in a few words; fields that are left out have their defaults. */
+/** Summarizes a health check, filling in the defaults of omitted fields. */
 export function describeCheck(check: Schemas["Check"]): string {
   const every = `every ${check.intervalSeconds ?? 10} s`;
   const port = check.port === undefined ? "" : `:${check.port}`;
@@ -14,7 +14,7 @@ export function describeCheck(check: Schemas["Check"]): string {
   }
 }
 
-/** The name of what an instance's health is made of, as people have given it. */
+/** Returns the display name of a health component. */
 export function lookedAt(component: string): string {
   return component.replace(/^check:/, "");
 }

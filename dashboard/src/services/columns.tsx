@@ -6,7 +6,7 @@ import { InstanceLink } from "./InstanceLink";
 import { InstanceStanding } from "./Parts";
 import { standingOf } from "./traffic";
 
-/** What a list tells of instances; less while one is looked at beside it. */
+/** Returns the columns of the instance list. There are fewer while the side panel is open. */
 export function columnsOf(chosen: string): readonly Column<Instance>[] {
   const always: readonly Column<Instance>[] = [
     {
@@ -61,13 +61,13 @@ export function columnsOf(chosen: string): readonly Column<Instance>[] {
   ];
 }
 
-/** All that it listens on. */
+/** Formats an instance's address with all its ports. */
 function portsOf({ address, port, ports = [] }: Instance): string {
   const others = ports.map((other) => `, ${other.name} ${other.port}`).join("");
   return `${address}:${port}${others}`;
 }
 
-/** Why an instance is not simply passing. */
+/** Shows why an instance is not passing. */
 function Reason({ instance }: { instance: Instance }) {
   const standing = standingOf(instance);
   if (standing === "maintenance") return <Told text={instance.maintenance ?? ""} />;

@@ -6,17 +6,17 @@ import { ProblemAlert } from "../ui/Loaded";
 export interface Draft<T> {
   readonly value: T;
   readonly edited: boolean;
-  /** The revision that it was made of. */
+  /** The revision that the draft is based on. */
   readonly revision: number;
-  /** Whether there is a newer one meanwhile. */
+  /** Whether the server has a newer revision. */
   readonly outdated: boolean;
   readonly edit: (value: T) => void;
-  /** Goes on with what was edited, on top of what is there now. */
+  /** Keeps the edits and bases them on the latest revision. */
   readonly rebase: () => void;
   readonly discard: () => void;
 }
 
-/** What is being edited: as the server has it, until something is changed here. */
+/** Tracks edits to a stored value. Until the first edit, the draft follows the server's value. */
 export function useDraft<T>(stored: T, revision: number): Draft<T> {
   const [own, setOwn] = useState<{ readonly value: T; readonly revision: number }>();
   const base = own?.revision ?? revision;
@@ -31,7 +31,7 @@ export function useDraft<T>(stored: T, revision: number): Draft<T> {
   };
 }
 
-/** Saves a draft or drops it, and tells if somebody else was faster. */
+/** The Save and Discard buttons of a draft, with a warning on a concurrent change. */
 export function SaveBar<T>({
   draft,
   saving,

@@ -1,4 +1,4 @@
-/** Metadata as text: an entry a line, `key=value`. */
+/** Formats metadata as one `key=value` pair per line. */
 export function writeMetadata(metadata: Readonly<Record<string, string>>): string {
   return Object.entries(metadata)
     .map(([key, value]) => `${key}=${value}`)

@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
 import { decided, shares, split, standingOf } from "./traffic";
 
-test("whoever is taken out is not called healthy", () => {
+test("draining and maintenance take precedence over health", () => {
   expect(standingOf({ health: "passing", draining: true })).toBe("draining");
   expect(standingOf({ health: "critical", draining: true, maintenance: "disk" })).toBe(
     "maintenance",
   );
 });
 
-test("the first selector that picks an instance decides about it", () => {
+test("an instance counts for the first selector that matches it", () => {
   expect(decided([new Set(["a"]), new Set(["a", "b", "c"]), new Set(["c"])])).toEqual([1, 2, 0]);
 });
 
-test("a part of the traffic becomes weights, whatever the numbers of instances", () => {
+test("converts a traffic percentage to weights for any instance counts", () => {
   expect(split(10, [3, 3])).toEqual([1, 9]);
   expect(split(0, [1, 5])).toEqual([0, 1]);
   for (const counts of [

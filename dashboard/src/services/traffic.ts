@@ -1,6 +1,6 @@
 import type { Health, Instance, Subscriber, Weight } from "./api";
 
-/** What an instance is for those who send traffic: taken out by somebody, or as healthy as it is. */
+/** An instance's health, unless it is draining or in maintenance. */
 export type Standing = Health | "draining" | "maintenance";
 
 export const STANDINGS: readonly Standing[] = [
@@ -18,21 +18,21 @@ export function standingOf(
   return instance.draining ? "draining" : instance.health;
 }
 
-/** Whether new traffic goes to it. */
+/** Checks whether the instance receives new traffic. */
 export function isServing(instance: Instance): boolean {
   const standing = standingOf(instance);
   return standing === "passing" || (standing === "critical" && instance.kept === true);
 }
 
 export interface Filter {
-  /** Part of an id or an address. */
+  /** A substring of the ID or address. */
   readonly words: string;
   readonly standing: string;
   readonly zone: string;
   readonly tag: string;
 }
 
-/** Whether an instance is what is looked for; an empty demand is met by all. */
+/** Checks an instance against a filter. An empty field matches everything. */
 export function fits(instance: Instance, { words, standing, zone, tag }: Filter): boolean {
   return (
     `${instance.id} ${instance.address}:${instance.port}`
@@ -46,12 +46,12 @@ export function fits(instance: Instance, { words, standing, zone, tag }: Filter)
 
 const ORDER = new Intl.Collator("en", { numeric: true });
 
-/** By id, as people count: the tenth after the second. */
+/** Sorts by ID in natural order, so that cart-10 follows cart-2. */
 export function inOrder(instances: readonly Instance[]): Instance[] {
   return instances.toSorted((a, b) => ORDER.compare(a.id, b.id));
 }
 
-/** All that instances say of one thing, each once, in order. */
+/** Returns the sorted, distinct values of an instance attribute. */
 export function distinct(
   instances: readonly Instance[],
   of: (instance: Instance) => string | readonly string[],
@@ -60,9 +60,9 @@ export function distinct(
 }
 
 /**
- * How many instances each selector decides about: the first that picks an instance does.
+ * Counts the instances that each selector applies to. The first matching selector wins.
  *
- * @param picks the ids that each selector picks by itself
+ * @param matches the IDs that each selector matches on its own
  */
 export function decided(picks: readonly ReadonlySet<string>[]): number[] {
   const taken = new Set<string>();
@@ -73,7 +73,7 @@ export function decided(picks: readonly ReadonlySet<string>[]): number[] {
   });
 }
 
-/** The part of the traffic, 0 to 1, that goes to each group of instances. */
+/** Returns each group's fraction of the traffic, from 0 to 1. */
 export function shares(weights: readonly Weight[], counts: readonly number[]): number[] {
   const heavy = weights.map(({ weight }, index) => weight * (counts[index] ?? 0));
   const all = heavy.reduce((sum, each) => sum + each, 0);
@@ -87,27 +87,27 @@ function divisor(a: number, b: number): number {
 }
 
 /**
- * The weights that give the first of two groups so many percent of the traffic, however many
- * instances each has: the smallest whole numbers that do.
+ * Returns the smallest integer weights that send `percent` of the traffic to the first of two
+ * groups, given their instance counts.
  */
 export function split(percent: number, counts: readonly [number, number]): [number, number] {
   const first = percent * Math.max(1, counts[1]);
   const second = (100 - percent) * Math.max(1, counts[0]);
   const common = divisor(first, second);
   const scale = Math.max(1, Math.max(first, second) / common / WEIGHT_MAX);
-  // One that shall have traffic keeps some, however small its weight gets.
+  // A nonzero weight must not round to zero.
   const fit = (weight: number) =>
     weight === 0 ? 0 : Math.max(1, Math.round(weight / common / scale));
   return [fit(first), fit(second)];
 }
 
-/** What tells subscribers apart: one client may follow several views. */
+/** Returns a unique key for a subscriber. One client can watch several queries. */
 export function subscriberKey(subscriber: Subscriber): string {
   const { client = "", address, userAgent, kind, node, query } = subscriber;
   return [client, client === "" ? `${address} ${userAgent}` : "", kind, node, query].join("|");
 }
 
-/** Whether it was told of something that it has not confirmed. */
+/** Checks whether the subscriber was sent a revision that it has not confirmed. */
 export function isBehind({ confirmed = 0, told = 0 }: Subscriber): boolean {
   return told > confirmed;
 }

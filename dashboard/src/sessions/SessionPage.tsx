@@ -19,7 +19,7 @@ import { useSession, type SessionDetail } from "./api";
 import { TimeLeft } from "./TimeLeft";
 import "./sessions.css";
 
-/** One session, and all that goes with it when it ends. */
+/** Shows a session and the ephemeral nodes that it owns. */
 export function SessionPage() {
   const { id = "" } = useParams();
   const session = useSession(id);

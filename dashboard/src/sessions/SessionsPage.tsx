@@ -40,7 +40,7 @@ const COLUMNS: readonly Column<Session>[] = [
   },
 ];
 
-/** Who is present: programs that hold, wait for or own something as long as they are heard of. */
+/** Lists the open sessions. */
 export function SessionsPage() {
   const sessions = useSessions();
   return (

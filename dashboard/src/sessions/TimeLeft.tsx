@@ -2,10 +2,10 @@ import { Label } from "@patternfly/react-core";
 import { duration } from "../ui/time";
 import type { Session } from "./api";
 
-/** A session that is kept alive renews long before its time is over. */
+/** A healthy client renews its session long before only this fraction of the TTL is left. */
 const LATE_SHARE = 1 / 3;
 
-/** How long a session lives on if it is not heard of; only the leader knows. */
+/** Shows the time until a session expires without a heartbeat. Only the leader knows it. */
 export function TimeLeft({ session }: { session: Session }) {
   if (session.millisLeft === undefined) {
     return (

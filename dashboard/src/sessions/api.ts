@@ -7,7 +7,7 @@ export type SessionDetail = Schemas["SessionDetail"];
 
 const SESSIONS_MAX = 50_000;
 const POLLED_MILLIS = 5_000;
-/** Who has many sessions is asked for them less often. */
+/** The polling interval grows with the number of sessions. */
 const MILLIS_EACH = 5;
 
 /** Sessions are not in the tree, so they are polled. */

@@ -4,7 +4,7 @@ import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { Lost } from "./Lost";
 import { meantBy } from "./meant";
 
-/** Leads on from an address that no screen has, if it is plain what is meant. */
+/** Redirects an unknown URL to the page that it is an alias of, or shows "not found". */
 export function Elsewhere() {
   const meant = meantBy(useLocation().pathname, useDefaultNamespace());
   if (useNamespaces().isLoading) return null;

@@ -4,8 +4,8 @@ import { isLed, useClusterStatus } from "../api/cluster";
 import { useLiveStream } from "../ui/live";
 
 /**
- * Since when the stream may lack what others write, though it runs: the node behind this page has no
- * majority, or does not answer when it is asked.
+ * Returns since when the serving node has been unresponsive or without a quorum. Its stream may
+ * then miss writes even though it is connected.
  */
 function useBehindSince(): number | undefined {
   const { data, dataUpdatedAt, isError } = useClusterStatus();
@@ -15,7 +15,7 @@ function useBehindSince(): number | undefined {
   return sinceMillis;
 }
 
-/** Whether the page shows what is true now; if not, since when. */
+/** Shows whether the page is receiving live updates, and if not, since when. */
 export function LiveBadge() {
   const behindSince = useBehindSince();
   const stream = useLiveStream();
@@ -36,7 +36,7 @@ export function LiveBadge() {
       ) : (
         <Label color="orange">
           Not live
-          {/* A narrow bar has no room for more. */}
+          {/* The time does not fit on narrow screens. */}
           <span className="muster-wide"> since {new Date(sinceMillis).toLocaleTimeString()}</span>
         </Label>
       )}

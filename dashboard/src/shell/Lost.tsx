@@ -10,9 +10,9 @@ import { Link, useRouteError } from "react-router";
 import { isMissingPart } from "./missing";
 import { mayReload, Reload } from "./Reload";
 
-/** There is no such screen, or it failed. */
+/** Shows "not found" or a page's error. */
 export function Lost() {
-  // The router says null where nothing failed.
+  // The router returns null if there is no error.
   const failure = useRouteError() ?? undefined;
   const [reloads] = useState(() => isMissingPart(failure) && mayReload());
   if (reloads) return <Reload />;
@@ -27,7 +27,7 @@ export function Lost() {
       <EmptyStateFooter>
         <EmptyStateActions>
           {failure !== undefined && (
-            // What a screen is made of may have been replaced by a newer version of the server.
+            // A server upgrade may have replaced the page's code.
             <Button variant="secondary" onClick={() => location.reload()}>
               Reload
             </Button>

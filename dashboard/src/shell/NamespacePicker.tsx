@@ -7,7 +7,7 @@ import { NamespaceLabels } from "../ui/NamespaceLabels";
 
 const SHOWN_MAX = 50;
 
-/** Says which namespace is looked at, and leads to others: to the same screen there. */
+/** Shows the current namespace, and switches to the same page in another one. */
 export function NamespacePicker({ namespace }: { namespace: string }) {
   const [open, setOpen] = useState(false);
   const [search, setSearch] = useState("");

@@ -2,7 +2,7 @@ import { Link } from "react-router";
 import { Screen } from "../ui/Page";
 import { Teach } from "../ui/Teach";
 
-/** Where an address leads whose namespace is not there. */
+/** The page for a URL whose namespace does not exist. */
 export function NoNamespace({ name }: { name: string }) {
   return (
     <Screen title={name} trail={[["Namespaces", "/namespaces"]]}>

@@ -14,10 +14,10 @@ interface Target {
 }
 
 const FOUND_MAX = 12;
-/** They leave room for configuration items of the same name. */
+/** Leaves space in the results for configuration items. */
 const SERVICES_MAX = 5;
 
-/** What is listed; nothing for those who may not see it. */
+/** Returns a listing's entries, or none if the user may not read them. */
 async function visible<E>(listing: Promise<{ readonly entries: readonly E[] }>) {
   try {
     return (await listing).entries;
@@ -27,7 +27,7 @@ async function visible<E>(listing: Promise<{ readonly entries: readonly E[] }>) 
   }
 }
 
-/** The services and configuration items that have this in their names. */
+/** Searches services and configuration items by name. */
 function useNamed(namespace: string, words: string) {
   return useQuery({
     queryKey: ["palette", namespace, words],
@@ -36,7 +36,7 @@ function useNamed(namespace: string, words: string) {
     queryFn: async ({ signal }): Promise<Target[]> => {
       const at = `namespaces/${encodeURIComponent(namespace)}`;
       const options = { query: { search: words, limit: FOUND_MAX }, max: FOUND_MAX, signal };
-      // A page may have looked through thousands in vain.
+      // A page of search results can be empty and still have a next page, hence getAll.
       const [services, items] = await Promise.all([
         visible(getAll<Schemas["ServiceSummary"]>(`${at}/services`, "services", options)),
         visible(getAll<Schemas["Item"]>(`${at}/configs`, "items", options)),
@@ -57,7 +57,7 @@ function useNamed(namespace: string, words: string) {
   });
 }
 
-/** Goes anywhere by a few letters: screens, namespaces, services, configuration items. */
+/** The command palette: searches pages, namespaces, services and configuration items. */
 export function Palette({ namespace, onClose }: { namespace: string; onClose: () => void }) {
   const [words, setWords] = useState("");
   const [chosen, setChosen] = useState(0);

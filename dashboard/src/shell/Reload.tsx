@@ -4,16 +4,18 @@ import { useEffect } from "react";
 import { getText } from "../api/http";
 
 const PROBED_MILLIS = 2_000;
-/** Whoever needs it again that soon has another trouble. */
+/** A second failure within this time has another cause, so reloading again would loop. */
 const AGAIN_MILLIS = 30_000;
 const KEPT = "muster.reloaded";
 
-/** Whether the page was not loaded again just now, for the same reason. */
+/** Checks that the page was not just reloaded automatically. */
 export function mayReload(): boolean {
   return Date.now() - Number(sessionStorage.getItem(KEPT) ?? 0) > AGAIN_MILLIS;
 }
 
-/** Loads the page again as soon as the server answers; before, a browser would show its own error. */
+/**
+ * Reloads the page once the server responds. Reloading earlier would show the browser's error page.
+ */
 export function Reload() {
   const page = useQuery({
     queryKey: ["page"],

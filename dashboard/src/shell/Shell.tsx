@@ -35,12 +35,12 @@ import { namespaceOf, pathIn, usePlaces } from "./places";
 import { isDark, THEME, toggleTheme } from "./theme";
 import { UserMenu } from "./UserMenu";
 
-/** Most who come are in already. */
+/** Loaded lazily, because most users are already signed in. */
 const SignIn = lazy(async () => ({ default: (await import("./SignIn")).SignIn }));
 
 const NARROW = matchMedia("(max-width: 1199px)");
 
-/** What is around every screen. */
+/** The layout around every page, or the sign-in form if authentication is required. */
 export function Shell() {
   const me = useMe();
   // Pages decide what to offer from the user's permissions.
@@ -73,7 +73,7 @@ function Frame() {
     const listen = (event: KeyboardEvent) => {
       if (event.key.toLowerCase() === "k" && (event.ctrlKey || event.metaKey)) {
         event.preventDefault();
-        // A dialog is finished or closed first: Escape would end both.
+        // The palette does not open over a dialog, because Escape would close both.
         if (document.querySelector("[aria-modal=true]") === null) setPaletteOpen(true);
       }
     };

@@ -16,13 +16,13 @@ import { Hint } from "../ui/Hint";
 import { ProblemAlert } from "../ui/Loaded";
 import { Stored, useStored } from "../ui/stored";
 
-/** What somebody signs in with here: "user" or "token". */
+/** The sign-in method last used in this browser: "user" or "token". */
 const BY = new Stored("muster.sign-in", "user");
 
 /**
- * Asks who one is: this server lets in users, and who has a token.
+ * Signs in with a password or a token.
  *
- * @param singleSignOn whether the server also knows a provider, which sends the browser back
+ * @param singleSignOn whether the server has an identity provider configured
  */
 export function SignIn({ singleSignOn }: { singleSignOn: boolean }) {
   const byToken = useStored(BY) === "token";

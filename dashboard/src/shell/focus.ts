@@ -1,6 +1,6 @@
-/** Dialogs and menus give the focus back by themselves, if whatever opened them can take it. */
+/** Gives dialogs and menus time to return the focus to their opener themselves. */
 const GIVEN_BACK_MILLIS = 50;
-/** A button that is at work is disabled for a moment. */
+/** How long to wait for a busy button to be enabled again. */
 const AT_WORK_MILLIS = 2_000;
 const OVERLAYS = "[role=dialog], [role=menu], [role=listbox]";
 
@@ -9,13 +9,13 @@ function isAtWork(element: Element): boolean {
 }
 
 /**
- * Whoever works with the keyboard stays where they are: when what has the focus goes away (a row, a
- * dialog, a screen), the nearest thing around it that is left has it, not the top of the page.
+ * Preserves the keyboard position. When the focused element is removed, its nearest remaining
+ * ancestor gets the focus instead of the top of the page.
  */
 export function keepFocus(): () => void {
-  /** What had the focus, and all around it, from the inside out. */
+  /** The last focused element and its ancestors, innermost first. */
   let path: readonly EventTarget[] = [];
-  /** The same below dialogs and menus: where they lead back to. */
+  /** The last such path outside dialogs and menus, which is the fallback when one closes. */
   let below: readonly EventTarget[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -46,10 +46,11 @@ export function keepFocus(): () => void {
   };
   const left = ({ target }: FocusEvent) => {
     const last = path;
-    // What is taken away loses the focus before it is gone.
+    // A removed element fires focusout before it is disconnected, so the check is deferred.
     setTimeout(() => {
       const isStill = target instanceof Element && target.isConnected && !isAtWork(target);
-      // Somebody has left it for the browser's own buttons, or has clicked beside it.
+      // The user moved the focus on purpose, to the browser's controls or by clicking the
+      // background.
       if (isStill && path === last && isLost()) path = below = [];
     });
   };

@@ -12,10 +12,10 @@ test.each([
   ["/audit", "/events?tab=audit"],
   ["/ns/shop/nonsense", undefined],
   ["/nonsense", undefined],
-])("%s leads to %s", (typed, screen) => {
+])("%s redirects to %s", (typed, screen) => {
   expect(meantBy(typed, "last one")).toBe(screen);
 });
 
-test("without a namespace, one is chosen first", () => {
+test("redirects to the namespace list if no namespace is known", () => {
   expect(meantBy("/services", "")).toBe("/namespaces");
 });

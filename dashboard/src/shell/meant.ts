@@ -1,4 +1,4 @@
-/** Addresses that people type or make from those of the API, and the screens that they mean. */
+/** URLs that users guess or derive from API paths, and the pages that they redirect to. */
 const MEANT: readonly (readonly [RegExp, string])[] = [
   [/^\/namespaces\/(.+)$/, "/ns/$1"],
   [/^\/ns$/, "/namespaces"],
@@ -13,13 +13,13 @@ const MEANT: readonly (readonly [RegExp, string])[] = [
   [/^\/changes$/, "/events?tab=configs"],
 ];
 
-/** Screens of a namespace, where an address names none. */
+/** Namespace pages whose URL lacks the namespace. */
 const OF_NAMESPACE = /^\/(configs|change-requests|effective|services|coordination)$/;
 
 /**
- * The address that one means by another, which no screen has.
+ * Returns the redirect target for an unknown URL, if there is one.
  *
- * @param namespace that was looked at last; "" for none
+ * @param namespace the default namespace, or "" if there is none
  */
 export function meantBy(pathname: string, namespace: string): string | undefined {
   const path = pathname.replace(/\/+$/, "");

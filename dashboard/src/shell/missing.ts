@@ -1,11 +1,11 @@
-/** Failures to load a part of the page, as Vite tells of them. */
+/** The errors that Vite reported for code chunks that failed to load. */
 const failures = new WeakSet<Error>();
 
 window.addEventListener("vite:preloadError", ({ payload }) => failures.add(payload));
 
 /**
- * Whether a part of the page could not be loaded: the server was away, or has been upgraded since
- * and has no such part any more. The page itself has to be loaded again then.
+ * Checks whether an error is a failed chunk load: the server was unreachable, or an upgrade removed
+ * the chunk. Only a page reload recovers from it.
  */
 export function isMissingPart(failure: unknown): boolean {
   return failure instanceof Error && failures.has(failure);

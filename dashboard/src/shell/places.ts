@@ -4,9 +4,9 @@ import { ALL_KINDS } from "../coordination/kinds";
 
 export interface Place {
   readonly name: string;
-  /** Where it is; `:namespace` stands for the one that is looked at. */
+  /** The route, in which `:namespace` stands for the current namespace. */
   readonly path: string;
-  /** What else people call it, for the command palette. */
+  /** Extra search terms for the command palette. */
   readonly words: string;
   /** The permission that the page requires: a verb and a resource. */
   readonly needs?: `${Verb} /${string}`;
@@ -14,7 +14,7 @@ export interface Place {
   readonly readsAnyOf?: readonly string[];
 }
 
-/** Screens in groups, as the navigation has them. */
+/** Navigation entries grouped under their headings. */
 type Places = readonly (readonly [string, readonly Place[]])[];
 
 const PLACES: Places = [
@@ -120,7 +120,7 @@ export function usePlaces(namespace: string): Places {
   return groups.map(([title, places]) => [title, places.filter(isAllowed)]);
 }
 
-/** The path of a place in a namespace. */
+/** Returns the URL of a navigation entry in a namespace. */
 export function pathIn(place: Place, namespace: string): string {
   if (namespace === "" && place.path.startsWith("/ns/")) return "/namespaces";
   return place.path.replace(":namespace", encodeURIComponent(namespace));
@@ -133,7 +133,7 @@ export function namespaceOf(pathname: string): string | undefined {
   try {
     return decodeURIComponent(named);
   } catch {
-    // An address that was cut in the middle of a character.
+    // The URL was cut in the middle of an encoded character.
     return named;
   }
 }

@@ -1,6 +1,6 @@
 import { Stored } from "../ui/stored";
 
-/** `light`, `dark`, or nothing: as the system has it. */
+/** `light`, `dark`, or empty to follow the system setting. */
 export const THEME = new Stored("muster.theme");
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 
@@ -13,7 +13,7 @@ function apply(): void {
   document.documentElement.classList.toggle("pf-v6-theme-dark", isDark());
 }
 
-/** Shows the page in the theme that was chosen, before anything is drawn. */
+/** Applies the theme before the first render, and follows changes of the system setting. */
 export function beginTheme(): void {
   apply();
   DARK.addEventListener("change", apply);

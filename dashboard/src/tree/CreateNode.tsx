@@ -20,7 +20,7 @@ const KINDS: Readonly<Record<NewNode["kind"], string>> = {
   container: "Container: deleted after its last child",
 };
 
-/** Creates a node below another one, and goes there. */
+/** Creates a child node and navigates to it. */
 export function CreateNode({ parent, onClose }: { parent: string; onClose: () => void }) {
   const [name, setName] = useState("");
   const [data, setData] = useState("");

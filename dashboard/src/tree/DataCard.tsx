@@ -23,7 +23,7 @@ const NAMES: Readonly<Record<Form, string>> = { json: "JSON", text: "Text", hex:
 export function DataCard({ node }: { node: NodeStat }) {
   const data = useNodeData(node.path, node.modifiedRevision);
   const [wanted, setForm] = useUrlState("as");
-  /** What was there when editing began. */
+  /** The data when editing began. */
   const [edited, setEdited] = useState<NodeData>();
   const forms = data.data ? formsOf(data.data.bytes) : [];
   const form = forms.find((each) => each === wanted) ?? forms[0];

@@ -8,7 +8,7 @@ import { useSetData, type NodeData } from "./api";
 import { formsOf, shownAs, textOf } from "./content";
 import { nameOf } from "./folders";
 
-/** Changes the data of a node; what somebody else writes meanwhile is replaced only once it was seen. */
+/** Edits a node's data. The user must acknowledge a concurrent write before overwriting it. */
 export function DataEditor({
   path,
   before,
@@ -16,9 +16,9 @@ export function DataEditor({
   onClose,
 }: {
   path: string;
-  /** What was there when editing began. */
+  /** The data when editing began. */
   before: NodeData;
-  /** What is there, as far as it is known. */
+  /** The latest known data. */
   now: NodeData;
   onClose: () => void;
 }) {
@@ -38,7 +38,7 @@ export function DataEditor({
           onClose();
         },
         onError: (problem) => {
-          // Somebody was faster than the news of it.
+          // A concurrent write happened, and its event has not arrived yet.
           if (problem.status === 412) void queries.invalidateQueries({ queryKey: ["tree"] });
         },
       },

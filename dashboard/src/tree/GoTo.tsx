@@ -3,7 +3,7 @@ import { useNavigate } from "react-router";
 import { Find } from "../ui/Find";
 import { treeAddress } from "../ui/treeScreens";
 
-/** Goes to a node whose path is typed: the way to one among very many. */
+/** Navigates to a node by its absolute or relative path. */
 export function GoTo({ path }: { path: string }) {
   const [typed, setTyped] = useState("");
   const navigate = useNavigate();

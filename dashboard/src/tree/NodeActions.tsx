@@ -10,7 +10,7 @@ import { deleteNode, isReserved, type NodeStat } from "./api";
 import { CreateNode } from "./CreateNode";
 import { nameOf, parentOf } from "./folders";
 
-/** What can be done with a node; nothing where only an API of its own may write. */
+/** The create and delete actions of a node. Nodes that Muster manages have none. */
 export function NodeActions({ node }: { node: NodeStat }) {
   const [doing, setDoing] = useState<"create" | "delete">();
   const navigate = useNavigate();

@@ -7,7 +7,7 @@ import { isReserved, type NodeStat } from "./api";
 import { DataCard } from "./DataCard";
 import { StatCard } from "./StatCard";
 
-/** One node: who may write it, its data, and all that is known of it. */
+/** Shows a node's data and metadata, and whether it is read-only. */
 export function NodeView({ node }: { node: NodeStat }) {
   const isUnknown = useUnknown();
   const screen = screenOf(node.path, isUnknown);

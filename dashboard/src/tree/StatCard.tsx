@@ -32,7 +32,7 @@ function Revision({ revision, at }: { revision: number; at: number }) {
   );
 }
 
-/** All that the tree keeps about a node; what a field means is said on hover. */
+/** Shows a node's metadata, with a tooltip that explains each field. */
 export function StatCard({ node }: { node: NodeStat }) {
   const facts: readonly (readonly [string, string, ReactNode])[] = [
     ["Type", KINDS[node.kind], node.kind],

@@ -13,15 +13,15 @@ import { TreeView } from "./TreeView";
 import "./tree.css";
 
 /**
- * The node that an address names. The router's own parameters do not do: they take an encoded
- * slash within a name for one between names.
+ * Extracts the node path from the URL. The router's parameters cannot be used, because they decode
+ * a slash inside a name into a separator.
  */
 function pathOf(pathname: string): string {
   const names = pathname.split("/").slice(2).filter(Boolean);
   return `/${names.map(decodeURIComponent).join("/")}`;
 }
 
-/** The replicated tree as it is: its nodes at the left, and one of them with its data and stat. */
+/** Browses the replicated tree, showing the selected node's data and metadata beside it. */
 export function TreePage() {
   const { pathname, state } = useLocation() as { pathname: string; state: unknown };
   const path = pathOf(pathname);

@@ -12,7 +12,7 @@ import { rowsOf, type Row } from "./rows";
 const ROW_HEIGHT = 30;
 const OVERSCAN = 20;
 
-/** The nodes that are open, of any number: only what is seen is there, and more is loaded as one scrolls. */
+/** A virtualized view of the expanded nodes. It loads more children as the user scrolls. */
 export function TreeView({
   shown,
   folders,
@@ -26,7 +26,7 @@ export function TreeView({
   const navigate = useNavigate();
   const rows = useMemo(() => rowsOf(shown, selected), [shown, selected]);
   const at = rows.findIndex((row) => row.kind === "node" && row.path === selected);
-  // eslint-disable-next-line react-hooks/incompatible-library -- its functions are used right here
+  // eslint-disable-next-line react-hooks/incompatible-library -- its functions never leave this component
   const virtualizer = useVirtualizer({
     count: rows.length,
     getScrollElement: () => viewport.current,
@@ -39,12 +39,12 @@ export function TreeView({
   });
 
   const row = rows[at];
-  /** Where it is for now: its neighbours are still being loaded, and push it down. */
+  /** The selected row's temporary index while its siblings load and push it down. */
   const passing = row?.kind === "node" && row.line === undefined ? at : undefined;
   const there = at >= 0;
   useEffect(() => {
     if (there) virtualizer.scrollToIndex(at);
-    // Only when another node is selected, or it has come: not when rows above it come and go.
+    // Scrolls only when the selection changes or loads, not when rows above it are added or removed.
     // eslint-disable-next-line react-hooks/exhaustive-deps
   }, [selected, there, passing]);
 
@@ -56,10 +56,10 @@ export function TreeView({
     .join("\n");
   useEffect(() => {
     for (const path of wanted.split("\n")) {
-      // What failed is tried again by a click.
+      // A failed page is retried only by a click.
       if (path !== "" && !shown.folders.get(path)?.problem) void folders.more(path);
     }
-    // Once more when a page has come: the end may still be in sight.
+    // Runs again after each page, because the end of the list may still be visible.
   }, [wanted, folders, shown]);
 
   const select = (row: Row | undefined) => {

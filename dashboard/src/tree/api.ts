@@ -6,11 +6,11 @@ import { Folders, type Shown } from "./folders";
 
 export type NodeStat = Schemas["NodeStat"];
 
-/** How many children are asked for at once. */
+/** The number of children per request. */
 const PAGE_SIZE = 1_000;
 export const RESERVED = ["config", "history", "services", "muster"] as const;
 
-/** Whether only an API of its own writes a node. */
+/** Checks whether a node is in a branch that only Muster's own APIs may write. */
 export function isReserved(path: string): boolean {
   return RESERVED.some((branch) => `${path}/`.startsWith(`/${branch}/`));
 }
@@ -19,7 +19,7 @@ function resource(path: string): string {
   return path === "/" ? "tree" : `tree${encodePath(path)}`;
 }
 
-/** Where the data of a node can be downloaded. */
+/** Returns the download URL of a node's data. */
 export function dataAddress(path: string): string {
   return new URL(resource(path), API).href;
 }
@@ -37,7 +37,7 @@ export interface NodeData {
   readonly revision: number;
 }
 
-/** @param modified the revision that modified the node last: its data is read again when that is another one */
+/** Fetches a node's data. `modified` is its last modifying revision, so a change refetches it. */
 export function useNodeData(path: string, modified: number) {
   return useQuery({
     queryKey: ["tree", "data", path, modified],
@@ -49,7 +49,7 @@ export function useNodeData(path: string, modified: number) {
   });
 }
 
-/** The open part of the tree, which follows what happens. */
+/** Returns the expanded part of the tree, kept up to date by the watch stream. */
 export function useFolders(): [Shown, Folders] {
   const stream = useLiveStream();
   const [folders] = useState(
@@ -109,7 +109,7 @@ export function useSetData(path: string) {
   });
 }
 
-/** @param ifRevision the revision that modified it last, as it was seen */
+/** Deletes a node and its children if it was last modified at `ifRevision`. */
 export function deleteNode({ path, children }: NodeStat, ifRevision: number): Promise<unknown> {
   return call("DELETE", resource(path), {
     query: { recursive: children > 0 || undefined },

@@ -10,13 +10,13 @@ test("JSON is indented, and its numbers stay as they are written", () => {
   expect(prettyJson("at 3")).toBeUndefined();
 });
 
-test("a content offers the forms that fit it", () => {
+test("offers the formats that fit the data", () => {
   expect(formsOf(bytes('{"a":1}'))).toEqual(["json", "text", "hex"]);
   expect(formsOf(bytes("größer"))).toEqual(["text", "hex"]);
   expect(formsOf(Uint8Array.of(0xff, 0x00))).toEqual(["hex"]);
   expect(formsOf(Uint8Array.of(0x00, 0x01))).toEqual(["hex"]);
 });
 
-test("bytes are shown with their offsets and what can be read of them", () => {
+test("a hex dump shows offsets and printable characters", () => {
   expect(hexOf(bytes("at 3\n"))).toBe(`000000  61 74 20 33 0a${" ".repeat(33)}  at 3.`);
 });

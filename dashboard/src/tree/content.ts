@@ -1,22 +1,22 @@
 export type Form = "json" | "text" | "hex";
 
-/** What is shown of a large content; all of it can be downloaded. */
+/** The display limits. Larger data can be downloaded. */
 const TEXT_MAX = 256 * 1024;
 const HEX_MAX = 16 * 1024;
 const HEX_COLUMNS = 16;
 
-/** The text that these bytes are; nothing if they are none. */
+/** Decodes UTF-8 text. Returns undefined for binary data. */
 export function textOf(bytes: Uint8Array): string | undefined {
   try {
     const text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
-    // eslint-disable-next-line no-control-regex -- control characters are what tells binary data
+    // eslint-disable-next-line no-control-regex -- control characters indicate binary data
     return /[\x00-\x08\x0e-\x1f]/.test(text) ? undefined : text;
   } catch {
     return undefined;
   }
 }
 
-/** A JSON object or array, indented; its numbers and the order of its members stay as they are written. */
+/** Indents a JSON object or array without changing its numbers or key order. */
 export function prettyJson(text: string): string | undefined {
   if (!/^\s*[[{]/.test(text)) return undefined;
   try {
@@ -45,7 +45,7 @@ export function prettyJson(text: string): string | undefined {
     .join("");
 }
 
-/** Offsets, bytes and what of them can be read, as `hexdump -C` has it. */
+/** Formats bytes like `hexdump -C`. */
 export function hexOf(bytes: Uint8Array): string {
   const lines: string[] = [];
   for (let at = 0; at < bytes.length; at += HEX_COLUMNS) {
@@ -58,14 +58,14 @@ export function hexOf(bytes: Uint8Array): string {
   return lines.join("\n");
 }
 
-/** The forms that a content can be looked at in, the best first. */
+/** Returns the formats in which the data can be displayed, best first. */
 export function formsOf(bytes: Uint8Array): readonly Form[] {
   const text = textOf(bytes);
   if (text === undefined) return ["hex"];
   return prettyJson(text) === undefined ? ["text", "hex"] : ["json", "text", "hex"];
 }
 
-/** A content in one of its forms, cut where it gets too long to be looked at. */
+/** Formats data for display, truncating it at the limit. */
 export function shownAs(bytes: Uint8Array, form: Form): { text: string; cut: boolean } {
   if (form === "hex") {
     return { text: hexOf(bytes.subarray(0, HEX_MAX)), cut: bytes.length > HEX_MAX };

@@ -47,14 +47,14 @@ test("children are loaded page by page", async () => {
   expect(shown()).toEqual(["b", "d", "f", "h", "j", "l", "n"]);
 });
 
-test("a new child has only its page loaded again, and pushes nobody out", async () => {
+test("a new child reloads only its page and displaces no sibling", async () => {
   names = ["a", "b", "c", "d", "f", "h", "j", "l", "n"];
   await happened("created", "a", "c");
   expect(shown()).toEqual(["a", "b", "c", "d", "f", "h", "j", "l", "…"]);
   expect(asked).toEqual([undefined, "c"]);
 });
 
-test("a child that is deleted goes, and what comes after all that was loaded waits", async () => {
+test("removes a deleted child, and ignores one beyond the loaded pages", async () => {
   names = ["b", "f", "h", "j", "l", "n", "z"];
   await happened("deleted", "d");
   expect(shown()).toEqual(["b", "f", "h", "j", "l", "…"]);
@@ -63,7 +63,7 @@ test("a child that is deleted goes, and what comes after all that was loaded wai
   expect(asked).toEqual([]);
 });
 
-test("who is gone to by path is shown before its neighbours are loaded", () => {
+test("shows the selected node before its siblings are loaded", () => {
   expect(shown("/n")).toEqual(["b", "d", "f", "h", "j", "l", "…", "n"]);
   expect(shown("/d")).toEqual(["b", "d", "f", "h", "j", "l", "…"]);
 });

@@ -4,12 +4,12 @@ import type { TreeEvent } from "../api/live";
 export type NodeLine = Schemas["NodeSummary"];
 type NodeChildren = Schemas["NodeChildren"];
 
-/** Some children in a row, as one request answered them. */
+/** One page of a node's children. */
 interface Page {
-  /** Where the page begins; nothing for the first. */
+  /** Undefined for the first page. */
   readonly cursor: string | undefined;
   readonly children: readonly NodeLine[];
-  /** The last name that belongs to it, whether or not that child is still there. */
+  /** The last name in the page's range, even if that child has since been deleted. */
   readonly end: string;
   readonly next: string | undefined;
 }
@@ -20,7 +20,7 @@ export interface Folder {
   readonly problem?: ApiProblem;
 }
 
-/** What the tree shows: which nodes are open, and those of their children that were loaded. */
+/** The expanded nodes and their loaded children. */
 export interface Shown {
   readonly open: ReadonlySet<string>;
   readonly folders: ReadonlyMap<string, Folder>;
@@ -41,14 +41,14 @@ export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }
 
-/** Whether there are children that were not loaded yet. */
+/** Checks whether a folder has children that are not loaded yet. */
 export function hasMore(folder: Folder): boolean {
   return folder.pages.length === 0 || folder.pages.at(-1)?.next !== undefined;
 }
 
 /**
- * The children of open nodes, loaded page by page as somebody looks at them. What changes is
- * loaded again by pages, too: one new child among 100,000 costs one request.
+ * Loads the children of expanded nodes page by page. A change reloads only the affected page, so
+ * one new child among 100,000 costs one request.
  */
 export class Folders {
   private shown: Shown = { open: new Set(["/"]), folders: new Map() };
@@ -68,7 +68,7 @@ export class Folders {
 
   readonly snapshot = (): Shown => this.shown;
 
-  /** Opens all that is above a node, and with `itself` the node, too. */
+  /** Expands a node's ancestors, and the node too if `itself` is set. */
   reveal(path: string, itself: boolean): void {
     const open = new Set(this.shown.open);
     if (itself) open.add(path);
@@ -86,7 +86,7 @@ export class Folders {
     this.become({ ...this.shown, open });
   }
 
-  /** Loads the next children of a node; nothing happens if that is being done, or they are all there. */
+  /** Loads the next page of children, unless a load is in flight or all are loaded. */
   async more(path: string): Promise<void> {
     const folder = this.shown.folders.get(path) ?? EMPTY;
     if (folder.loading || !hasMore(folder)) return;
@@ -96,19 +96,19 @@ export class Folders {
     ]);
   }
 
-  /** Has what these events concern loaded again: at once, then after a pause. */
+  /** Reloads the pages that the events affect, at once and then at most once per second. */
   changed(events: readonly TreeEvent[]): void {
     for (const { path, kind } of events) {
       if (path === "/") continue;
       const parent = parentOf(path);
       this.touch(parent, nameOf(path));
-      // A line tells how many children there are.
+      // The parent's row shows its child count.
       if (kind !== "changed" && parent !== "/") this.touch(parentOf(parent), nameOf(parent));
     }
     this.plan();
   }
 
-  /** Nobody knows what changed: all is loaded again. */
+  /** Reloads every page after events were missed. */
   reset(): void {
     for (const [path, { pages }] of this.shown.folders) {
       for (const page of pages) this.touch(path, page.end);
@@ -165,7 +165,10 @@ export class Folders {
     return { cursor, children, end: children.at(-1)?.name ?? "", next };
   }
 
-  /** Loads a page anew that others follow: it ends where it ended, whatever came or went in it. */
+  /**
+   * Reloads a page that is not the last. It keeps its name range, however many children are now in
+   * it.
+   */
   private async pageUntil(path: string, old: Page): Promise<Page> {
     const { end } = old;
     const children: NodeLine[] = [];
@@ -207,7 +210,10 @@ export class Folders {
   }
 }
 
-/** Which page a name is on, or would be; none if it comes after all that was loaded. */
+/**
+ * Returns the index of the page whose range includes the name, or -1 if it is beyond the loaded
+ * pages.
+ */
 function pageOf(pages: readonly Page[], name: string): number {
   const index = pages.findIndex((page) => name <= page.end);
   if (index >= 0) return index;

@@ -1,6 +1,6 @@
 import { childOf, hasMore, nameOf, parentOf, type NodeLine, type Shown } from "./folders";
 
-/** One line of the tree as it is shown. */
+/** A row of the tree view. */
 export type Row =
   | {
       readonly kind: "node";
@@ -8,13 +8,13 @@ export type Row =
       readonly name: string;
       readonly depth: number;
       readonly open: boolean;
-      /** Nothing for a node that was gone to by its path, before its neighbours were loaded. */
+      /** Undefined for a node that was selected by path before its page was loaded. */
       readonly line?: NodeLine;
     }
-  /** More children of `path` are to be loaded. */
+  /** A placeholder for the children of `path` that are not loaded yet. */
   | { readonly kind: "more"; readonly path: string; readonly depth: number };
 
-/** The lines of all open nodes, from the top; the selected one is always among them. */
+/** Flattens the expanded nodes into rows. The selected node is always included. */
 export function rowsOf({ open, folders }: Shown, selected: string): Row[] {
   const rows: Row[] = [];
   const onTheWay = new Set<string>();

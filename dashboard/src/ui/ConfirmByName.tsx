@@ -4,7 +4,7 @@ import { useId, useState, type ReactNode } from "react";
 import { FormDialog } from "./FormDialog";
 import { Overtaken } from "./Overtaken";
 
-/** Asks before something is destroyed: the button works once its name has been typed. */
+/** Confirms a destructive action by having the user type the resource's name. */
 export function ConfirmByName({
   title,
   name,
@@ -17,19 +17,25 @@ export function ConfirmByName({
   onClose,
 }: {
   title: string;
-  /** What is to be typed. */
+  /** The name to type. */
   name: string;
-  /** What the button says, such as "Delete". */
+  /** The label of the confirm button, such as "Delete". */
   action: string;
-  /** Of what is destroyed, as it is now. Nothing goes that came after the dialog was opened, unless it was seen. */
+  /**
+   * The resource's current revision. If it changes while the dialog is open, the user must
+   * acknowledge that.
+   */
   revision?: number;
-  /** What somebody did to it since a revision. */
+  /** Describes what changed since a revision. */
   meanwhile?: (since: number) => ReactNode;
-  /** What will happen, and what it costs. */
+  /** The consequences of the action. */
   children: ReactNode;
-  /** Does it, if that revision is still the newest; what it throws is shown, and the dialog stays. */
+  /**
+   * Performs the action, conditional on the revision. If it throws, the dialog stays open and shows
+   * the error.
+   */
   onConfirm: (revision: number) => Promise<unknown>;
-  /** Where that leads to; whoever has closed the dialog meanwhile is left where they are. */
+  /** Called after success, unless the user has closed the dialog in the meantime. */
   onDone?: () => unknown;
   onClose: () => void;
 }) {
@@ -40,11 +46,11 @@ export function ConfirmByName({
   const doing = useMutation({
     mutationFn: () => onConfirm(seen),
     onError: (problem) => {
-      // Somebody was faster than the news of it.
+      // A concurrent write happened, and its event has not arrived yet.
       if (problem.status === 412) void queries.invalidateQueries();
     },
   });
-  // What changes while it is being done is this.
+  // A change during the request is the action's own effect.
   const overtaken = revision !== seen && !doing.isPending;
   const gone = revision === 0;
   const confirm = () =>

@@ -1,7 +1,7 @@
 import { Card, CardBody, CardTitle } from "@patternfly/react-core";
 import type { ReactNode } from "react";
 
-/** A value that an operator reads at a glance, with what it means below; for `.muster-figures`. */
+/** A card with one statistic and an optional note, for the `.muster-stats` grid. */
 export function Figure({
   name,
   value,

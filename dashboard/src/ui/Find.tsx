@@ -1,7 +1,7 @@
 import { SearchInput } from "@patternfly/react-core";
 import { useEffect, useRef } from "react";
 
-/** Whether keys are typed into something, and not meant for the page. */
+/** Checks whether a key event targets a form field, so that page shortcuts ignore it. */
 export function isTyping(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&
@@ -9,7 +9,7 @@ export function isTyping(target: EventTarget | null): boolean {
   );
 }
 
-/** The search of a screen; `/` leads to it. In a form, Enter submits it. */
+/** A page's search field. `/` focuses it, and Enter submits the surrounding form. */
 export function Find({
   label,
   value,
@@ -38,7 +38,7 @@ export function Find({
       value={value}
       onChange={(_, next) => onChange(next)}
       onClear={() => onChange("")}
-      // PatternFly keeps Enter for a search button of its own.
+      // PatternFly intercepts Enter for its own search button.
       onKeyDownCapture={(event) => {
         if (event.key === "Enter") field.current?.form?.requestSubmit();
       }}

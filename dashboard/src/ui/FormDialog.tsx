@@ -11,13 +11,13 @@ import { useId, type ReactNode } from "react";
 import type { ApiProblem } from "../api/http";
 import { ProblemAlert } from "./Loaded";
 
-/** Begins in the first field, not at the button that closes the dialog. */
+/** Focuses the first field instead of the dialog's close button. */
 function beginIn(form: HTMLFormElement | null): void {
   if (form === null || form.contains(document.activeElement)) return;
   form.querySelector<HTMLElement>("input:enabled, select:enabled, textarea:enabled")?.focus();
 }
 
-/** Asks for what is needed to do something, and does it; if that fails it says why, and stays. */
+/** A modal form. If the submission fails, it stays open and shows the error. */
 export function FormDialog({
   title,
   description,
@@ -31,17 +31,16 @@ export function FormDialog({
 }: {
   title: string;
   description?: ModalHeaderProps["description"];
-  /** What the button says. */
+  /** The label of the submit button. */
   action: string;
-  /** Whether all that is needed is there. */
+  /** Whether the form is complete. */
   isReady?: boolean;
-  /** Something is destroyed. */
+  /** Marks the action as destructive. */
   isDanger?: boolean;
-  /** How far it is, where it takes time. */
+  /** The state of the submission, if it is asynchronous. */
   doing?: { readonly isPending: boolean; readonly error: ApiProblem | null };
   onSubmit: () => void;
   onClose: () => void;
-  /** The fields. */
   children: ReactNode;
 }) {
   const form = useId();

@@ -6,7 +6,7 @@ import {
 } from "@patternfly/react-core";
 import type { ReactNode } from "react";
 
-/** What is said below a field. */
+/** Helper text below a form field. */
 export function Hint({
   variant = "default",
   children,

@@ -3,7 +3,7 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { ApiProblem } from "../api/http";
 
-/** What went wrong, in the server's own words. */
+/** Shows the message and code of an API error. */
 export function ProblemAlert({
   problem,
   title = "Request failed",
@@ -32,7 +32,7 @@ export function ProblemAlert({
   );
 }
 
-/** Shows what a query found; while it loads, a place for it; and why it could not. */
+/** Renders a query's data, a skeleton while it loads, or its error. */
 export function Loaded<T>({
   query,
   children,

@@ -1,7 +1,7 @@
 import { FormGroup, TextInput } from "@patternfly/react-core";
 import { Hint } from "./Hint";
 
-/** Takes the name of something new: as it is typed, for nobody knows it yet. */
+/** A required name input, without autocomplete or spell checking. */
 export function NameField({
   id,
   label = "Name",
@@ -14,7 +14,7 @@ export function NameField({
   label?: string;
   placeholder: string;
   value: string;
-  /** Why it cannot have this name. */
+  /** Why the name is invalid, or "" if it is valid. */
   fault?: string;
   onChange: (name: string) => void;
 }) {

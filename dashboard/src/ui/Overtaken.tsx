@@ -1,16 +1,16 @@
 import { Alert, AlertActionLink } from "@patternfly/react-core";
 import type { ReactNode } from "react";
 
-/** What somebody else did while a dialog was open: it goes on only in view of that. */
+/** Warns of a concurrent change, which the user must acknowledge to continue. */
 export function Overtaken({
   action,
   onSeen,
   children,
 }: {
-  /** How to go on. */
+  /** The label of the link that acknowledges the change. */
   action: string;
   onSeen: () => void;
-  /** What they did. */
+  /** A description of the change. */
   children: ReactNode;
 }) {
   return (

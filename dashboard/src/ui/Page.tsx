@@ -9,7 +9,7 @@ import {
 import { useEffect, type ReactNode } from "react";
 import { Link } from "react-router";
 
-/** A screen: its title, the way back up, what can be done there, and its content. */
+/** The layout of a page: breadcrumbs, title, actions and content. */
 export function Screen({
   title,
   trail = [],
@@ -18,9 +18,9 @@ export function Screen({
   children,
 }: {
   title: string;
-  /** Where this is, from the top: what is shown and where it leads. */
+  /** The ancestor pages, outermost first, as pairs of label and URL. */
   trail?: readonly (readonly [string, string])[];
-  /** Beside the title. */
+  /** Shown beside the title. */
   labels?: ReactNode;
   actions?: ReactNode;
   children: ReactNode;

@@ -1,6 +1,6 @@
 import { Button } from "@patternfly/react-core";
 
-/** What can be done with a row of a table that people keep. */
+/** The Edit and Delete buttons of a table row. */
 export function RowActions({
   name,
   onEdit,

@@ -1,7 +1,7 @@
 const WIDTH = 160;
 const HEIGHT = 36;
 
-/** A small plot of the newest values, the newest at the right; `label` says what it shows. */
+/** A small chart with the newest value on the right. `label` is its accessible name. */
 export function Sparkline({ values, label }: { values: readonly number[]; label: string }) {
   const top = Math.max(...values, 1e-9);
   const step = WIDTH / Math.max(values.length - 1, 1);

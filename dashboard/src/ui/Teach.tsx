@@ -2,7 +2,7 @@ import { ClipboardCopy, EmptyState, EmptyStateBody } from "@patternfly/react-cor
 import type { ComponentType, ReactNode } from "react";
 import { API } from "../api/http";
 
-/** A command with the address of this server, to copy. */
+/** A copyable command, with `$api` replaced by this server's API URL. */
 export function CurlLine({ command }: { command: string }) {
   return (
     <ClipboardCopy isReadOnly isCode hoverTip="Copy" clickTip="Copied" textAriaLabel="Command">
@@ -12,9 +12,9 @@ export function CurlLine({ command }: { command: string }) {
 }
 
 /**
- * Nothing is here yet: says what would be, and how to begin.
+ * An empty state that explains the feature and how to start using it.
  *
- * @param curl a command in which `$api` stands for this server's API
+ * @param curl an example command, in which `$api` stands for this server's API URL
  */
 export function Teach({
   title,

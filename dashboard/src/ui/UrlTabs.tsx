@@ -10,7 +10,7 @@ export interface TabOf {
   readonly content: () => ReactNode;
 }
 
-/** The parts of a screen, of which one is shown; the address says which. The first is shown at first. */
+/** Tabs whose selection is stored in the URL. The first visible tab is the default. */
 export function UrlTabs({ label, tabs }: { label: string; tabs: readonly TabOf[] }) {
   const shown = tabs.filter(({ isHidden }) => !isHidden);
   const first = shown[0]?.key ?? "";

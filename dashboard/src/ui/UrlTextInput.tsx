@@ -2,8 +2,8 @@ import { TextInput, type TextInputProps } from "@patternfly/react-core";
 import { useState } from "react";
 
 /**
- * A field whose text lives in the address. That follows a moment later, so while one types the field
- * shows what is typed: else letters would be lost.
+ * A text input whose value is stored in the URL. URL updates lag behind typing, so the field shows
+ * its local text until it loses the focus.
  */
 export function UrlTextInput({
   value,

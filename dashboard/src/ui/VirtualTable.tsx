@@ -3,19 +3,19 @@ import { useEffect, useRef, type ReactNode } from "react";
 
 export interface Column<T> {
   readonly name: string;
-  /** The width as CSS has it in `grid-template-columns`. */
+  /** A CSS `grid-template-columns` track size. */
   readonly width?: string;
   readonly cell: (row: T) => ReactNode;
-  /** Left out where the page is narrow. */
+  /** Hides the column on narrow screens. */
   readonly wideOnly?: boolean;
 }
 
 const ROW_HEIGHT = 44;
 const OVERSCAN = 12;
-/** So far before the end more rows are asked for. */
+/** `onEnd` is called when this few rows remain below the viewport. */
 const END_ROWS = 100;
 
-/** A table of any length: only the rows that are seen are there. Rows have one line each. */
+/** A table that renders only its visible rows. All rows have the same height. */
 export function VirtualTable<T>({
   label,
   rows,
@@ -27,11 +27,13 @@ export function VirtualTable<T>({
   rows: readonly T[];
   columns: readonly Column<T>[];
   keyOf: (row: T) => string;
-  /** The last rows have come near: it is time to read more. May be called again until there are. */
+  /**
+   * Called when the user nears the last row. It may be called repeatedly until more rows arrive.
+   */
   onEnd?: (() => void) | undefined;
 }) {
   const viewport = useRef<HTMLDivElement>(null);
-  // eslint-disable-next-line react-hooks/incompatible-library -- its functions are used right here
+  // eslint-disable-next-line react-hooks/incompatible-library -- its functions never leave this component
   const virtualizer = useVirtualizer({
     count: rows.length,
     getScrollElement: () => viewport.current,

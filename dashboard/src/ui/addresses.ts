@@ -1,21 +1,21 @@
 import { encodePath } from "../api/http";
 
-/** Where a configuration item is shown. */
+/** Returns the page URL of a configuration item. */
 export function itemAddress(namespace: string, name: string): string {
   return `/ns/${encodeURIComponent(namespace)}/configs/${encodePath(name)}`;
 }
 
-/** Where the rollout of an item is shown, as long as there is one. */
+/** Returns the URL of an item's rollout tab. */
 export function rolloutAddress(namespace: string, name: string): string {
   return `${itemAddress(namespace, name)}?tab=rollout`;
 }
 
-/** Where a service is shown. */
+/** Returns the page URL of a service. */
 export function serviceAddress(namespace: string, name: string): string {
   return `/ns/${encodeURIComponent(namespace)}/services/${encodeURIComponent(name)}`;
 }
 
-/** Where a change request is shown. */
+/** Returns the page URL of a change request. */
 export function requestAddress(namespace: string, number: number | string): string {
   return `/ns/${encodeURIComponent(namespace)}/changes/${number}`;
 }

@@ -1,4 +1,4 @@
-/** As the `ref` of the chosen tab: a narrow screen does not have room for all. */
+/** A `ref` callback that scrolls the active tab into view on narrow screens. */
 export function inSight(tab: HTMLElement | null): void {
   tab?.scrollIntoView({ block: "nearest", inline: "center" });
 }

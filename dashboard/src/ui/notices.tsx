@@ -18,7 +18,7 @@ function become(next: readonly Notice[]): void {
   for (const listener of listeners) listener();
 }
 
-/** Says in a corner of the page what has happened. */
+/** Shows a toast notification. */
 export function notify(
   title: string,
   variant: Notice["variant"] = "success",
@@ -27,7 +27,7 @@ export function notify(
   become([...notices, { id: ++last, variant, title, details }].slice(-KEPT_MAX));
 }
 
-/** Where {@link notify} is seen; the page has one. */
+/** Renders the toasts of {@link notify}. The shell mounts it once. */
 export function Notices() {
   const shown = useSyncExternalStore(
     (listener) => {

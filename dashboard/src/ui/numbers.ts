@@ -1,6 +1,6 @@
 const UNITS = ["B", "KiB", "MiB", "GiB", "TiB"] as const;
 
-/** Such as "1.5 MiB". */
+/** Formats a size, such as "1.5 MiB". */
 export function bytes(count: number): string {
   let value = count;
   let unit = 0;
@@ -13,24 +13,24 @@ export function bytes(count: number): string {
 
 const WHOLE = new Intl.NumberFormat("en");
 
-/** Such as "12,345". */
+/** Formats an integer, such as "12,345". */
 export function whole(count: number): string {
   return WHOLE.format(count);
 }
 
-/** Such as "1 instance" and "3 instances". */
+/** Formats a count with its noun, such as "1 instance" or "3 instances". */
 export function counted(count: number, one: string, many = `${one}s`): string {
   return `${whole(count)} ${count === 1 ? one : many}`;
 }
 
-/** Such as "3 tokens", or "Showing 200 of 1,234. Search to narrow the list." */
+/** Formats a list's total, such as "3 tokens", or a notice that the list is truncated. */
 export function firstOf(shownMax: number, count: number, one: string): string {
   return count > shownMax
     ? `Showing ${whole(shownMax)} of ${whole(count)}. Search to narrow the list.`
     : counted(count, one);
 }
 
-/** Such as "n1, n2 and n3". */
+/** Joins names, such as "n1, n2 and n3". */
 export function listed(names: readonly string[]): string {
   return names.length < 2
     ? names.join("")

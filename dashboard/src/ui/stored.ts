@@ -2,7 +2,7 @@ import { useSyncExternalStore } from "react";
 
 const listeners = new Set<() => void>();
 
-/** A text that this browser remembers. */
+/** A string persisted in localStorage. */
 export class Stored {
   constructor(
     private readonly key: string,
@@ -32,8 +32,8 @@ export function useStored(stored: Stored): string {
   return useSyncExternalStore(subscribe, () => stored.get());
 }
 
-/** Who works here, as releases and the audit trail name them. */
+/** The name that an anonymous user enters, recorded in releases and the audit log. */
 export const AUTHOR = new Stored("muster.author");
 
-/** The namespace that was looked at last. */
+/** The last visited namespace. */
 export const NAMESPACE = new Stored("muster.namespace");

@@ -21,7 +21,7 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-/** The time in milliseconds, anew every few seconds; one timer for the whole page. */
+/** Returns the current time in milliseconds, updated every few seconds by one shared timer. */
 export function useNow(): number {
   return useSyncExternalStore(subscribe, () => now);
 }
@@ -35,7 +35,7 @@ const STEPS = [
 ] as const;
 const RELATIVE = new Intl.RelativeTimeFormat("en", { numeric: "always" });
 
-/** Such as "3 minutes ago". */
+/** Formats a relative time, such as "3 minutes ago". */
 export function relative(atMillis: number, nowMillis: number): string {
   const seconds = Math.round((atMillis - nowMillis) / 1000);
   for (const [unit, length] of STEPS) {
@@ -44,7 +44,9 @@ export function relative(atMillis: number, nowMillis: number): string {
   return seconds > 5 ? `in ${seconds} s` : seconds < -5 ? `${-seconds} s ago` : "just now";
 }
 
-/** A time as people say it; the exact one on hover. Takes what the API tells: ISO text or milliseconds. */
+/**
+ * Shows an ISO timestamp or epoch milliseconds as a relative time, with the exact time on hover.
+ */
 export function When({ at }: { at: string | number }) {
   const nowMillis = useNow();
   const date = new Date(at);
@@ -55,7 +57,7 @@ export function When({ at }: { at: string | number }) {
   );
 }
 
-/** A duration such as "2 h 5 min". */
+/** Formats a duration, such as "2 h 5 min". */
 export function duration(millis: number): string {
   const seconds = Math.max(0, Math.round(millis / 1000));
   if (seconds < 60) return `${seconds} s`;

@@ -10,18 +10,18 @@ test.each([
   ["/muster/namespaces/shop", undefined],
   ["/jobs/nightly", undefined],
   ["/", undefined],
-])("%s is shown by %s", (path, to) => {
+])("%s links to %s", (path, to) => {
   expect(screenOf(path)?.to).toBe(to);
 });
 
-test("a node that a program keeps where there is no namespace is on no screen", () => {
+test("a client's node outside any namespace links to no page", () => {
   const isUnknown = (namespace: string) => namespace !== "shop";
   expect(screenOf("/services/com.acme.Cart/10.0.0.1", isUnknown)).toBeUndefined();
   expect(screenOf("/services/shop/cart", isUnknown)?.to).toBe("/ns/shop/services/cart");
   expect(screenOf("/services", isUnknown)).toBeUndefined();
 });
 
-test("the address of a node keeps the slashes between names, and encodes what is in them", () => {
+test("a node's URL encodes its names and keeps the separators", () => {
   expect(treeAddress("/history/shop/a%2Fb c")).toBe("/tree/history/shop/a%252Fb%20c");
   expect(treeAddress("/")).toBe("/tree");
 });

@@ -1,27 +1,30 @@
 import { encodePath } from "../api/http";
 import { itemAddress, serviceAddress } from "./addresses";
 
-/** A screen that shows what a part of the tree means. */
+/** A link to the dashboard page for the resource that a tree node stores. */
 export interface TreeScreen {
   readonly name: string;
   readonly to: string;
 }
 
-/** The address of a node's own page. */
+/** Returns the URL of a node in the tree browser. */
 export function treeAddress(path: string): string {
   return path === "/" ? "/tree" : `/tree${encodePath(path)}`;
 }
 
-/** Whether a program keeps a node of its own where the namespaces have theirs, as Dubbo does. */
+/**
+ * Checks whether a ZooKeeper client such as Dubbo owns the node: it is under /config or /services,
+ * but in no namespace.
+ */
 export function isForeign(path: string, isUnknown: (namespace: string) => boolean): boolean {
   const [branch, name] = path.split("/").slice(1);
   return (branch === "config" || branch === "services") && name !== undefined && isUnknown(name);
 }
 
 /**
- * The screen that a node belongs to; none for what programs keep in the tree themselves.
+ * Returns the page for the resource that a node stores, or undefined for client data.
  *
- * @param isUnknown whether there is no such namespace
+ * @param isUnknown returns true for a namespace that does not exist
  */
 export function screenOf(
   path: string,
@@ -39,7 +42,7 @@ export function screenOf(
       : { name: `Service ${service}`, to: serviceAddress(namespace, service) };
   }
   if (branch === "config" || branch === "history") {
-    // The history of an item is one node: the slashes of its name are encoded there.
+    // An item's history is a single node, whose name has the slashes encoded.
     const item = branch === "config" ? rest.join("/") : decodeURIComponent(rest[0] ?? "");
     return item === ""
       ? { name: `Configs in ${namespace}`, to: `${at}/configs` }

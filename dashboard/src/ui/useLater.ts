@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 
-/** A value once it has stayed the same for a while. */
+/** Returns the value once it has stopped changing for `millis`. */
 export function useLater<T>(value: T, millis: number): T {
   const [later, setLater] = useState(value);
   useEffect(() => {

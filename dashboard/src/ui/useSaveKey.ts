@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent } from "react";
 
-/** Ctrl+S, or ⌘S, does this instead of saving the page. */
+/** Calls `onSave` on Ctrl+S or ⌘S, instead of letting the browser save the page. */
 export function useSaveKey(onSave: () => void): void {
   const save = useEffectEvent(onSave);
   useEffect(() => {

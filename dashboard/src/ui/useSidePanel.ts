@@ -2,15 +2,15 @@ import { useEffect, useLayoutEffect, useRef, type RefObject } from "react";
 import { isTyping } from "./Find";
 
 /**
- * For a panel about something in the list beside it: it has the focus when it opens, else the
- * keyboard would pass the rest of the list first, and gives it back. Escape closes it.
+ * Manages the focus of a side panel. The panel takes the focus when it opens, so that Tab skips the
+ * rest of the list, and returns it when it closes. Escape closes the panel.
  */
 export function useSidePanel<T extends HTMLElement>(onClose: () => void): RefObject<T | null> {
   const panel = useRef<T>(null);
   useLayoutEffect(() => {
     const shown = panel.current;
     const opener = document.activeElement;
-    // Whoever followed a link to the panel has not come from the list.
+    // A panel opened directly by URL has no opener to return the focus to.
     if (shown === null || !(opener instanceof HTMLElement) || opener === document.body) return;
     shown.focus({ preventScroll: true });
     return () => {

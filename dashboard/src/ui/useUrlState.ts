@@ -1,7 +1,9 @@
 import { useCallback } from "react";
 import { useSearchParams } from "react-router";
 
-/** What one event has made of the address so far: the router changes that only after the event. */
+/**
+ * Accumulates the parameter changes of one event, since the router applies them only afterwards.
+ */
 let together: URLSearchParams | undefined;
 
 function changed(before: URLSearchParams): URLSearchParams {
@@ -12,15 +14,15 @@ function changed(before: URLSearchParams): URLSearchParams {
   return together;
 }
 
-/** Changes the parameters of the address where they are, whatever is drawn by now. */
+/** Returns a function that updates the current URL parameters, even if the last render is older. */
 export function useUrlChange(): (change: (parameters: URLSearchParams) => void) => void {
   const [, setParameters] = useSearchParams();
   return useCallback(
     (change) =>
       setParameters(
         () => {
-          // The address itself: what the router tells is as old as what is drawn, and would take back
-          // what an event before this one has set.
+          // Reads the URL directly. The router's copy dates from the last render, and would undo
+          // newer changes.
           const [, now] = window.location.hash.split("?", 2);
           const next = changed(new URLSearchParams(now));
           change(next);
@@ -32,7 +34,9 @@ export function useUrlChange(): (change: (parameters: URLSearchParams) => void) 
   );
 }
 
-/** A text that lives in the address, so that a link shows the same: a filter, a tab, a selection. */
+/**
+ * Stores a string, such as a filter or a tab, in a URL parameter so that links reproduce the view.
+ */
 export function useUrlState(name: string, otherwise = ""): [string, (value: string) => void] {
   const [parameters] = useSearchParams();
   const change = useUrlChange();

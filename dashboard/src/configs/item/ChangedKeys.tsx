@@ -6,7 +6,7 @@ import type { ChangedKey } from "./api";
 const SHOWN_MAX = 100;
 const COLORS = { added: "green", removed: "red", changed: "blue" } as const;
 
-/** The properties that differ, whatever the lines look like; nothing if a format has none. */
+/** A table of changed properties. Renders nothing for formats without properties. */
 export function ChangedKeys({ keys }: { keys: readonly ChangedKey[] | undefined }) {
   if (keys === undefined) return null;
   if (keys.length === 0) return <p className="muster-subtle">No property changes.</p>;

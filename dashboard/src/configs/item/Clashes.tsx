@@ -8,7 +8,7 @@ const CHOICES: readonly (readonly [Choice, string])[] = [
   ["both", "Both"],
 ];
 
-/** Where two changes clash: at each place somebody has to say what shall stand there. */
+/** Asks the user to resolve each merge conflict. */
 export function Clashes({
   clashes,
   choices,

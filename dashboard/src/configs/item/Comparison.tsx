@@ -16,10 +16,10 @@ import { languageOf } from "../formats";
 import { labelsText } from "./labels";
 import { Secret } from "./Secret";
 
-/** What differs between two releases: properties, metadata and lines. */
+/** Compares the properties, metadata and text of two releases. */
 export function Comparison(compared: {
   id: ItemId;
-  /** None: what the item was before its first release that is kept. */
+  /** Undefined if `to` is the oldest retained release. */
   from: Release | undefined;
   to: Release;
 }) {

@@ -17,7 +17,7 @@ import { Facts } from "./Facts";
 import { RollBackDialog } from "./RollBackDialog";
 import { Secret } from "./Secret";
 
-/** What the item says, to be changed; if there is none, how to get one. */
+/** Shows the item's editor, or offers to create or restore the item if it does not exist. */
 export function ContentTab({ id, releases }: { id: ItemId; releases: readonly Release[] }) {
   const newest = releases[0];
   const [isNew, setNew] = useUrlState("new");

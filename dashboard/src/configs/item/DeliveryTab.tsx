@@ -8,7 +8,7 @@ import { Reached } from "./Reached";
 import { nameOf, useReports, type ReportPage } from "./reports";
 import { ReportTable } from "./ReportTable";
 
-/** Which client has which revision, and whether it could apply it. */
+/** Shows which revision each client received, and whether it applied it. */
 export function DeliveryTab({ id, releases }: { id: ItemId; releases: readonly Release[] }) {
   const [revision, setRevision] = useUrlState("revision");
   const [only, setOnly] = useUrlState("only");
@@ -56,7 +56,7 @@ export function DeliveryTab({ id, releases }: { id: ItemId; releases: readonly R
   );
 }
 
-/** Narrows to those whom somebody has to look after. */
+/** Filters the clients by delivery status. */
 function Only({
   page: { clients, failed, behind },
   only,

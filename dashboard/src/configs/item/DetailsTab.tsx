@@ -25,7 +25,7 @@ import { SchemasCard } from "./SchemasCard";
 import { Secret } from "./Secret";
 import { Named } from "./Told";
 
-/** Whose item this is, what it must satisfy, and its end. */
+/** Shows the item's metadata and schemas, and lets the user delete it. */
 export function DetailsTab({
   id,
   newest,
@@ -110,7 +110,7 @@ export function DetailsTab({
   );
 }
 
-/** What became of an item since a release that was seen. */
+/** Shows what changed since the release that the user saw. */
 function Newer({ id, seen, newest }: { id: ItemId; seen: Release | undefined; newest: Release }) {
   const difference = useDifference(id, seen?.release ?? 0, newest.release);
   return (

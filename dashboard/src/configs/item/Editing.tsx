@@ -22,14 +22,14 @@ import { Problems } from "./Problems";
 import { PublishDialog } from "./PublishDialog";
 import { Named } from "./Told";
 
-// It compares lines with what CodeMirror brings.
+// Loaded lazily because it depends on CodeMirror's diff.
 const loadMerge = () => import("./MergeDialog");
 const MergeDialog = lazy(loadMerge);
 
 const TYPING_MILLIS = 400;
 const NO_PROBLEMS: readonly Problem[] = [];
 
-/** What was typed, unless it says what is published by now. */
+/** Returns the item's draft, and drops it once it equals the published content. */
 function useOpenDraft(key: string, published: Content): Draft | undefined {
   const draft = useDraft(key);
   const settled = draft !== undefined && says(draft, published);
@@ -39,7 +39,7 @@ function useOpenDraft(key: string, published: Content): Draft | undefined {
   return settled ? undefined : draft;
 }
 
-/** The text that is published, or the one that is to be. */
+/** Edits an item's content as a draft, and publishes it. */
 export function Editing({
   id,
   newest,
@@ -53,13 +53,13 @@ export function Editing({
   const canPublish = useCanPublish(id);
   const draft = useOpenDraft(key, published);
   const checked = useWhatWouldChange(id, useLater(draft, TYPING_MILLIS));
-  /** The version of the draft that is looked over. */
+  /** The version of the draft that the publish dialog shows. */
   const [publishing, setPublishing] = useState<number>();
-  /** What somebody else published meanwhile. */
+  /** The concurrently published content that the merge dialog shows. */
   const [merging, setMerging] = useState<Content>();
   const editor = useRef<CodeHandle>(null);
   useEffect(() => {
-    // It must be there even if the server is away by then.
+    // Preloads the dialog, in case the server is unreachable when it is needed.
     loadMerge().catch(() => undefined);
   }, []);
 

@@ -9,7 +9,7 @@ import { bytes } from "../../ui/numbers";
 import { urlOf, type ItemId } from "./api";
 import { EDITED_MAX, type Content } from "./content";
 
-/** What is known of a content that is no text, or too long to be edited here. */
+/** Shows the size and type of content that is binary or too large to edit. */
 export function Facts({ id, content }: { id: ItemId; content: Content }) {
   const long = content.size > EDITED_MAX;
   return (

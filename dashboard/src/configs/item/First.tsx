@@ -7,11 +7,11 @@ interface Way {
   readonly name: string;
   readonly example: string;
   readonly meaning: string;
-  /** The example will do to begin with. */
+  /** Whether the example is prefilled as the initial value. */
   readonly isUsual?: true;
 }
 
-/** How some clients are chosen. */
+/** The ways to select canary clients. */
 const WAYS: Readonly<Record<Audience["by"], Way>> = {
   steps: {
     name: "By percentage",
@@ -46,7 +46,7 @@ function begin(by: Audience["by"]): Audience {
   return { by, value: WAYS[by].isUsual ? WAYS[by].example : "", where: "" };
 }
 
-/** Whether some clients are given a new content first, and which. */
+/** Lets the user publish as a canary and select the clients that receive it. */
 export function First({
   to,
   refusal,
@@ -54,9 +54,9 @@ export function First({
   onChange,
 }: {
   to: Audience | undefined;
-  /** What the server cannot take. */
+  /** The server's validation error for one of the fields. */
   refusal: Refusal | undefined;
-  /** A change request does it step by step, and no other way. */
+  /** Whether the change goes into a change request, which supports only percentage steps. */
   isRequested: boolean;
   onChange: (to: Audience | undefined) => void;
 }) {
@@ -130,7 +130,7 @@ function Whom({
   example: string;
   meaning: string;
   value: string;
-  /** Why the server cannot take it. */
+  /** The server's validation error. */
   refused: string | undefined;
   onChange: (value: string) => void;
 }) {

@@ -2,7 +2,7 @@ import { counted } from "../../ui/numbers";
 import type { ItemId } from "./api";
 import { useListeners } from "./listeners";
 
-/** Whom a change reaches, if anybody is known to listen. */
+/** Shows how many clients watch the item, if any do. */
 export function Followers({ id }: { id: ItemId }) {
   const total = useListeners(id, "count").data?.total ?? 0;
   return total > 0 && <p>{counted(total, "client is", "clients are")} watching this item.</p>;

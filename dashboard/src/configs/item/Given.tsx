@@ -10,7 +10,7 @@ import { useVerdict } from "./rollout";
 
 const TYPING_MILLIS = 350;
 
-/** Asks whether some client is given the new content, and why. */
+/** Tests whether a client would receive the canary, and shows the server's explanation. */
 export function Given({ id }: { id: ItemId }) {
   const field = useId();
   const [client, setClient] = useUrlState("client");

@@ -8,7 +8,7 @@ import { Comparison } from "./Comparison";
 import { RollBackDialog } from "./RollBackDialog";
 import { deedOf } from "./Told";
 
-/** Every release, what it changed, and the way back. */
+/** Lists the item's releases, compares two of them and offers a rollback. */
 export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Release[] }) {
   const [fromName, setFrom] = useUrlState("from");
   const [toName, setTo] = useUrlState("to");
@@ -19,7 +19,7 @@ export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Re
   if (newest === undefined || to === undefined) return null;
   const before = releases[releases.indexOf(to) + 1];
   const from = releases.find(({ release }) => String(release) === fromName) ?? before;
-  // Looking at what is published, the way back is to what it is compared with.
+  // While the current release is selected, the rollback target is the one it is compared with.
   const back = to === newest ? from : to;
 
   return (

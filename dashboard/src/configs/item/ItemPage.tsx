@@ -23,7 +23,7 @@ import { useRollout } from "./rollout";
 import { RolloutTab } from "./RolloutTab";
 import { Told } from "./Told";
 
-/** One configuration item: what it says, what it said, and who listens. */
+/** The page of one configuration item. */
 export function ItemPage() {
   const { namespace = "", "*": name = "" } = useParams();
   const id = { namespace, name };
@@ -57,7 +57,7 @@ function Item({ id }: { id: ItemId }) {
   );
 }
 
-/** The way up: all items, and those of the same folder. */
+/** Returns breadcrumbs for the item list and the item's folder. */
 function trailOf({ namespace, name }: ItemId): [string, string][] {
   const all = `/ns/${encodeURIComponent(namespace)}/configs`;
   const folder = name.slice(0, Math.max(name.lastIndexOf("/"), 0));

@@ -7,7 +7,7 @@ import { VirtualTable, type Column } from "../../ui/VirtualTable";
 import type { ItemId, Release } from "./api";
 import { useListeners, type Listeners, type Listener } from "./listeners";
 
-/** Who follows the item, and whether each has what is published. */
+/** Lists the clients that watch the item, and whether each is up to date. */
 export function ListenersTab({ id, releases }: { id: ItemId; releases: readonly Release[] }) {
   const listeners = useListeners(id, "all");
   return (
@@ -114,13 +114,13 @@ function columnsOf(releases: readonly Release[]): readonly Column<Listener>[] {
   ];
 }
 
-/** The release that somebody has who has this revision. */
+/** Names the release that was current at this revision. */
 function releaseAt(releases: readonly Release[], revision: number | undefined): string {
   if (revision === undefined) return "";
   if (revision === 0) return "no release";
   const had = releases.find((release) => release.revision <= revision);
   if (had !== undefined) return `release ${had.release}`;
   const oldest = releases.at(-1);
-  // Its history is kept for so long only.
+  // The revision is older than the retained history.
   return oldest === undefined ? "" : `before release ${oldest.release}`;
 }

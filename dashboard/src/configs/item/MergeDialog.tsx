@@ -24,7 +24,7 @@ const BEGINNINGS: readonly (readonly [Begin, string])[] = [
   ["theirs", "Theirs"],
 ];
 
-/** Two people changed one item: what they published beside what will be, which can be edited. */
+/** Merges a draft with a concurrent release, showing that release beside the editable result. */
 export default function MergeDialog({
   theirs,
   by,
@@ -34,7 +34,7 @@ export default function MergeDialog({
   onClose,
 }: {
   theirs: Content;
-  /** The release with which they were faster. */
+  /** The concurrent release. */
   by: Release | undefined;
   draft: Draft;
   language: Language;
@@ -48,7 +48,7 @@ export default function MergeDialog({
   const clashes = clashesOf(merged);
   const [choices, setChoices] = useState<readonly (Choice | undefined)[]>([]);
   const chosen = textOf(merged, choices);
-  // Each is kept as it was edited while another is looked at.
+  // Edits are kept per version, so that switching between versions does not lose them.
   const [edited, setEdited] = useState<{ [key in Begin]?: string | undefined }>({});
   const text = edited[begin] ?? { merged: chosen, mine: draft.text, theirs: theirText }[begin];
   const title = "Merge changes";
@@ -60,7 +60,7 @@ export default function MergeDialog({
         description={by && <Named release={by} />}
       />
       <ModalBody className="item-review item-stack">
-        {!isGone && ( // nothing to merge with, and their text would be an empty one
+        {!isGone && ( // A deleted item has nothing to merge with.
           <ToggleGroup aria-label="Version to publish">
             {BEGINNINGS.map(([key, name]) => (
               <ToggleGroupItem
@@ -76,7 +76,7 @@ export default function MergeDialog({
           <Clashes
             clashes={clashes}
             choices={choices}
-            // A choice would undo what was edited since.
+            // Changing a choice would discard the manual edits.
             isDisabled={edited.merged !== undefined && edited.merged !== chosen}
             onChoose={(clash, choice) => {
               setChoices(clashes.map((_, index) => (index === clash ? choice : choices[index])));
@@ -86,7 +86,7 @@ export default function MergeDialog({
         )}
         {text !== undefined && (
           <CodeDiff
-            // An editor begins with what is chosen.
+            // Remounts the editor when a choice changes.
             key={choices.join()}
             before={{ title: isGone ? "Deleted" : "Current release", text: theirText }}
             after={{ title: `Result: ${nameOf(begin)}`, text }}

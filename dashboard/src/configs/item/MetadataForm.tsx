@@ -25,13 +25,13 @@ const FIELDS = [
 type Field = (typeof FIELDS)[number][0];
 interface Typed {
   readonly text: string;
-  /** What was there when it was begun. */
+  /** The stored value when editing began. */
   readonly over: string;
 }
 
 /**
- * Owner, description and labels. What somebody else changes meanwhile of the others, stays; of what
- * is being changed here, it is shown before it is replaced.
+ * Edits the owner, description and labels. Concurrent changes to untouched fields are preserved; a
+ * concurrent change to an edited field shows a warning.
  */
 export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
   const { describe } = useWrites(id);

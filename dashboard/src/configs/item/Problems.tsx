@@ -3,14 +3,14 @@ import type { Problem } from "./api";
 
 const SHOWN_MAX = 50;
 
-/** What is wrong with a text, in the server's words; a line leads to its place. */
+/** Lists the server's validation errors, each with a link to its line. */
 export function Problems({
   problems,
   refused,
   onPick,
 }: {
   problems: readonly Problem[];
-  /** Whether the server was asked to publish it. */
+  /** Whether the errors come from a publish attempt rather than a dry run. */
   refused: boolean;
   onPick: (problem: Problem) => void;
 }) {

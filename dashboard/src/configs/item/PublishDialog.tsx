@@ -17,7 +17,7 @@ import { Problems } from "./Problems";
 import { ReviewDialog } from "./ReviewDialog";
 import { planOf, refusalOf, useRolloutWrites, type Audience, type Refusal } from "./rollout";
 
-/** What a draft would change, and then does. */
+/** Previews a draft and publishes it directly, as a canary or through a change request. */
 export function PublishDialog({
   id,
   draft,
@@ -29,9 +29,9 @@ export function PublishDialog({
   id: ItemId;
   draft: Draft;
   language: Language;
-  /** Somebody else published this meanwhile. */
+  /** Called with the concurrent release if another user published first. */
   onConflict: (theirs: Content) => void;
-  /** Its place is asked for. */
+  /** Called when the user selects a validation error. */
   onProblem: (problem: Problem) => void;
   onClose: () => void;
 }) {
@@ -39,10 +39,10 @@ export function PublishDialog({
   const { begin } = useRolloutWrites(id);
   const ask = useAsk(id);
   const isReviewed = useApprovals(id.namespace) > 0;
-  /** The change request that it becomes a part of. */
+  /** The change request to add the change to. */
   const [chosen, setChosen] = useState<number>();
   const request = chosen ?? (isReviewed ? NEW : undefined);
-  /** Who is given it first; none: all at once. */
+  /** The canary's target, or undefined to publish to all clients. */
   const [first, setFirst] = useState<Audience>();
   const [refusal, setRefusal] = useState<Refusal>();
   const [isSecret, setSecret] = useState(false);
@@ -146,7 +146,7 @@ export function PublishDialog({
   );
 }
 
-/** What the button does. */
+/** Returns the label of the confirm button. */
 function actionOf(isRequested: boolean, isForSome: boolean, isNew: boolean): string {
   if (isRequested) return "Request change";
   if (isForSome) return "Start canary";

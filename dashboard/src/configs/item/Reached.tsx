@@ -3,10 +3,10 @@ import { useState } from "react";
 import { whole } from "../../ui/numbers";
 import type { ReportPage } from "./reports";
 
-/** Older ones are shown on demand. */
+/** Older revisions are shown on demand. */
 const SHOWN = 5;
 
-/** How many clients have which revision, and what they say of it; leads to them. */
+/** Charts how many clients received, applied and failed each revision. */
 export function Reached({
   page: { revisions, current, ofRollout },
   called,
@@ -14,7 +14,7 @@ export function Reached({
 }: {
   page: ReportPage;
   called: (revision: number) => string;
-  /** Those with a revision are asked for, or those of them who could not apply it. */
+  /** Filters the client list to a revision, or to its failures. */
   onChoose: (revision: number, only: "" | "failed") => void;
 }) {
   const [isLong, setLong] = useState(false);

@@ -4,7 +4,7 @@ import { When } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import type { Report } from "./reports";
 
-/** Clients with what they have; what they had before on demand. */
+/** Lists each client's latest delivery report. A row expands to its earlier reports. */
 export function ReportTable({
   reports,
   called,
@@ -87,7 +87,7 @@ export function ReportTable({
 
 const COLORS: Readonly<Record<string, LabelProps["color"]>> = { applied: "green", failed: "red" };
 
-/** What became of a revision, and why. */
+/** The result of a delivery, with the failure message if there is one. */
 function Result({ of: { result, failure } }: { of: Pick<Report, "result" | "failure"> }) {
   return (
     <span>

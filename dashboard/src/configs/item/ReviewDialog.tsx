@@ -15,7 +15,7 @@ import { ProblemAlert } from "../../ui/Loaded";
 import { AUTHOR } from "../../ui/stored";
 import { useSaveKey } from "../../ui/useSaveKey";
 
-/** Shows what is about to be done, asks why, and does it. Ctrl+S agrees. */
+/** Shows a pending change, asks for a message and applies the change. Ctrl+S confirms. */
 export function ReviewDialog({
   title,
   action,
@@ -27,16 +27,16 @@ export function ReviewDialog({
   children,
 }: {
   title: string;
-  /** What the button says. */
+  /** The label of the confirm button. */
   action: string;
-  /** Whether what is shown is what would be done. */
+  /** False disables the confirm button, for example while the preview is stale. */
   isReady?: boolean;
   message: string;
   onMessage: (message: string) => void;
-  /** Does it; what it throws is shown, and the dialog stays. */
+  /** Applies the change. If it throws, the dialog stays open and shows the error. */
   onConfirm: () => Promise<unknown>;
   onClose: () => void;
-  /** What changes. */
+  /** The preview of the change. */
   children: ReactNode;
 }) {
   // Decided once, so that the field does not disappear at the first keystroke.
@@ -71,7 +71,7 @@ export function ReviewDialog({
             />
           </FormGroup>
           {needsAuthor && <AuthorField />}
-          {/* Enter sends a form of several fields only if it has such a button. */}
+          {/* Enter submits a form with several fields only if it has a submit button. */}
           <button type="submit" hidden />
         </Form>
       </ModalBody>

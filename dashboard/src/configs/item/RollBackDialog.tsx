@@ -9,7 +9,7 @@ import { Followers } from "./Followers";
 import { ReviewDialog } from "./ReviewDialog";
 import { Named } from "./Told";
 
-/** Publishes an old release again, after a look at what that changes; restores what is deleted. */
+/** Previews and republishes an old release. If the item is deleted, this restores it. */
 export function RollBackDialog({
   id,
   newest,
@@ -25,7 +25,7 @@ export function RollBackDialog({
   const ask = useAskForRelease(id);
   const isReviewed = useApprovals(id.namespace) > 0;
   const [message, setMessage] = useState("");
-  /** What it is compared with; nothing that came later is replaced unseen. */
+  /** The release that the preview is based on. The user must acknowledge a newer one. */
   const [seen, setSeen] = useState(newest);
   const overtaken = newest.release !== seen.release;
   const action = isReviewed ? "Request change" : isThere(seen) ? "Roll back" : "Restore";

@@ -14,7 +14,7 @@ import { Given } from "./Given";
 import { Secret } from "./Secret";
 import { useFailures, useRolloutWrites, type Rollout } from "./rollout";
 
-/** A new content that some clients are given first: how far it is, and what they say of it. */
+/** Shows a canary rollout's progress and failures, with the actions that control it. */
 export function RolloutTab({ id, newest, known }: { id: ItemId; newest: Release; known: Rollout }) {
   const { rollout, applied, failed } = known;
   const { change, drop } = useRolloutWrites(id);
@@ -107,7 +107,7 @@ function Change({ id, newest, known }: { id: ItemId; newest: Release; known: Rol
   );
 }
 
-/** Who is given it. */
+/** Shows which clients the rollout targets. */
 function Whom({ rollout }: { rollout: Rollout["rollout"] }) {
   const { state, percent, where } = rollout;
   const named = namedOf(rollout).join(", ");

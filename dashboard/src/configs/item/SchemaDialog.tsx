@@ -26,7 +26,7 @@ const BEGINNING = `{
 }
 `;
 
-/** What a schema can be enforced for: the item, and the folders above it. */
+/** Returns the possible targets of a schema: the item and its ancestor folders. */
 function targetsOf(name: string): readonly Pick<SchemaLine, "target" | "scope">[] {
   const parts = name.split("/");
   const folders = parts.slice(0, -1).map((_, index) => parts.slice(0, index + 1).join("/"));
@@ -36,7 +36,7 @@ function targetsOf(name: string): readonly Pick<SchemaLine, "target" | "scope">[
   ];
 }
 
-/** Shows a schema, to be changed or deleted; or makes one. */
+/** Creates, edits or deletes a schema. */
 export function SchemaDialog({
   id,
   schema,
@@ -44,9 +44,9 @@ export function SchemaDialog({
   onClose,
 }: {
   id: ItemId;
-  /** None: a new one. */
+  /** Undefined for a new schema. */
   schema: SchemaLine | undefined;
-  /** Those that there are: a target has one. */
+  /** The existing schemas. A target can have only one. */
   taken: readonly SchemaLine[];
   onClose: () => void;
 }) {

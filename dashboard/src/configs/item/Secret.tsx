@@ -9,7 +9,7 @@ import { useState, type ReactNode } from "react";
 import { resourceIn, useCan } from "../../api/permissions";
 import type { ItemId } from "./api";
 
-/** Shows what is secret only after one has asked for it: somebody may look over one's shoulder. */
+/** Hides secret content until the user reveals it, since others may see the screen. */
 export function Secret({
   id,
   isSecret,

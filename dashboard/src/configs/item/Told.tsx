@@ -8,13 +8,13 @@ const DONE: Readonly<Record<string, string>> = {
   deleted: "deleted",
 };
 
-/** What a release did. */
+/** Describes a release's action, such as "rolled back to 3". */
 export function deedOf({ action, origin }: Release): string {
   const done = DONE[action] ?? action;
   return origin === undefined ? done : `${done} to ${origin}`;
 }
 
-/** Which release it is, and all that is told of it. */
+/** Shows a release's number, action, time, author and message. */
 export function Named({ release }: { release: Release }) {
   return (
     <>
@@ -29,7 +29,7 @@ export function Named({ release }: { release: Release }) {
   );
 }
 
-/** What a release did, when, and by whom. */
+/** Shows a release's action, time and author. */
 export function Told({ release }: { release: Release }) {
   return (
     <>

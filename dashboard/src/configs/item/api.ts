@@ -26,7 +26,7 @@ export type Metadata = Pick<Release, "owner" | "description" | "labels">;
 
 export type Difference = Schemas["Diff"];
 
-/** What is wrong with a content, or with one of the items that a schema would cover. */
+/** A validation error. `item` is set if an existing item violates a new schema. */
 export type Problem = Schemas["ValidationError"] & { readonly item?: string };
 
 export interface ItemId {
@@ -34,7 +34,7 @@ export interface ItemId {
   readonly name: string;
 }
 
-/** The most that are ever kept of an item, and some that are about to go. */
+/** Covers the largest history that a namespace can retain. */
 const RELEASES_MAX = 1000;
 
 export function keyOf({ namespace, name }: ItemId): string {
@@ -45,17 +45,17 @@ export function pathOf(what: string, { namespace, name }: ItemId): string {
   return `namespaces/${encodeURIComponent(namespace)}/${what}/${encodePath(name)}`;
 }
 
-/** Where the content is, as it is kept. */
+/** Returns the download URL of the item's content. */
 export function urlOf(id: ItemId): string {
   return new URL(pathOf("configs", id), API).href;
 }
 
-/** The name of an item as one segment of the tree. */
+/** Encodes an item name as a single tree path segment. */
 export function segmentOf(name: string): string {
   return name.replaceAll("%", "%25").replaceAll("/", "%2F");
 }
 
-/** The problems that a refusal names. */
+/** Returns the validation errors in an error response. */
 export function problemsOf(problem: unknown): readonly Problem[] {
   const named = problem instanceof ApiProblem ? problem.body.problems : undefined;
   return Array.isArray(named) ? (named as Problem[]) : [];
@@ -80,7 +80,7 @@ function releasesOf(id: ItemId) {
   });
 }
 
-/** All that became of an item, the newest first; empty if there never was one. */
+/** Lists an item's releases, newest first. The list is empty if the item never existed. */
 export function useReleases(id: ItemId) {
   return useQuery(releasesOf(id));
 }
@@ -106,17 +106,17 @@ function contentOf(id: ItemId, release: Release | undefined) {
       });
       return { revision, size, ...decodeItem(bytes.data, contentType) };
     },
-    // What a release is never changes.
+    // Releases are immutable.
     staleTime: Infinity,
   });
 }
 
-/** What an item was in a release; while another is read, the one before. */
+/** Fetches the content of a release. The previous content stays while it loads. */
 export function useContent(id: ItemId, release: Release | undefined) {
   return useQuery({ ...contentOf(id, release), placeholderData: keepPreviousData });
 }
 
-/** What would change if a draft were published, and what is wrong with it. */
+/** Validates a draft and compares it with the published content. */
 export function useWhatWouldChange(id: ItemId, draft: Draft | undefined) {
   return useQuery({
     queryKey: ["configs", "draft", id.namespace, id.name, draft?.version],
@@ -135,7 +135,7 @@ export function useWhatWouldChange(id: ItemId, draft: Draft | undefined) {
   });
 }
 
-/** What differs between two releases; 0 stands for nothing. */
+/** Compares two releases. Release 0 stands for no content. */
 export function useDifference(id: ItemId, from: number, to: number) {
   return useQuery({
     queryKey: ["configs", "difference", id.namespace, id.name, from, to],
@@ -144,7 +144,7 @@ export function useDifference(id: ItemId, from: number, to: number) {
   });
 }
 
-/** What is published now, as the server has it at this moment. */
+/** Fetches the published content, bypassing the cached release list. */
 async function readAgain(client: QueryClient, id: ItemId): Promise<Content> {
   const releases = await client.query({ ...releasesOf(id), staleTime: 0 });
   return client.query(contentOf(id, releases[0]));
@@ -154,7 +154,7 @@ function isConflict(problem: unknown): boolean {
   return problem instanceof ApiProblem && problem.status === 412;
 }
 
-/** What can be done to an item. All of it is refused if somebody else was faster. */
+/** Returns the write operations on an item. Each fails if the item changed concurrently. */
 export function useWrites(id: ItemId) {
   const client = useQueryClient();
 
@@ -180,9 +180,9 @@ export function useWrites(id: ItemId) {
 
   return {
     /**
-     * Publishes a draft over what it was made from; other metadata meanwhile is no conflict.
-     *
-     * @returns what somebody else published instead, if so; then nothing was written
+     * Publishes a draft if the item still has the draft's base content. A concurrent metadata
+     * change is not a conflict. @returns the concurrently published content on a conflict, in which
+     * case nothing was written
      */
     publish: async (draft: Draft, isSecret = false): Promise<Content | undefined> => {
       const body = encode(draft.text, draft.base.lineBreak);
@@ -213,7 +213,7 @@ export function useWrites(id: ItemId) {
       return undefined;
     },
 
-    /** Publishes a release again; if the item is deleted, this restores it. */
+    /** Republishes a release, which restores the item if it is deleted. */
     rollBack: (to: Release, newest: Release, message: string) =>
       writeAndRead("POST", "history", {
         ifRevision: isThere(newest) ? newest.revision : 0,
@@ -223,12 +223,12 @@ export function useWrites(id: ItemId) {
     describe: (metadata: Metadata, newest: Release) =>
       writeAndRead("PUT", "metadata", { ifRevision: newest.revision, body: metadata }),
 
-    /** @param revision what is to go: nothing newer does */
+    /** Deletes the item if it is still at this revision. */
     remove: (revision: number) => writeAndRead("DELETE", "configs", { ifRevision: revision }),
   };
 }
 
-/** Whether two contents are the same, whatever revision they are of. */
+/** Compares two contents, ignoring their revisions. */
 export function isSame(one: Content, other: Content): boolean {
   return (
     one.text === other.text &&

@@ -3,7 +3,7 @@ import { decode, decodeItem, encode } from "./content";
 
 const bytesOf = (text: string) => new TextEncoder().encode(text);
 
-test("lines are published with the breaks that they had", () => {
+test("preserves CRLF line endings", () => {
   const { text = "", lineBreak } = decode(bytesOf("a=1\r\nb=2\r\n"));
   expect(text).toBe("a=1\nb=2\n");
   expect(encode(`${text}c=3\n`, lineBreak)).toBe("a=1\r\nb=2\r\nc=3\r\n");
@@ -20,14 +20,14 @@ test("an item in another charset is edited as UTF-8", () => {
   });
 });
 
-test("breaks of both kinds stay where they are", () => {
+test("preserves mixed line endings", () => {
   for (const mixed of ["a=1\r\nb=2\nc=3\r\n", "a=1\rb=2\r\n"]) {
     const { text = "", lineBreak } = decode(bytesOf(mixed));
     expect(encode(text, lineBreak)).toBe(mixed);
   }
 });
 
-test("what is no text is not made one", () => {
+test("does not decode binary content", () => {
   expect(decode(new Uint8Array([0x50, 0x4b, 0xff, 0xfe])).text).toBeUndefined();
   expect(decode(bytesOf("a\0b")).text).toBeUndefined();
 });

@@ -1,19 +1,19 @@
-/** Beyond this, a text is no longer edited here. */
+/** The largest content that the editor opens, in bytes. */
 export const EDITED_MAX = 1024 * 1024;
 
-/** What an item is at one revision. */
+/** An item's content at one revision. */
 export interface Content {
-  /** 0: there is no item. */
+  /** 0 if the item does not exist. */
   readonly revision: number;
   readonly contentType: string;
   readonly size: number;
-  /** With `\n` between its lines; none if it is no text, or too long to be edited. */
+  /** The text, with CRLF normalized to `\n`. Undefined if it is binary or too large to edit. */
   readonly text?: string;
-  /** What is between its lines where it is kept. */
+  /** The line ending of the stored content. */
   readonly lineBreak: "\n" | "\r\n";
 }
 
-/** Where nothing is published. */
+/** The content of an item that does not exist. */
 export const NOTHING: Content = {
   revision: 0,
   contentType: "",
@@ -48,14 +48,14 @@ export function decode(bytes: Uint8Array, charset = "utf-8"): Pick<Content, "tex
     return { lineBreak: "\n" };
   }
   if (text.includes("\0")) return { lineBreak: "\n" };
-  // Mixed ones stay in the text: to make them alike would change lines that nobody has touched.
+  // Mixed line endings stay in the text, because normalizing them would change untouched lines.
   const isAlike = text.includes("\r\n") && !/(?<!\r)\n|\r(?!\n)/.test(text);
   return isAlike
     ? { text: text.replaceAll("\r\n", "\n"), lineBreak: "\r\n" }
     : { text, lineBreak: "\n" };
 }
 
-/** The text as it is kept. */
+/** Restores the stored line endings. */
 export function encode(text: string, lineBreak: Content["lineBreak"]): string {
   return lineBreak === "\n" ? text : text.replaceAll("\n", lineBreak);
 }

@@ -15,7 +15,7 @@ function leaving(): boolean {
   return !window.dispatchEvent(new Event("beforeunload", { cancelable: true }));
 }
 
-test("the browser asks before text is lost, and only then", () => {
+test("warns before unloading only while a draft exists", () => {
   const drafts = new Drafts();
   expect(leaving()).toBe(false);
   drafts.write("shop/a.yaml", PUBLISHED, "a: 2\n", YAML);
@@ -25,7 +25,7 @@ test("the browser asks before text is lost, and only then", () => {
   expect(leaving()).toBe(false);
 });
 
-test("a refusal is of one text, the reason to publish is of all", () => {
+test("editing a draft clears its validation errors and keeps its message", () => {
   const drafts = new Drafts();
   drafts.write("new", NOTHING, "a: [", YAML);
   drafts.note("new", { message: "why", refused: [{ message: "no end" }] });
@@ -35,7 +35,7 @@ test("a refusal is of one text, the reason to publish is of all", () => {
   drafts.drop("new");
 });
 
-test("what was typed outlives a reload", () => {
+test("drafts survive a reload", () => {
   const before = new Drafts();
   before.write("shop/a.yaml", PUBLISHED, "a: 2\n", YAML);
   before.note("shop/a.yaml", { message: "why" });

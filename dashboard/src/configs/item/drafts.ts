@@ -2,20 +2,20 @@ import { useSyncExternalStore } from "react";
 import type { Problem } from "./api";
 import type { Content } from "./content";
 
-/** A text that is not published yet. */
+/** An unpublished edit of an item. */
 export interface Draft {
   readonly text: string;
   readonly contentType: string;
-  /** What was published when it was begun, or last merged. */
+  /** The published content when editing began, or at the last merge. */
   readonly base: Content;
   readonly message: string;
-  /** Another one for each text. */
+  /** Changes with every edit. */
   readonly version: number;
-  /** Why the server did not take this text. */
+  /** The validation errors with which the server rejected this text. */
   readonly refused?: readonly Problem[];
 }
 
-/** Whether a text is what is published already. */
+/** Checks whether a draft equals the published content. */
 export function says(draft: Pick<Draft, "text" | "contentType">, published: Content): boolean {
   return (
     published.revision > 0 &&
@@ -27,8 +27,8 @@ export function says(draft: Pick<Draft, "text" | "contentType">, published: Cont
 const KEPT = "muster.drafts";
 
 /**
- * What was typed and not published. It outlives the screen where it was typed, and the page if that
- * is loaded again; not the tab: so the browser asks before the page is left.
+ * Holds unpublished drafts. They survive navigation and reloads, but not closing the tab, so the
+ * browser warns before unloading.
  */
 export class Drafts {
   private readonly drafts = new Map<string, Draft>();
@@ -39,7 +39,7 @@ export class Drafts {
     return this.drafts.get(key);
   }
 
-  /** Keeps a text; one that says what is published already is no draft. */
+  /** Stores a draft, or drops it if the text equals the base. */
   write(key: string, base: Content, text: string, contentType: string): void {
     const before = this.drafts.get(key);
     if (says({ text, contentType }, base)) {
@@ -50,7 +50,7 @@ export class Drafts {
     this.put(key, { text, contentType, base, message, version: ++this.versions });
   }
 
-  /** Adds what is known of a draft that is there. */
+  /** Updates the message or validation errors of an existing draft. */
   note(key: string, more: Partial<Pick<Draft, "message" | "refused">>): void {
     const before = this.drafts.get(key);
     if (before !== undefined) this.put(key, { ...before, ...more });
@@ -66,13 +66,13 @@ export class Drafts {
     return () => this.listeners.delete(listener);
   };
 
-  /** Keeps all for the next page of this tab. */
+  /** Saves all drafts for the next page load in this tab. */
   save(storage: Storage): void {
     storage.removeItem(KEPT);
     if (this.drafts.size > 0) storage.setItem(KEPT, JSON.stringify([...this.drafts]));
   }
 
-  /** Takes what the page before has kept. */
+  /** Loads the drafts that the previous page load saved. */
   restore(storage: Storage): void {
     const kept = JSON.parse(storage.getItem(KEPT) ?? "[]") as [string, Draft][];
     for (const [key, draft] of kept) this.put(key, { ...draft, version: ++this.versions });

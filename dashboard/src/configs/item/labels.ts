@@ -1,4 +1,4 @@
-/** Such as `team=pay, zone=eu`. */
+/** Formats labels as `team=pay, zone=eu`. */
 export function labelsText(labels: Readonly<Record<string, string>>): string {
   return Object.entries(labels)
     .sort(([one], [other]) => (one < other ? -1 : 1))
@@ -6,7 +6,7 @@ export function labelsText(labels: Readonly<Record<string, string>>): string {
     .join(", ");
 }
 
-/** What {@link labelsText} wrote, or somebody typed like it. */
+/** Parses the format of {@link labelsText}. */
 export function parseLabels(text: string): Record<string, string> {
   const parts = text
     .split(",")

@@ -10,7 +10,7 @@ const WATCHED_MILLIS = 3_000;
 const COUNTED_MILLIS = 10_000;
 const LISTENERS_MAX = 1000;
 
-/** How many follow an item, or who they are. */
+/** Polls the number of an item's listeners, or the full list. */
 export function useListeners(id: ItemId, wanted: "count" | "all") {
   const [limit, pause] = wanted === "all" ? [LISTENERS_MAX, WATCHED_MILLIS] : [1, COUNTED_MILLIS];
   return useQuery({

@@ -11,7 +11,7 @@ test("changes of different lines are both in the merged text", () => {
   );
 });
 
-test("where both changed the same line, somebody has to choose", () => {
+test("changes to the same line conflict", () => {
   const mine = BASE.replace("pool: 8", "pool: 16");
   const theirs = BASE.replace("pool: 8", "pool: 32").replace("ttl: 5s", "ttl: 9s");
   const merged = merge(BASE, mine, theirs);
@@ -21,23 +21,23 @@ test("where both changed the same line, somebody has to choose", () => {
   expect(textOf(merged, ["mine"])).toBe(mine.replace("ttl: 5s", "ttl: 9s"));
 });
 
-test("lines that both added at one place are all kept, if that is what is chosen", () => {
+test("choosing both keeps the lines that each side added", () => {
   const merged = merge(BASE, `${BASE}mine: 1\n`, `${BASE}theirs: 1\n`);
   expect(clashesOf(merged)).toEqual([{ theirs: "theirs: 1\n", mine: "mine: 1\n" }]);
   expect(textOf(merged, ["both"])).toBe(`${BASE}theirs: 1\nmine: 1\n`);
 
-  // In JSON the line before gets a comma, in both.
+  // Both sides add a comma to the preceding JSON line.
   const json = merge('{\n"a": 1\n}', '{\n"a": 1,\n"b": 2\n}', '{\n"a": 1,\n"c": 3\n}');
   expect(clashesOf(json)).toEqual([{ theirs: '"c": 3\n', mine: '"b": 2\n' }]);
   expect(textOf(json, ["both"])).toBe('{\n"a": 1,\n"c": 3\n"b": 2\n}');
 });
 
-test("the same change of both is no clash", () => {
+test("identical changes do not conflict", () => {
   const both = BASE.replace("pool: 8", "pool: 16");
   expect(textOf(merge(BASE, both, both), [])).toBe(both);
 });
 
-test("a change that reaches over several of the other is one clash", () => {
+test("an edit that overlaps several others is one conflict", () => {
   const mine = BASE.replace(/ {2}pool[^]*ttl: 5s\n/, "");
   const theirs = BASE.replace("pool: 8", "pool: 9").replace("size: 1", "size: 2");
   const merged = merge(BASE, mine, theirs);

@@ -1,16 +1,16 @@
 import { Chunk } from "@codemirror/merge";
 import { Text } from "@codemirror/state";
 
-/** What became of a place that two people changed, each in another way. */
+/** Lines that both sides changed differently. */
 export interface Clash {
   readonly theirs: string;
   readonly mine: string;
 }
 
-/** What both changes of a base make together: texts, and between them what has to be decided. */
+/** A merge result: merged text interleaved with conflicts. */
 export type Merged = readonly (string | Clash)[];
 
-/** What is to stand where two changes clash. */
+/** The resolution of a conflict. */
 export type Choice = "theirs" | "mine" | "both";
 
 function linesOf(text: string): Text {
@@ -23,7 +23,7 @@ interface Edit {
   readonly insert: string;
 }
 
-/** What became of a base, as edits of whole lines in their order; all lines end with a break. */
+/** Diffs two texts into ordered whole-line edits. Both texts must end with a line break. */
 function editsOf(base: string, changed: string): Edit[] {
   return Chunk.build(linesOf(base), linesOf(changed)).map((chunk) => ({
     from: chunk.fromA,
@@ -32,7 +32,7 @@ function editsOf(base: string, changed: string): Edit[] {
   }));
 }
 
-/** A part of the base, edited. */
+/** Applies edits to a range of the base. */
 function edited(base: string, from: number, to: number, edits: readonly Edit[]): string {
   let text = "";
   let at = from;
@@ -43,9 +43,12 @@ function edited(base: string, from: number, to: number, edits: readonly Edit[]):
   return text + base.slice(at, to);
 }
 
-/** Both changes of a base. Where they touch each other they clash: nobody's lines are dropped unasked. */
+/**
+ * Performs a three-way merge. Overlapping or adjacent edits become conflicts, so no lines are
+ * silently dropped.
+ */
 export function merge(base: string, mine: string, theirs: string): Merged {
-  // A last line break makes every line one that ends.
+  // Appends a line break so that the last line needs no special case.
   const whole = `${base}\n`;
   const own = editsOf(whole, `${mine}\n`);
   const others = editsOf(whole, `${theirs}\n`);
@@ -80,7 +83,7 @@ export function merge(base: string, mine: string, theirs: string): Merged {
   return merged;
 }
 
-/** The lines with which both sides begin are no matter of choice. */
+/** Moves the lines that both sides start with out of the conflict. */
 function withoutCommon({ theirs, mine }: Clash): Merged {
   let common = 0;
   for (let end = 0; theirs[end] === mine[end]; end++) if (mine[end] === "\n") common = end + 1;
@@ -91,15 +94,15 @@ export function clashesOf(merged: Merged): Clash[] {
   return merged.filter((part) => typeof part !== "string");
 }
 
-/** What stands where two changes clashed. */
+/** Returns the text of a resolved conflict. */
 export function chosenOf({ theirs, mine }: Clash, choice: Choice): string {
   return (choice === "mine" ? "" : theirs) + (choice === "theirs" ? "" : mine);
 }
 
 /**
- * The merged text.
+ * Returns the merged text, or undefined while a conflict is unresolved.
  *
- * @param choices one for each clash; as long as one is missing there is no text
+ * @param choices the resolution of each conflict, in order
  */
 export function textOf(
   merged: Merged,

@@ -8,15 +8,15 @@ export type Reached = ReportPage["revisions"][number];
 
 const PAGE = 100;
 
-/** Which clients are looked at; "" for all. */
+/** Filters delivery reports. An empty field matches all clients. */
 export interface ReportFilter {
-  /** That have this one. */
+  /** The revision that the client has. */
   readonly revision: string;
   /** `failed` or `behind`. */
   readonly only: string;
 }
 
-/** Which client has which revision of an item, by their names, and what came of it. */
+/** Lists an item's delivery reports, ordered by client name. */
 export function useReports(id: ItemId, { revision, only }: ReportFilter) {
   return useInfiniteQuery({
     queryKey: ["configs", "reports", id.namespace, id.name, revision, only],

@@ -9,26 +9,26 @@ import type { Draft } from "./drafts";
 export type Rollout = Schemas["RolloutDetail"];
 export type Report = Schemas["ClientReport"];
 
-/** Of those who could not apply a content, so many are named. */
+/** The maximum number of failed clients to list. */
 const FAILURES_MAX = 20;
 
-/** Who is given a new content first, by one of the ways that the API has to say it. */
+/** Selects the clients that receive a canary. `by` is the name of the API parameter. */
 export interface Audience {
   readonly by: "steps" | "where" | "clients" | "addresses" | "count";
   readonly value: string;
-  /** Steps can be of those only whom this selector picks; "" for all. */
+  /** A label selector that restricts the steps to matching clients; "" for all clients. */
   readonly where: string;
   /** The service whose canary instances must stay healthy. */
   readonly service?: string;
 }
 
-/** What the server cannot take of an audience, and why. */
+/** A validation error for one field of a canary target. */
 export interface Refusal {
   readonly of: "value" | "where" | "service";
   readonly why: string;
 }
 
-/** Nothing if a problem is about something else. */
+/** Maps an error response to a field of the canary target. Returns undefined for other errors. */
 export function refusalOf(problem: unknown, { by }: Audience): Refusal | undefined {
   if (!(problem instanceof ApiProblem)) return undefined;
   const { parameter, field, limit } = problem.body;
@@ -43,12 +43,12 @@ export function refusalOf(problem: unknown, { by }: Audience): Refusal | undefin
   };
 }
 
-/** Those who are given it by steps, as a change request says it. */
+/** Converts a stepwise canary target to the rollout plan of a change request. */
 export function planOf({ value, where, service }: Audience): Schemas["PlannedRollout"] {
   return { steps: value, ...(where.trim() !== "" && { where }), ...(service && { service }) };
 }
 
-/** What is known of a client that one asks about; "" for what is not. */
+/** The client in a targeting test. Unknown fields are empty. */
 export interface Asker {
   readonly client: string;
   /** Such as `zone=a,version=2`. */
@@ -56,7 +56,7 @@ export interface Asker {
   readonly address: string;
 }
 
-/** What a rollout changes with, and what clients say of it. */
+/** Returns the tree paths of an item's rollout and delivery reports. */
 function watchesOf({ namespace, name }: ItemId) {
   return ["rollouts", "deliveries"].map(
     (branch) => `/muster/${branch}/${namespace}/${segmentOf(name)}`,
@@ -78,12 +78,12 @@ function rolloutOf(id: ItemId) {
   });
 }
 
-/** The new content that some clients are given first; null for none. */
+/** Fetches an item's rollout, or null if it has none. */
 export function useRollout(id: ItemId) {
   return useQuery(rolloutOf(id));
 }
 
-/** Whether a client is given the new content, and why; nothing before anything is known of it. */
+/** Checks whether a client would receive the canary. Disabled while all fields are empty. */
 export function useVerdict(id: ItemId, asker: Asker) {
   return useQuery({
     queryKey: ["configs", "verdict", id.namespace, id.name, asker],
@@ -98,7 +98,7 @@ export function useVerdict(id: ItemId, asker: Asker) {
   });
 }
 
-/** Some of those who could not apply the new content, and why. */
+/** Lists some of the clients that failed to apply the canary, with their errors. */
 export function useFailures(id: ItemId, { failed, rollout }: Rollout) {
   return useQuery({
     queryKey: ["configs", "failures", id.namespace, id.name, failed, rollout.revision],
@@ -109,7 +109,8 @@ export function useFailures(id: ItemId, { failed, rollout }: Rollout) {
         signal,
         query,
       });
-      // Since it was halted they have the former content again.
+      // After a halt, clients are back on the published release, so the failure may be in an
+      // earlier report.
       return reports.map((report) => ({
         client: report.client,
         failure: [report, ...report.earlier].find((each) => each.revision === revision)?.failure,
@@ -119,7 +120,7 @@ export function useFailures(id: ItemId, { failed, rollout }: Rollout) {
   });
 }
 
-/** What can be done to a rollout. */
+/** Returns the write operations on a rollout. */
 export function useRolloutWrites(id: ItemId) {
   const client = useQueryClient();
   const write = async (method: "PUT" | "POST" | "DELETE", options: Options) => {
@@ -128,7 +129,7 @@ export function useRolloutWrites(id: ItemId) {
     await client.invalidateQueries({ queryKey: rolloutOf(id).queryKey });
   };
   return {
-    /** Gives a draft to some first. */
+    /** Starts a canary rollout of the draft. */
     begin: (draft: Draft, { by, value, where, service }: Audience) =>
       write("PUT", {
         query: {

@@ -11,12 +11,12 @@ export function covers(schema: SchemaLine, name: string): boolean {
   return schema.scope === "prefix" ? name.startsWith(`${schema.target}/`) : name === schema.target;
 }
 
-/** What a schema is enforced for, as its items' screens say it. */
+/** Describes a schema's scope for an item's page. */
 export function scopeText({ scope, target }: Pick<SchemaLine, "scope" | "target">): string {
   return scope === "prefix" ? `all items in ${target}/` : "this item";
 }
 
-/** The schemas that an item must satisfy. */
+/** Lists the schemas that apply to an item. */
 export function useSchemas({ namespace, name }: ItemId) {
   return useQuery({
     queryKey: ["configs", "schemas", namespace],
@@ -32,7 +32,7 @@ export function useSchemas({ namespace, name }: ItemId) {
   });
 }
 
-/** The text of a schema. */
+/** Fetches the text of a schema. */
 export function useSchema(namespace: string, schema: SchemaLine | undefined) {
   return useQuery({
     queryKey: ["configs", "schema", namespace, schema?.target, schema?.revision],

@@ -5,7 +5,9 @@ import { notify } from "../../ui/notices";
 import { counted } from "../../ui/numbers";
 import { countNamespace, deleteNamespace } from "./api";
 
-/** Deletes a namespace; not what came into it, or went, while one read how much that is. */
+/**
+ * Deletes a namespace. Asks again if its item or service count changed while the dialog was open.
+ */
 export function DeleteNamespace({ name, onClose }: { name: string; onClose: () => void }) {
   const queries = useQueryClient();
   const queryKey = ["namespaces", "deleted", name];
@@ -22,7 +24,7 @@ export function DeleteNamespace({ name, onClose }: { name: string; onClose: () =
       name={name}
       action="Delete"
       onConfirm={async () => {
-        // Whoever types faster than the server counts means what was there when they began.
+        // If the user confirms before the first count arrives, that count is the baseline.
         const running = { cancelRefetch: false, throwOnError: true };
         const seen = atOpening.data ?? (await atOpening.refetch(running)).data;
         const now = await countNamespace(name);

@@ -8,12 +8,12 @@ import { ProblemAlert } from "../../ui/Loaded";
 import { CurlLine } from "../../ui/Teach";
 import { INSTANCE, publishSample, registerSample, SAMPLE, saveNamespace } from "./api";
 
-/** What somebody does first here, each as a command to copy and as a button that does it. */
+/** The getting-started guide. Each step has a command to copy and a button that runs it. */
 export function FirstSteps({
   namespace,
   onNamespace,
 }: {
-  /** The one that was made in the first step; "" before. */
+  /** The namespace created in the first step, or "" before that. */
   namespace: string;
   onNamespace: (name: string) => void;
 }) {
@@ -105,7 +105,7 @@ function FirstStep({
   isReady: boolean;
   curl: string;
   field?: ReactNode;
-  /** Where to look at what was done. */
+  /** A link to what the step created. */
   result: ReactNode;
   children: ReactNode;
 }) {

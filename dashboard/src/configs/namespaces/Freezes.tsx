@@ -1,7 +1,7 @@
 import { Button, FormGroup, TextInput } from "@patternfly/react-core";
 import type { Schemas } from "../../api/http";
 
-/** When nothing changes, as the fields of the form have it: in the time of this browser. */
+/** A freeze window as the form edits it, in the browser's time zone. */
 interface Window {
   readonly from: string;
   readonly until: string;
@@ -37,7 +37,7 @@ export function freezesOf(windows: readonly Window[]): Schemas["Freeze"][] {
   }));
 }
 
-/** The windows in which nothing changes. */
+/** Edits a namespace's freeze windows. */
 export function Freezes({
   windows,
   onChange,

@@ -16,12 +16,12 @@ import { Freezes, freezesOf, isWhole, windowsOf } from "./Freezes";
 
 const DEFAULTS = { releasesMax: 100, days: null, deletedDays: 30 } as const;
 
-/** Creates a namespace, or changes what is said of one, how much history it keeps and who may change it when. */
+/** Creates a namespace, or edits its description, retention and change control. */
 export function NamespaceForm({
   namespace,
   onClose,
 }: {
-  /** Nothing: a new one. */
+  /** Undefined for a new namespace. */
   namespace?: CountedNamespace;
   onClose: () => void;
 }) {
@@ -47,7 +47,7 @@ export function NamespaceForm({
           days: days === "" ? null : Number(days),
           deletedDays: Number(deletedDays),
         },
-        // What is named is in the audit trail.
+        // Unchanged fields are omitted, because the audit log records those that are sent.
         approvals:
           Number(approvals) === (namespace?.approvals ?? 0) ? undefined : Number(approvals),
         freezes: freezes === known ? undefined : freezesOf(freezes),

@@ -21,7 +21,7 @@ type Doing =
   | { readonly what: "create" }
   | { readonly what: "edit" | "delete"; readonly namespace: CountedNamespace };
 
-/** All namespaces; to somebody who has none, how to begin. */
+/** Lists the namespaces, or shows the first steps if there are none. */
 export function NamespacesPage() {
   const [search, setSearch] = useUrlState("search");
   const [steps, setSteps] = useUrlState("first");

@@ -4,7 +4,7 @@ import { pathIn } from "../../api/namespaces";
 import { every } from "../../api/queries";
 import { AUTHOR } from "../../ui/stored";
 
-/** A namespace with how many items and services are in it. */
+/** A namespace with its item and service counts. */
 export type CountedNamespace = Required<Schemas["Namespace"]>;
 
 const POLLED_MILLIS = 5_000;
@@ -28,13 +28,15 @@ export function useCountedNamespaces() {
   });
 }
 
-/** How much is in one now; null if it is gone. */
+/** Fetches a namespace's current counts, or null if it does not exist. */
 export async function countNamespace(name: string, signal?: AbortSignal) {
   const all = await countNamespaces(signal);
   return all.find((each) => each.name === name) ?? null;
 }
 
-/** Creates a namespace (`revision` 0), or changes it if it is still as it was. */
+/**
+ * Creates the namespace if `revision` is 0. Otherwise updates it if it is still at that revision.
+ */
 export function saveNamespace(name: string, revision: number, settings?: Schemas["NamespaceBody"]) {
   return call("PUT", `namespaces/${encodeURIComponent(name)}`, {
     ifRevision: revision,
@@ -42,7 +44,7 @@ export function saveNamespace(name: string, revision: number, settings?: Schemas
   });
 }
 
-/** Deletes a namespace and all that is in it. */
+/** Deletes a namespace and its contents. */
 export function deleteNamespace(name: string) {
   return call("DELETE", `namespaces/${encodeURIComponent(name)}`, { query: { force: true } });
 }

@@ -8,7 +8,7 @@ import { useRequestWrites, type Wish } from "./api";
 /** The placeholder number of a request that does not exist yet. */
 export const NEW = 0;
 
-/** Adds a change to a new or open request and navigates to that request. */
+/** Returns a function that adds a change to a new or open request and navigates to that request. */
 export function useAsk({ namespace, name }: ItemId) {
   const { create, add } = useRequestWrites(namespace);
   const navigate = useNavigate();

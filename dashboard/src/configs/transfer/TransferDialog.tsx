@@ -32,9 +32,9 @@ export function TransferDialog({
   onClose,
 }: {
   title: string;
-  /** Nothing as long as the form is not complete. */
+  /** Undefined while the form is incomplete. */
   order: Order | undefined;
-  /** The fields that say what is wanted. */
+  /** The form fields. */
   children: ReactNode;
   onClose: () => void;
 }) {
@@ -57,7 +57,8 @@ export function TransferDialog({
       showWarnings(done);
       onClose();
     },
-    // What has been done meanwhile, here or by others, is told by a new plan.
+    // The items may have changed, through this attempt or another writer, so the preview is
+    // reloaded.
     onError: () => void planned.refetch(),
   });
   const changes = planned.data === undefined ? 0 : changesOf(planned.data.transfer);

@@ -7,9 +7,9 @@ function kindOf(line: string): string {
   return "same";
 }
 
-/** The differences of a text as `diff -u` writes them. */
+/** Renders a diff in the `diff -u` format. */
 export function UnifiedDiff({ of, text }: { of: string; text: string | undefined }) {
-  // The first two lines are the names of both sides.
+  // Skips the two header lines with the file names.
   const lines = (text ?? "").replace(/\n$/, "").split("\n").slice(2);
   return (
     <div className="config-diff" role="region" aria-label={`Changes of ${of}`} tabIndex={0}>

@@ -4,13 +4,13 @@ import { plan } from "./api";
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** Files of jsdom cannot be read. */
+/** Uses a Blob, because jsdom's File cannot be read. */
 function importOf(content: string) {
   const file = Object.assign(new Blob([content]), { name: "items.zip" }) as unknown as File;
   return { path: "namespaces/shop/import", query: {}, file };
 }
 
-test("what is neither an archive nor JSON is called that, and not sent", async () => {
+test("rejects a file that is neither zip nor JSON without sending it", async () => {
   const send = vi.fn(() => Promise.resolve(new Response("{}")));
   vi.stubGlobal("fetch", send);
   await expect(plan(importOf("\0\0damaged"))).rejects.toThrow("neither a zip archive nor JSON");

@@ -4,7 +4,7 @@ import { AUTHOR } from "../../ui/stored";
 export type Transfer = Schemas["Transfer"];
 export type Step = Schemas["TransferStep"];
 
-/** An import or a copy, as it is asked for: first only to be told what it would do. */
+/** The parameters of an import or copy, shared by the dry run and the real run. */
 export interface Order {
   readonly path: string;
   readonly query: Readonly<Record<string, string | undefined>>;
@@ -13,7 +13,7 @@ export interface Order {
 
 export interface Plan {
   readonly transfer: Transfer;
-  /** Stands for the state that the plan was made from. */
+  /** The ETag of the state that the plan is based on. */
   readonly tag: string;
 }
 
@@ -26,12 +26,15 @@ function send(order: Order, query: Order["query"], headers: Record<string, strin
   });
 }
 
-/** Consul's exports are JSON, all others archives. */
+/** Consul exports are JSON. All other formats are zip archives. */
 function typeOf(file: File): string {
   return file.name.endsWith(".json") ? "application/json" : "application/zip";
 }
 
-/** The server takes for JSON whatever is no archive; of a damaged one it would say that its JSON is wrong. */
+/**
+ * Rejects a file that is neither zip nor JSON. The server would misreport a damaged archive as
+ * invalid JSON.
+ */
 async function checkFileType(file: File): Promise<void> {
   const beginning = await file.slice(0, 100).text();
   if (/^(PK|\s*[[{])/.test(beginning)) return;
@@ -42,20 +45,20 @@ async function checkFileType(file: File): Promise<void> {
   );
 }
 
-/** Tells what would happen. */
+/** Performs a dry run. */
 export async function plan(order: Order): Promise<Plan> {
   if (order.file) await checkFileType(order.file);
   const { data, headers } = await send(order, { dryRun: "true", diff: "true" });
   return { transfer: data, tag: headers.get("ETag") ?? "" };
 }
 
-/** Does exactly what a plan has shown; refused if anything has changed since. */
+/** Applies a previewed transfer. Fails with 412 if the items changed since the preview. */
 export async function apply(order: Order, tag: string, message: string): Promise<Transfer> {
   const said = { author: AUTHOR.get(), message };
   return (await send(order, said, { "If-Match": tag })).data;
 }
 
-/** What tells one order from another, for a query's key. */
+/** Returns the query key of a transfer request. */
 export function keyOf(order: Order | undefined): readonly unknown[] {
   if (order === undefined) return [];
   const { path, query, file } = order;

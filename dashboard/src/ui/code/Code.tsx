@@ -4,7 +4,7 @@ import { lazy, Suspense, type ComponentProps } from "react";
 const loadDiff = () => import("./DiffView");
 const Editor = lazy(async () => {
   const editor = await import("./CodeEditor");
-  // What is edited is compared before it is published: even if the server is away by then.
+  // Preloads the diff view, in case the server is unreachable when the user publishes.
   loadDiff().catch(() => undefined);
   return editor;
 });

@@ -6,20 +6,20 @@ import "./code.css";
 import type { Language } from "./language";
 import { EDITABLE, MIXED_BREAKS, READ_ONLY, shadowOf, shown } from "./setup";
 
-/** What is wrong at a place of a text; lines and columns count from 1. */
+/** An error marker. Lines and columns start at 1. */
 export interface Mark {
-  /** None: of the whole. */
+  /** Absent if the error concerns the whole text. */
   readonly line?: number;
   readonly column?: number;
   readonly message?: string;
 }
 
 export interface CodeHandle {
-  /** Puts the cursor there. */
+  /** Moves the cursor to the position and focuses the editor. */
   reveal(mark: Pick<Mark, "line" | "column">): void;
 }
 
-/** The text came from outside, and is not to be told back. */
+/** Marks a change that came from the `value` prop, so that it does not trigger `onChange`. */
 const given = Annotation.define<boolean>();
 
 function positionOf(doc: Text, { line = 1, column = 1 }: Pick<Mark, "line" | "column">): number {
@@ -32,7 +32,7 @@ function diagnosticOf(doc: Text, mark: Mark): Diagnostic {
   return { from, to: doc.lineAt(from).to, severity: "error", message: mark.message ?? "" };
 }
 
-/** The one range that differs: cursors outside of it stay where they are. */
+/** Returns the smallest single replacement, so that cursors outside it do not move. */
 function changeOf(before: string, after: string): ChangeSpec {
   const shorter = Math.min(before.length, after.length);
   let from = 0;
@@ -42,7 +42,7 @@ function changeOf(before: string, after: string): ChangeSpec {
   return { from, to: before.length - same, insert: after.slice(from, after.length - same) };
 }
 
-/** A text with the colours of its format; without `onChange`, it is only read. */
+/** A syntax-highlighted editor. It is read-only without `onChange`. */
 export default function CodeEditor({
   value,
   language,

@@ -6,7 +6,7 @@ import "./code.css";
 import type { Language } from "./language";
 import { EDITABLE, MIXED_BREAKS, READ_ONLY, shadowOf, shown } from "./setup";
 
-/** Two columns of code need room. */
+/** Below this width, the diff is unified instead of side by side. */
 const NARROW = matchMedia("(max-width: 900px)");
 
 function subscribe(listener: () => void): () => void {
@@ -14,19 +14,18 @@ function subscribe(listener: () => void): () => void {
   return () => NARROW.removeEventListener("change", listener);
 }
 
-/** Precise while that is fast; large texts that have little in common are compared by their lines. */
+/** Limits the diff's effort. Large, dissimilar texts get a coarser result. */
 const COMPARED = { scanLimit: 2_000, timeout: 500 };
 const COLLAPSED = { margin: 3, minSize: 6 };
 
 export interface Side {
-  /** Whose text this is. */
   readonly title: string;
   readonly text: string;
 }
 
 /**
- * Two texts side by side; where it is narrow, one below the other. With `onChange`, the text after can
- * be edited, and each change taken back to what is before; it begins anew when `after.title` is another.
+ * Shows a diff, side by side or unified on narrow screens. With `onChange`, the `after` text is
+ * editable and each change can be reverted. A new `after.title` resets the editor.
  */
 export default function DiffView({
   before,
@@ -45,7 +44,7 @@ export default function DiffView({
   const changed = useEffectEvent((text: string) => onChange?.(text));
   const textAfter = useEffectEvent(() => after.text);
   const mixed = before.text.includes("\r") || after.text.includes("\r");
-  // What is typed comes back as `after.text`: it must not begin a new editor.
+  // Edits come back as `after.text`, and must not recreate the editor.
   const anew = editable ? after.title : after.text;
 
   useEffect(() => {

@@ -1,2 +1,2 @@
-/** What can be coloured. */
+/** The languages with syntax highlighting. */
 export type Language = "yaml" | "json" | "xml" | "properties" | "toml" | "text";

@@ -34,7 +34,7 @@ const LANGUAGES: Readonly<Record<Language, () => Extension>> = {
   text: () => [],
 };
 
-/** The colours are variables of code.css: they pass into the shadow root, in light and dark. */
+/** The colors are CSS variables from code.css, which reach the shadow root in both themes. */
 const HIGHLIGHT = HighlightStyle.define([
   {
     tag: [tags.propertyName, tags.tagName, tags.definition(tags.variableName)],
@@ -104,7 +104,7 @@ const THEME = EditorView.theme({
   },
 });
 
-/** What every piece of code that is shown has in common. */
+/** Returns the extensions that every editor and diff view uses. */
 export function shown(language: Language, label: string): Extension {
   return [
     lineNumbers(),
@@ -118,21 +118,18 @@ export function shown(language: Language, label: string): Extension {
   ];
 }
 
-/**
- * A text whose lines end in more than one way is not made alike: what others end with besides a line
- * feed is shown, and kept.
- */
+/** Preserves mixed line endings: only LF separates lines, and each CR is shown and kept. */
 export const MIXED_BREAKS: Extension = [
   EditorState.lineSeparator.of("\n"),
   highlightSpecialChars(),
 ];
 
-/** To be read: the keyboard reaches it, and changes nothing. */
+/** Makes the editor read-only. It can still get the keyboard focus. */
 export const READ_ONLY: Extension = [EditorState.readOnly.of(true), EditorView.editable.of(false)];
 
 /**
- * What is typed over a selection. Browsers would give it the looks of what it replaces, as a style
- * attribute, which the Content-Security-Policy refuses with an error.
+ * Handles typing over a selection. Browsers would copy the replaced text's style into a style
+ * attribute, which violates the Content-Security-Policy.
  */
 const TYPED_OVER = EditorView.domEventHandlers({
   beforeinput(event, view) {
@@ -148,7 +145,9 @@ const TYPED_OVER = EditorView.domEventHandlers({
   },
 });
 
-/** To be written in. Escape, then Tab leaves it; code.css says so, too. */
+/**
+ * The extensions for editing. Escape and then Tab leaves the editor, as the hint in code.css says.
+ */
 export const EDITABLE: Extension = [
   TYPED_OVER,
   EditorView.contentAttributes.of({
@@ -165,8 +164,8 @@ export const EDITABLE: Extension = [
 ];
 
 /**
- * Where an editor goes: a shadow root, into which CodeMirror's styles are adopted as sheets. As style
- * elements of the document the Content-Security-Policy would refuse them.
+ * Returns the editor's shadow root, where CodeMirror uses adopted style sheets. The
+ * Content-Security-Policy would block its style elements in the document.
  */
 export function shadowOf(host: HTMLElement): ShadowRoot {
   if (host.shadowRoot !== null) return host.shadowRoot;
@@ -174,7 +173,7 @@ export function shadowOf(host: HTMLElement): ShadowRoot {
   return host.attachShadow({ mode: "open" });
 }
 
-/** Escape that ends a search, or lets Tab leave the text, does not close the dialog around it. */
+/** Keeps an Escape that the editor handles from closing the surrounding dialog. */
 function keepEscape(event: KeyboardEvent): void {
   const inside = event.composedPath()[0];
   const writes = inside instanceof HTMLElement && inside.isContentEditable;
