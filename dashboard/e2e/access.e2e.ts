@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { Stage } from "./stage";
+import { TestEnvironment } from "./stage";
 
-const stage = Stage.of();
+const env = TestEnvironment.create();
 
 test("creates, checks and deletes a role, a token and a user", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/access");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/access");
   await page.getByText("Authentication is not required on localhost").waitFor();
   await page.getByRole("heading", { name: "No tokens" }).waitFor();
 
@@ -17,10 +17,10 @@ test("creates, checks and deletes a role, a token and a user", async () => {
     .getByRole("textbox", { name: "Resource", exact: true })
     .fill("/namespaces/shop/services/payment");
   await page.getByRole("checkbox", { name: "register", exact: true }).check();
-  await visitor.inspect("access-role");
+  await browser.checkAccessibility("access-role");
   await page.getByRole("button", { name: "Create" }).click();
   await page.getByRole("row", { name: /read, register on .*payment/ }).waitFor();
-  await visitor.inspect("access-roles");
+  await browser.checkAccessibility("access-roles");
 
   await page.getByRole("button", { name: "New role" }).click();
   const name = page.getByRole("textbox", { name: "Name", exact: true });
@@ -30,7 +30,7 @@ test("creates, checks and deletes a role, a token and a user", async () => {
     await page.getByText("A role with this name already exists").waitFor();
     expect(await create.isDisabled()).toBe(true);
   }
-  await visitor.inspect("access-role-taken");
+  await browser.checkAccessibility("access-role-taken");
   await name.fill("payments");
   await expect.poll(() => create.isEnabled()).toBe(true);
   await page.getByRole("button", { name: "Cancel" }).click();
@@ -39,25 +39,25 @@ test("creates, checks and deletes a role, a token and a user", async () => {
   await page.getByRole("button", { name: "New token" }).click();
   await page.getByRole("textbox", { name: "Name", exact: true }).fill("payment-1");
   await page.getByRole("checkbox", { name: "payment", exact: true }).check();
-  await visitor.inspect("access-new");
+  await browser.checkAccessibility("access-new");
   await page.getByRole("button", { name: "Create" }).click();
   const token = page.getByRole("textbox", { name: "Token" });
   await expect.poll(() => token.inputValue()).toMatch(/^muster_payment-1_[0-9a-f]{40}$/);
   await page.getByRole("button", { name: "Done" }).click();
   await page.getByRole("row", { name: /payment-1.*payment.*never/ }).waitFor();
-  await visitor.inspect("access-tokens");
+  await browser.checkAccessibility("access-tokens");
 
   await page.getByRole("tab", { name: "Users" }).click();
   await page.getByRole("button", { name: "New user" }).click();
   await page.getByRole("textbox", { name: "Name", exact: true }).fill("jane");
   await page.getByRole("checkbox", { name: "payment", exact: true }).check();
-  await visitor.inspect("access-new-user");
+  await browser.checkAccessibility("access-new-user");
   await page.getByRole("button", { name: "Create" }).click();
-  const first = page.getByRole("textbox", { name: "Password" });
-  await expect.poll(() => first.inputValue()).toMatch(/^[a-z0-9]{4}(-[a-z0-9]{4}){4}$/);
+  const password = page.getByRole("textbox", { name: "Password" });
+  await expect.poll(() => password.inputValue()).toMatch(/^[a-z0-9]{4}(-[a-z0-9]{4}){4}$/);
   await page.getByRole("button", { name: "Done" }).click();
   await page.getByRole("row", { name: /jane.*never/ }).waitFor();
-  await visitor.inspect("access-users");
+  await browser.checkAccessibility("access-users");
   await page.getByRole("button", { name: "Edit jane" }).click();
   await page.getByRole("checkbox", { name: "Disabled" }).check();
   await page.getByRole("button", { name: "Save" }).click();
@@ -80,12 +80,12 @@ test("creates, checks and deletes a role, a token and a user", async () => {
     .getByRole("textbox", { name: "Resource", exact: true })
     .fill("/namespaces/shop/services/payment");
   await page.getByText(/alert:\s*Allowed$/).waitFor();
-  await visitor.inspect("access-ask");
+  await browser.checkAccessibility("access-ask");
 
   await page.getByRole("tab", { name: "Tokens" }).click();
   await page.getByRole("button", { name: "Delete payment-1" }).click();
   await page.getByRole("textbox", { name: "Type payment-1 to confirm" }).fill("payment-1");
   await page.getByRole("button", { name: "Delete", exact: true }).click();
   await page.getByRole("heading", { name: "No tokens" }).waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });

@@ -1,8 +1,8 @@
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
-import { Stage } from "./stage";
+import { TestEnvironment } from "./stage";
 
-const stage = Stage.of(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
+const env = TestEnvironment.create(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
 const DEFAULTS = "timeout: 5\nregion: eu\n";
 const CART = `muster.include: cart/db.yaml
 url: db://cart:\${password}@db1
@@ -14,7 +14,7 @@ pool: 16 # measured
 `;
 
 function api(method: string, path: string, body?: unknown, client?: string) {
-  return stage.muster.call(
+  return env.muster.call(
     method,
     `namespaces/${path}`,
     body,
@@ -44,32 +44,32 @@ async function submit(page: Page, name = "Publish") {
 
 test("properties are compared across profiles and namespaces, with secrets masked", async () => {
   await api("PUT", "staging/properties/application.yaml?key=region", "us");
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/shop/configs");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/configs");
   await page.getByRole("link", { name: "Applications" }).click();
   await page.getByRole("row", { name: "cart dev, prod" }).getByRole("link").click();
   const highlighted = () => page.locator("mark").allTextContents();
   await expect.poll(highlighted).toEqual(["1", "16"]);
   await page.getByRole("link", { name: "cart/application.yaml:7" }).waitFor();
   expect(await page.content()).not.toContain("hunter2");
-  await visitor.inspect("application");
+  await browser.checkAccessibility("application");
 
   await page.getByLabel("Compare with namespace").selectOption("staging");
   await page.getByRole("checkbox", { name: "dev" }).click();
   await expect.poll(highlighted).toEqual(["us", "us"]);
   await page.getByText("Differences only").click();
   await page.getByText("Showing 1 of 5 keys").waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("an edit changes a shared definition only when the user selects it", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/shop/applications/cart");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/applications/cart");
   await edit(page, "timeout for prod", "9");
   await page.getByText("also changes billing").waitFor();
-  await visitor.inspect("application-edit");
+  await browser.checkAccessibility("application-edit");
   await submit(page);
   expect(await api("GET", "shop/configs/cart/application-prod.properties")).toBe("timeout=9\n");
   expect(await api("GET", "shop/configs/application.yaml")).toBe(DEFAULTS);
@@ -103,13 +103,13 @@ test("an edit changes a shared definition only when the user selects it", async 
       retries: "3",
     });
   }
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("an edit respects concurrent changes, required reviews and freezes", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/live/applications/cart");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/live/applications/cart");
   await edit(page, "pool for prod", "32");
   await api("PUT", "live/configs/cart/application.yaml", `# tuned\n${CART.replace("16", "20")}`);
   await page.getByText("Current value: 20").waitFor();
@@ -121,7 +121,7 @@ test("an edit respects concurrent changes, required reviews and freezes", async 
 
   const freezes = [{ from: "2020-01-01T00:00:00Z", until: "2090-01-01T00:00:00Z", reason: "sale" }];
   await api("PUT", "live", { approvals: 0, freezes });
-  await visitor.go("/ns/live/applications/cart");
+  await browser.go("/ns/live/applications/cart");
   await edit(page, "timeout for prod", "9");
   await page.getByRole("dialog").getByText("live is frozen: sale").waitFor();
   await submit(page, "Create change request");
@@ -130,7 +130,7 @@ test("an edit respects concurrent changes, required reviews and freezes", async 
     pool: "20",
     timeout: "5",
   });
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("instances show their software version and configuration status", async () => {
@@ -159,9 +159,9 @@ test("instances show their software version and configuration status", async () 
   const canary = await report("pod-3", item, "ofRollout");
   await report("pod-4", item, "ofRollout", "&failed=pool+is+not+a+number");
 
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/fleet/applications/cart?tab=instances");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/fleet/applications/cart?tab=instances");
   for (const name of [
     `cart-1 passing 1.1 current ${stable}`,
     "cart-2 passing 1.2 behind",
@@ -172,6 +172,6 @@ test("instances show their software version and configuration status", async () 
     await page.getByRole("row", { name }).waitFor();
   }
   expect(await page.getByText("billing-1").count()).toBe(0);
-  await visitor.inspect("application-instances");
-  visitor.expectNoComplaints();
+  await browser.checkAccessibility("application-instances");
+  browser.expectNoErrors();
 });

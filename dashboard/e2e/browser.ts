@@ -4,12 +4,12 @@ import axe from "axe-core";
 import { chromium, type Browser, type Page } from "playwright-core";
 import { expect } from "vitest";
 
-const PICTURES = resolve(import.meta.dirname, "../build/screenshots");
+const SCREENSHOTS = resolve(import.meta.dirname, "../build/screenshots");
 export const WIDE = { width: 1440, height: 900 };
 export const NARROW = { width: 390, height: 844 };
 
 /** Finds the Chromium executable: `CHROMIUM` if it is set, otherwise the first one on the PATH. */
-function executable(): string {
+function findChromium(): string {
   if (process.env.CHROMIUM) return process.env.CHROMIUM;
   for (const name of ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"]) {
     for (const folder of (process.env.PATH ?? "").split(delimiter)) {
@@ -26,25 +26,25 @@ function executable(): string {
 }
 
 /** A browser window that records its script and console errors. */
-export class Visitor {
-  private readonly complaints: string[] = [];
+export class BrowserWindow {
+  private readonly errors: string[] = [];
 
   private constructor(
     readonly page: Page,
     private readonly base: string,
   ) {
-    page.on("pageerror", (error) => this.complaints.push(String(error)));
+    page.on("pageerror", (error) => this.errors.push(String(error)));
     page.on("console", (message) => {
       // Chromium also logs rejected requests. Tests check how the page handles those.
       if (message.type() === "error" && !message.text().startsWith("Failed to load resource")) {
-        this.complaints.push(message.text());
+        this.errors.push(message.text());
       }
     });
   }
 
-  static async at(browser: Browser, base: string): Promise<Visitor> {
+  static async open(browser: Browser, base: string): Promise<BrowserWindow> {
     const context = await browser.newContext({ viewport: WIDE, colorScheme: "light" });
-    return new Visitor(await context.newPage(), base);
+    return new BrowserWindow(await context.newPage(), base);
   }
 
   /** Opens a route such as `/ns/shop/configs` and waits for its heading. */
@@ -54,15 +54,15 @@ export class Visitor {
   }
 
   /** Fails if the page had script errors or Content-Security-Policy violations. */
-  expectNoComplaints(): void {
-    expect(this.complaints).toEqual([]);
+  expectNoErrors(): void {
+    expect(this.errors).toEqual([]);
   }
 
   /**
    * Runs axe on the wide and narrow layouts, and its contrast rule on the dark theme. With
    * SCREENSHOTS=1, also saves each view in build/screenshots.
    */
-  async inspect(name: string): Promise<void> {
+  async checkAccessibility(name: string): Promise<void> {
     for (const [size, colorScheme] of [
       ["wide", "light"],
       ["narrow", "light"],
@@ -73,7 +73,7 @@ export class Visitor {
       await this.page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
       await this.settle();
       if (process.env.SCREENSHOTS) {
-        await this.page.screenshot({ path: join(PICTURES, `${name}-${size}-${colorScheme}.png`) });
+        await this.page.screenshot({ path: join(SCREENSHOTS, `${name}-${size}-${colorScheme}.png`) });
       }
       const found = await this.violations(colorScheme === "dark" ? "color-contrast" : undefined);
       expect(found, `${name}, ${size}, ${colorScheme}`).toEqual([]);
@@ -86,15 +86,15 @@ export class Visitor {
     await expect.poll(() => this.page.locator(".pf-v6-c-skeleton").count()).toBe(0);
     await this.page.evaluate(async () => {
       const frame = () => new Promise((done) => requestAnimationFrame(done));
-      const passing = () =>
+      const finiteAnimations = () =>
         document
           .getAnimations()
           .filter((animation) => animation.effect?.getComputedTiming().endTime !== Infinity);
       do {
-        for (const animation of passing()) animation.finish();
+        for (const animation of finiteAnimations()) animation.finish();
         await frame();
         await frame();
-      } while (passing().length > 0);
+      } while (finiteAnimations().length > 0);
     });
   }
 
@@ -120,7 +120,7 @@ export class Visitor {
 
 export function launch(): Promise<Browser> {
   return chromium.launch({
-    executablePath: executable(),
+    executablePath: findChromium(),
     args: [
       "--disable-background-networking",
       "--disable-component-update",

@@ -1,38 +1,38 @@
 import { expect, test } from "vitest";
 import { freePort } from "./muster";
-import { Stage } from "./stage";
+import { TestEnvironment } from "./stage";
 
-const stage = Stage.of(3);
+const env = TestEnvironment.create(3);
 
 test("shows each member's status and compares their state digests", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/cluster");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/cluster");
   const members = page.getByRole("grid", { name: "Members" });
   await expect.poll(() => members.getByRole("row", { name: /GiB of .* GiB/ }).count()).toBe(3);
   await page.getByText("n1, n2 and n3 have the same state").waitFor();
-  await visitor.inspect("cluster");
+  await browser.checkAccessibility("cluster");
 
-  await stage.muster.call("PUT", "namespaces/shop");
+  await env.muster.call("PUT", "namespaces/shop");
   const digests = page.getByRole("list", { name: "Digests" });
   const before = await digests.textContent();
   await page.getByRole("button", { name: "Compare again" }).click();
   await expect.poll(() => digests.textContent()).not.toBe(before);
   await page.getByText("n1, n2 and n3 have the same state").waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("an administrator adds and removes a learner and transfers leadership", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
+  const browser = await env.openWindow();
+  const { page } = browser;
   const dialog = page.getByRole("dialog");
-  await visitor.go("/cluster");
+  await browser.go("/cluster");
   await page.getByRole("button", { name: "Add member" }).click();
   await dialog.getByRole("textbox", { name: "Name" }).fill("n4");
   await dialog
     .getByRole("textbox", { name: "Cluster address" })
     .fill(`127.0.0.1:${await freePort()}`);
-  await visitor.inspect("cluster-add-member");
+  await browser.checkAccessibility("cluster-add-member");
   await dialog.getByRole("button", { name: "Add", exact: true }).click();
   const learner = page.getByRole("row", { name: /n4 unreachable learner/ });
   await learner.waitFor();
@@ -51,46 +51,46 @@ test("an administrator adds and removes a learner and transfers leadership", asy
   await dialog.waitFor({ state: "detached" });
   await learner.waitFor({ state: "detached" });
 
-  const next = (await stage.muster.call("GET", "cluster")).leader === "n1" ? "n2" : "n1";
+  const next = (await env.muster.call("GET", "cluster")).leader === "n1" ? "n2" : "n1";
   await page.getByRole("button", { name: `Make leader ${next}` }).click();
   await dialog.getByRole("button", { name: "Transfer" }).click();
   await page.getByRole("row", { name: new RegExp(`^${next} (this node )?leader`) }).waitFor();
 });
 
 test("the data budget is set for the whole cluster", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  let answer: () => void = () => undefined;
-  const asked = new Promise<void>((done) => (answer = done));
+  const browser = await env.openWindow();
+  const { page } = browser;
+  let release: () => void = () => undefined;
+  const released = new Promise<void>((done) => (release = done));
   await page.route("**/cluster/settings", async (route) => {
-    await asked;
+    await released;
     await route.continue();
   });
-  await visitor.go("/cluster");
+  await browser.go("/cluster");
   const change = page.getByRole("button", { name: "Change" });
   // The button is disabled until the settings have loaded.
   await expect.poll(() => change.isDisabled()).toBe(true);
-  answer();
+  release();
   await change.click();
   await page.getByRole("textbox", { name: "Budget" }).fill("2.5");
-  await visitor.inspect("cluster-budget");
+  await browser.checkAccessibility("cluster-budget");
   await page.getByRole("button", { name: "Save", exact: true }).click();
   await page.getByText("of 2.5 GiB").waitFor();
-  const settings = await stage.muster.call("GET", "cluster/settings");
+  const settings = await env.muster.call("GET", "cluster/settings");
   expect(settings.dataBudgetBytes).toBe(2.5 * 2 ** 30);
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("a killed node is shown as unreachable until it restarts", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/");
   await page.getByRole("heading", { name: "Cluster: no alerts" }).waitFor();
-  await stage.muster.node(2).kill();
+  await env.muster.node(2).kill();
   await page.getByText("n3 is unreachable").waitFor();
   await page.getByText(/One more failure stops all writes/).waitFor();
   await page.getByRole("heading", { name: "Services: no alerts" }).waitFor();
-  await visitor.inspect("overview-node-lost");
+  await browser.checkAccessibility("overview-node-lost");
 
   await page
     .getByRole("list", { name: "Cluster alerts" })
@@ -98,21 +98,21 @@ test("a killed node is shown as unreachable until it restarts", async () => {
     .click();
   await page.getByRole("row", { name: /n3 unreachable no response/ }).waitFor();
   await page.getByText("n1 and n2 have the same state; n3 did not respond").waitFor();
-  await visitor.inspect("cluster-node-lost");
-  stage.muster.node(2).start();
+  await browser.checkAccessibility("cluster-node-lost");
+  env.muster.node(2).start();
   await page.getByRole("row", { name: /n3 follower/ }).waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("the page is not live while its node has no quorum", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/sessions");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/sessions");
   await page.getByText("Live", { exact: true }).waitFor();
-  const others = [stage.muster.node(1), stage.muster.node(2)];
+  const others = [env.muster.node(1), env.muster.node(2)];
   await Promise.all(others.map((node) => node.kill()));
   await page.getByText(/Not live since/).waitFor();
   for (const node of others) node.start();
   await page.getByText("Live", { exact: true }).waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });

@@ -1,15 +1,15 @@
 import { beforeAll, expect, test } from "vitest";
-import type { Visitor } from "./browser";
-import { agree, write } from "./editing";
-import { Stage } from "./stage";
+import type { BrowserWindow } from "./browser";
+import { confirmDialog, write } from "./editing";
+import { TestEnvironment } from "./stage";
 
-const stage = Stage.of(1, "-Dmuster.access.tokens-on-loopback=true");
+const env = TestEnvironment.create(1, "-Dmuster.access.tokens-on-loopback=true");
 const ACTIONS =
   /^(New (item|namespace)|Create|Import|Copy to|Edit|Delete |Restore|Recreate|Publish|Save|Add schema|Roll back|Abort|Pause|Promote|Enable)/;
 
 async function asAdmin(method: string, path: string, body?: unknown) {
-  const headers = { Authorization: `Bearer ${await stage.muster.firstToken()}` };
-  return stage.muster.call(method, path, body, headers);
+  const headers = { Authorization: `Bearer ${await env.muster.adminToken()}` };
+  return env.muster.call(method, path, body, headers);
 }
 
 beforeAll(async () => {
@@ -24,20 +24,20 @@ beforeAll(async () => {
   await asAdmin("PUT", "access/roles/web", { grants });
 });
 
-async function signIn(name: string, roles: readonly string[]): Promise<Visitor> {
+async function signIn(name: string, roles: readonly string[]): Promise<BrowserWindow> {
   const { token } = await asAdmin("POST", "access/tokens", { name, roles });
-  const visitor = await stage.visitor();
-  await visitor.page.setExtraHTTPHeaders({ Authorization: `Bearer ${String(token)}` });
-  return visitor;
+  const browser = await env.openWindow();
+  await browser.page.setExtraHTTPHeaders({ Authorization: `Bearer ${String(token)}` });
+  return browser;
 }
 
-function actionsOf({ page }: Visitor): Promise<string[]> {
+function actionsOf({ page }: BrowserWindow): Promise<string[]> {
   return page.getByRole("button", { name: ACTIONS }).allTextContents();
 }
 
 test("a reader is offered no write actions", async () => {
-  const visitor = await signIn("viewer", ["reader"]);
-  const { page } = visitor;
+  const browser = await signIn("viewer", ["reader"]);
+  const { page } = browser;
   for (const [path, loaded] of [
     ["/namespaces", "100 releases"],
     ["/ns/shop/configs", "cart.yaml"],
@@ -48,37 +48,37 @@ test("a reader is offered no write actions", async () => {
     ["/ns/shop/configs/cart.yaml?tab=details", "No JSON Schema"],
     ["/ns/shop/configs/cart.yaml", "read-only"],
   ] as const) {
-    await visitor.go(path);
+    await browser.go(path);
     await page.getByText(loaded).waitFor();
-    expect(await actionsOf(visitor), path).toEqual([]);
+    expect(await actionsOf(browser), path).toEqual([]);
   }
   const editor = page.getByRole("textbox", { name: "Content of cart.yaml" });
   expect(await editor.getAttribute("aria-readonly")).toBe("true");
 
-  await visitor.go("/ns/shop/effective?app=cart");
+  await browser.go("/ns/shop/effective?app=cart");
   await page.getByRole("button", { name: "Preview changes" }).click();
   await page.getByRole("row", { name: "pool not set 2" }).waitFor();
-  expect(await actionsOf(visitor)).toEqual([]);
-  visitor.expectNoComplaints();
+  expect(await actionsOf(browser)).toEqual([]);
+  browser.expectNoErrors();
 });
 
 test("a folder's publisher can write only there, and is not asked for a name", async () => {
-  const visitor = await signIn("web-team", ["reader", "web"]);
-  const { page } = visitor;
-  await visitor.go("/ns/shop/configs");
-  await expect.poll(() => actionsOf(visitor)).toEqual(["New item"]);
+  const browser = await signIn("web-team", ["reader", "web"]);
+  const { page } = browser;
+  await browser.go("/ns/shop/configs");
+  await expect.poll(() => actionsOf(browser)).toEqual(["New item"]);
   await page.getByRole("button", { name: "New item" }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Name").fill("flags.yaml");
   expect(await dialog.getByRole("button", { name: "Continue" }).isDisabled()).toBe(true);
   await dialog.getByLabel("Name").fill("web/flags.yaml");
-  await agree(page, "Continue");
+  await confirmDialog(page, "Continue");
 
   await write(page, "web/flags.yaml", "beta: true\n");
   await page.keyboard.press("Control+s");
   await dialog.getByLabel("Message").waitFor();
   expect(await dialog.getByLabel("Your name").count()).toBe(0);
-  await agree(page, "Create");
+  await confirmDialog(page, "Create");
   await page.getByText(/release 1, .* by .*web-team/).waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });

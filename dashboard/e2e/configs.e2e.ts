@@ -1,18 +1,18 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { Stage } from "./stage";
+import { TestEnvironment } from "./stage";
 
-const stage = Stage.of();
-const MANY = 3_000;
+const env = TestEnvironment.create();
+const ITEM_COUNT = 3_000;
 
-async function publish(namespace: string, name: string, content: string, about = "") {
-  await stage.muster.call("PUT", `namespaces/${namespace}/configs/${name}?${about}`, content, {
+async function publish(namespace: string, name: string, content: string, query = "") {
+  await env.muster.call("PUT", `namespaces/${namespace}/configs/${name}?${query}`, content, {
     "Content-Type": "application/x-www-form-urlencoded",
   });
 }
 
-async function fill(namespace: string) {
-  await stage.muster.call("PUT", `namespaces/${namespace}`);
+async function populate(namespace: string) {
+  await env.muster.call("PUT", `namespaces/${namespace}`);
   const pay = "author=ann&message=more+connections&owner=team-pay&labels=team%3Dpay,zone%3Deu";
   await publish(namespace, "application.yaml", "timeout: 5\nretries: 3\n", "author=ben");
   await publish(namespace, "checkout/application.yaml", "db:\n  pool: 8\n", pay);
@@ -23,50 +23,50 @@ async function fill(namespace: string) {
 }
 
 const items = async (namespace: string, query = "") => {
-  const page = await stage.muster.call("GET", `namespaces/${namespace}/configs?${query}`);
+  const page = await env.muster.call("GET", `namespaces/${namespace}/configs?${query}`);
   return (page.items as { name: string }[]).map(({ name }) => name);
 };
 
 test("an empty cluster shows the first steps", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/namespaces");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/namespaces");
   const step = (name: string) => page.getByRole("region", { name });
   await step("Create a namespace").getByRole("button", { name: "Create", exact: true }).click();
   await step("Create a namespace").getByText("Done").waitFor();
   await step("Publish a configuration").getByRole("button", { name: "Publish" }).click();
   await step("Publish a configuration").getByText("Done").waitFor();
-  await visitor.inspect("first-steps");
+  await browser.checkAccessibility("first-steps");
   await step("Register an instance").getByRole("button", { name: "Register" }).click();
   await step("Register an instance").getByText("Done").waitFor();
 
   expect(await items("shop")).toEqual(["checkout/application.yaml"]);
-  const services = await stage.muster.call("GET", "namespaces/shop/services");
+  const services = await env.muster.call("GET", "namespaces/shop/services");
   expect(services.services).toMatchObject([{ name: "cart", instances: 1 }]);
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("a namespace is created, edited and deleted with its contents", async () => {
-  await stage.muster.call("PUT", "namespaces/billing", { description: "invoices and dunning" });
-  await stage.muster.call("PUT", "namespaces/shop-prod", {
+  await env.muster.call("PUT", "namespaces/billing", { description: "invoices and dunning" });
+  await env.muster.call("PUT", "namespaces/shop-prod", {
     description: "the web shop, for customers",
   });
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/namespaces");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/namespaces");
   await page.getByRole("button", { name: "New namespace" }).click();
   await page.getByRole("dialog").getByRole("textbox", { name: /^Name/ }).fill("search");
   await page.getByRole("textbox", { name: "Description" }).fill("indexes");
   await page.getByLabel("Maximum releases per item").fill("20");
   await page.getByRole("button", { name: "Create" }).click();
   await page.getByRole("row", { name: /search indexes/ }).waitFor();
-  await visitor.inspect("namespaces");
+  await browser.checkAccessibility("namespaces");
 
   await page.getByRole("button", { name: "Edit search" }).click();
   await page.getByRole("textbox", { name: "Description" }).fill("indexes and synonyms");
   await page.getByRole("button", { name: "Save" }).click();
   await page.getByRole("row", { name: /search indexes and synonyms .*20 releases/ }).waitFor();
-  expect(await stage.muster.call("GET", "namespaces/search")).toMatchObject({
+  expect(await env.muster.call("GET", "namespaces/search")).toMatchObject({
     description: "indexes and synonyms",
     history: { releasesMax: 20, days: null },
   });
@@ -81,21 +81,21 @@ test("a namespace is created, edited and deleted with its contents", async () =>
   await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
   await page.getByRole("row", { name: /search/ }).waitFor({ state: "detached" });
-  await expect(stage.muster.call("GET", "namespaces/search")).rejects.toThrow("404");
-  visitor.expectNoComplaints();
+  await expect(env.muster.call("GET", "namespaces/search")).rejects.toThrow("404");
+  browser.expectNoErrors();
 });
 
 test("frozen and review-required namespaces are marked", async () => {
   const freeze = (from: string) => [{ from, until: "2091-01-01T00:00:00Z", reason: "stocktaking" }];
-  await fill("locked");
-  await stage.muster.call("PUT", "namespaces/locked", {
+  await populate("locked");
+  await env.muster.call("PUT", "namespaces/locked", {
     approvals: 2,
     freezes: freeze("2020-01-01T00:00:00Z"),
   });
-  await stage.muster.call("PUT", "namespaces/later", { freezes: freeze("2090-01-01T00:00:00Z") });
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/namespaces");
+  await env.muster.call("PUT", "namespaces/later", { freezes: freeze("2090-01-01T00:00:00Z") });
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/namespaces");
   await page.getByRole("row", { name: /locked.*frozen.*review required/i }).waitFor();
   expect(await page.getByRole("row", { name: /later/ }).textContent()).not.toMatch(
     /frozen|review/i,
@@ -106,7 +106,7 @@ test("frozen and review-required namespaces are marked", async () => {
     ["configs/application.yaml", "application.yaml"],
     ["configs", "Configs"],
   ] as const) {
-    await visitor.go(`/ns/locked/${screen}`);
+    await browser.go(`/ns/locked/${screen}`);
     await page.getByRole("heading", { level: 1, name }).waitFor();
     await page
       .getByRole("main")
@@ -122,22 +122,22 @@ test("frozen and review-required namespaces are marked", async () => {
     .getByTitle(/stocktaking/)
     .waitFor();
   expect(await page.getByRole("button", { name: "Import" }).count()).toBe(0);
-  await visitor.inspect("configs-frozen");
-  visitor.expectNoComplaints();
+  await browser.checkAccessibility("configs-frozen");
+  browser.expectNoErrors();
 });
 
 test("folders expand in place and show item details", async () => {
-  await fill("store");
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/store/configs");
+  await populate("store");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/store/configs");
   await page.getByRole("button", { name: "Folder checkout" }).click();
   await page.getByRole("button", { name: "Folder eu" }).click();
   await page
     .getByRole("row", { name: /application-prod.yaml YAML 15 B 1 .* by ann .*team-pay/ })
     .waitFor();
   await page.getByRole("row", { name: /limits.json JSON/ }).waitFor();
-  await visitor.inspect("configs-folders");
+  await browser.checkAccessibility("configs-folders");
 
   // Another client's change appears without a reload.
   await publish("store", "checkout/eu/taxes.json", "{}", "author=dan");
@@ -146,16 +146,16 @@ test("folders expand in place and show item details", async () => {
   await page.getByRole("link", { name: "Open checkout" }).click();
   await page.getByRole("heading", { name: "checkout" }).waitFor();
   await page.getByRole("button", { name: "Folder search" }).waitFor({ state: "detached" });
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("a long folder name does not hide the entry count", async () => {
   const folder = "a-name-that-says-all-".repeat(10);
-  await stage.muster.call("PUT", "namespaces/long");
+  await env.muster.call("PUT", "namespaces/long");
   await publish("long", `${folder}/a.yaml`, "a: 1");
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/long/configs");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/long/configs");
   const cell = page.locator(".muster-cell", { hasText: folder });
   const [around, beside] = await Promise.all([
     cell.boundingBox(),
@@ -163,14 +163,14 @@ test("a long folder name does not hide the entry count", async () => {
   ]);
   const rightOf = (box: typeof around) => (box?.x ?? NaN) + (box?.width ?? NaN);
   expect(rightOf(beside)).toBeLessThanOrEqual(rightOf(around));
-  await visitor.inspect("configs-long-folder");
+  await browser.checkAccessibility("configs-long-folder");
 });
 
 test("items are found by name, by content and by label", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
+  const browser = await env.openWindow();
+  const { page } = browser;
   const rows = page.getByRole("table", { name: "Items" }).getByRole("link", { name: /\./ });
-  await visitor.go("/ns/store/configs");
+  await browser.go("/ns/store/configs");
   await page.getByRole("button", { name: "Folder checkout" }).waitFor();
   await page.keyboard.press("/");
   await page.keyboard.type("APPLICATION");
@@ -178,16 +178,16 @@ test("items are found by name, by content and by label", async () => {
   await page.getByLabel("Search content").fill("pool: 64");
   await expect.poll(() => rows.allTextContents()).toEqual(["checkout/application-prod.yaml"]);
 
-  await visitor.go("/ns/store/configs?label=team%3Dpay");
+  await browser.go("/ns/store/configs?label=team%3Dpay");
   await expect.poll(() => rows.allTextContents()).toHaveLength(2);
-  await visitor.inspect("configs-found");
-  visitor.expectNoComplaints();
+  await browser.checkAccessibility("configs-found");
+  browser.expectNoErrors();
 });
 
 test("naming a new item opens its editor", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/store/configs?in=checkout");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/store/configs?in=checkout");
   await page.getByRole("button", { name: "New item" }).click();
   await page
     .getByRole("dialog")
@@ -199,30 +199,30 @@ test("naming a new item opens its editor", async () => {
 
 test("a deleted item is restored", async () => {
   await publish("store", "old/banner.txt", "sale!", "author=cleo");
-  const gone = "namespaces/store/configs/old/banner.txt?author=cleo&message=the+sale+is+over";
-  await stage.muster.call("DELETE", gone);
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/store/configs?view=deleted");
+  const deletion = "namespaces/store/configs/old/banner.txt?author=cleo&message=the+sale+is+over";
+  await env.muster.call("DELETE", deletion);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/store/configs?view=deleted");
   await page.getByRole("row", { name: /banner.txt .* by cleo the sale is over/ }).waitFor();
-  await visitor.inspect("configs-deleted");
+  await browser.checkAccessibility("configs-deleted");
   await page.getByRole("button", { name: "Restore old/banner.txt" }).click();
   await expect.poll(() => items("store", "prefix=old/")).toEqual(["old/banner.txt"]);
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("a copy applies its preview, and is rejected if the preview is stale", async () => {
-  await stage.muster.call("PUT", "namespaces/store-prod");
+  await env.muster.call("PUT", "namespaces/store-prod");
   await publish("store-prod", "checkout/application.yaml", "db:\n  pool: 4\n");
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/store/configs?in=checkout");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/store/configs?in=checkout");
   await page.getByRole("button", { name: "Copy to" }).click();
   await page.getByLabel("Destination namespace").selectOption("store-prod");
   await page.getByRole("button", { name: "checkout/application.yaml" }).click();
   await page.getByRole("region", { name: "Changes of checkout/application.yaml" }).waitFor();
   await page.getByText("+  pool: 8").waitFor();
-  await visitor.inspect("configs-copy");
+  await browser.checkAccessibility("configs-copy");
 
   await publish("store-prod", "checkout/application.yaml", "db:\n  pool: 5\n");
   await page.getByRole("button", { name: /Change \d items/ }).click();
@@ -233,19 +233,19 @@ test("a copy applies its preview, and is rejected if the preview is stale", asyn
   await page.getByRole("button", { name: /Change \d items/ }).click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
   expect(await items("store-prod")).toEqual(await items("store", "prefix=checkout/"));
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("thousands of items are imported from a file, and scrolled through", async () => {
-  await stage.muster.call("PUT", "namespaces/tenants");
-  const keys = Array.from({ length: MANY }, (_, index) => ({
+  await env.muster.call("PUT", "namespaces/tenants");
+  const keys = Array.from({ length: ITEM_COUNT }, (_, index) => ({
     key: `tenant-${String(index).padStart(5, "0")}/settings.json`,
     value: Buffer.from(`{"tenant": ${index}}`).toString("base64"),
     flags: 0,
   }));
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/tenants/configs");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/tenants/configs");
   await page.getByRole("button", { name: "Import from" }).click();
   await page.locator("input[type=file]").setInputFiles({
     name: "consul.json",
@@ -256,7 +256,7 @@ test("thousands of items are imported from a file, and scrolled through", async 
   await page.getByRole("button", { name: "Change 3,000 items" }).click();
   await page.getByRole("dialog").waitFor({ state: "detached", timeout: 50_000 });
 
-  await visitor.go("/ns/tenants/configs?view=list");
+  await browser.go("/ns/tenants/configs?view=list");
   const table = page.getByRole("table", { name: "Items" });
   const viewport = table.getByRole("rowgroup", { name: "Items" });
   await expect
@@ -270,13 +270,13 @@ test("thousands of items are imported from a file, and scrolled through", async 
     .toBe(1);
   expect(await table.getByRole("row").count()).toBeLessThan(60);
   await page.getByRole("row", { name: /tenant-02999/ }).waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 }, 120_000);
 
 test("Export downloads a zip archive", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/store/configs?in=search");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/store/configs?in=search");
   const downloading = page.waitForEvent("download");
   await page.getByRole("link", { name: "Export" }).click();
   const file = await (await downloading).path();

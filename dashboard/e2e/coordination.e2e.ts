@@ -1,27 +1,27 @@
 import { beforeAll, expect, test } from "vitest";
-import { Stage } from "./stage";
+import { TestEnvironment } from "./stage";
 
-const stage = Stage.of();
+const env = TestEnvironment.create();
 
-interface Opened {
+interface Session {
   readonly id: string;
   readonly as: Record<string, string>;
 }
 
-async function session(owner: string): Promise<Opened> {
-  const opened = await stage.muster.call("POST", "sessions", { owner, ttlSeconds: 3_600 });
+async function session(owner: string): Promise<Session> {
+  const opened = await env.muster.call("POST", "sessions", { owner, ttlSeconds: 3_600 });
   return { id: String(opened.id), as: { "Muster-Session-Secret": String(opened.secret) } };
 }
 
-const put = (path: string, body: unknown, { as }: Opened) =>
-  stage.muster.call("PUT", `namespaces/shop/${path}`, body, as);
+const put = (path: string, body: unknown, { as }: Session) =>
+  env.muster.call("PUT", `namespaces/shop/${path}`, body, as);
 
-let billing7: Opened;
-let billing8: Opened;
-let reports: Opened;
+let billing7: Session;
+let billing8: Session;
+let reports: Session;
 
 beforeAll(async () => {
-  const { muster } = stage;
+  const { muster } = env;
   await muster.call("PUT", "namespaces/shop");
   billing7 = await session("billing on host 7");
   billing8 = await session("billing on host 8");
@@ -48,57 +48,57 @@ beforeAll(async () => {
 });
 
 test("force-releasing a lock passes it to the next waiter", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/shop/coordination");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/coordination");
   await page.getByRole("link", { name: "orders", exact: true }).waitFor();
-  await visitor.inspect("coordination");
+  await browser.checkAccessibility("coordination");
   await page.getByRole("link", { name: "orders", exact: true }).click();
   const holders = page.getByRole("grid", { name: "Holders" });
   await holders.getByText("billing on host 7").waitFor();
-  await visitor.inspect("coordination-lock");
+  await browser.checkAccessibility("coordination-lock");
 
   await holders.getByRole("button", { name: "Force release" }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Your name").fill("anna");
   await dialog.getByLabel("Reason").fill("it hangs");
   await dialog.getByLabel("Type orders to confirm").fill("orders");
-  await visitor.inspect("coordination-force");
+  await browser.checkAccessibility("coordination-force");
   await dialog.getByRole("button", { name: "Force release" }).click();
 
   await holders.getByText("billing on host 8").waitFor();
   await page.getByRole("grid", { name: "Forced releases" }).getByText("it hangs").waitFor();
-  const { records } = await stage.muster.call("GET", "audit/acts");
+  const { records } = await env.muster.call("GET", "audit/acts");
   expect(records).toMatchObject([
     { author: "anna", message: "it hangs", facts: { session: billing7.id } },
   ]);
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("shows elections and semaphores, and saves their settings", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/shop/coordination/elections/scheduler");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/coordination/elections/scheduler");
   await page.getByText("Leader: billing on host 7").waitFor();
   await page.getByText("10.0.0.8:8080").waitFor();
-  await visitor.inspect("coordination-election");
+  await browser.checkAccessibility("coordination-election");
 
   await page.getByRole("button", { name: "Settings", exact: true }).click();
   await page.getByLabel("Lock delay (seconds)").fill("15");
   await page.getByRole("button", { name: "Save" }).click();
   await page.getByText("lock delay 15 s").waitFor();
-  const election = await stage.muster.call("GET", "namespaces/shop/elections/scheduler");
+  const election = await env.muster.call("GET", "namespaces/shop/elections/scheduler");
   expect(election.lockDelaySeconds).toBe(15);
 
-  await visitor.go("/ns/shop/coordination/semaphores/pool");
+  await browser.go("/ns/shop/coordination/semaphores/pool");
   await page.getByText("1 of 3 permits free").waitFor();
-  await visitor.inspect("coordination-semaphore");
+  await browser.checkAccessibility("coordination-semaphore");
   await page.getByRole("button", { name: "Settings", exact: true }).click();
   await page.getByLabel("Permits").fill("4");
   await page.getByRole("button", { name: "Save" }).click();
   await page.getByText("0 of 4 permits free").waitFor();
 
-  await visitor.go("/ns/shop/coordination/semaphores");
+  await browser.go("/ns/shop/coordination/semaphores");
   await page.getByRole("button", { name: "New semaphore" }).click();
   await page.getByLabel("Name").fill("pool");
   await page.getByText("This name is already in use.").waitFor();
@@ -109,15 +109,15 @@ test("shows elections and semaphores, and saves their settings", async () => {
   await page.getByLabel("Type unused to confirm").fill("unused");
   await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
   await page.getByRole("link", { name: "pool" }).waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("a counter keeps 64-bit precision and detects concurrent changes", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/shop/coordination/counters");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/coordination/counters");
   await page.getByText("No counters in use").waitFor();
-  await visitor.inspect("coordination-empty");
+  await browser.checkAccessibility("coordination-empty");
   await page.getByRole("button", { name: "New counter" }).click();
   await page.getByLabel("Name", { exact: true }).fill("orders");
   await page.getByLabel("Value").fill("9007199254740993");
@@ -126,44 +126,44 @@ test("a counter keeps 64-bit precision and detects concurrent changes", async ()
   await page.getByLabel("Number").fill("-3");
   await page.getByRole("button", { name: "Add" }).click();
   await page.getByText("9,007,199,254,740,990").waitFor();
-  await visitor.inspect("coordination-counter");
+  await browser.checkAccessibility("coordination-counter");
 
   await page.getByRole("button", { name: "Delete" }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Type orders to confirm").fill("orders");
-  await stage.muster.call("POST", "namespaces/shop/counters/orders", { add: 5 });
+  await env.muster.call("POST", "namespaces/shop/counters/orders", { add: 5 });
   await dialog.getByText("The value is now 9,007,199,254,740,995.").waitFor();
   expect(await dialog.getByRole("button", { name: "Delete" }).isDisabled()).toBe(true);
   await dialog.getByRole("button", { name: "Continue anyway" }).click();
   await dialog.getByRole("button", { name: "Delete" }).click();
   await page.getByText("Not set").waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("a barrier is raised and lifted", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/shop/coordination/barriers");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/coordination/barriers");
   await page.getByRole("button", { name: "New barrier" }).click();
   await page.getByLabel("Name", { exact: true }).fill("migration");
   await page.getByRole("button", { name: "Raise", exact: true }).click();
   await page.getByText("It was raised").waitFor();
-  const barrier = () => stage.muster.call("GET", "namespaces/shop/barriers/migration");
+  const barrier = () => env.muster.call("GET", "namespaces/shop/barriers/migration");
   expect((await barrier()).raised).toBe(true);
   await page.getByRole("button", { name: "Lift" }).click();
   await page.getByLabel("Type migration to confirm").fill("migration");
   await page.getByRole("dialog").getByRole("button", { name: "Lift" }).click();
   await page.getByText("Clients pass without waiting.").waitFor();
   expect((await barrier()).raised).toBe(false);
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("shows queue consumers, group members and double barrier arrivals", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/shop/coordination/queues/mails");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/coordination/queues/mails");
   await page.getByRole("link", { name: billing7.id }).waitFor();
-  await visitor.inspect("coordination-queue");
+  await browser.checkAccessibility("coordination-queue");
   await page.getByRole("link", { name: "View in tree" }).click();
   await page
     .getByRole("treeitem", { name: /^item-/ })
@@ -171,29 +171,29 @@ test("shows queue consumers, group members and double barrier arrivals", async (
     .click();
   await page.getByText('"to": "ann"').waitFor();
 
-  await visitor.go("/ns/shop/coordination/groups/workers");
+  await browser.go("/ns/shop/coordination/groups/workers");
   await page.getByText("10.0.0.8:9000").waitFor();
-  await visitor.inspect("coordination-group");
-  await visitor.go("/ns/shop/coordination/double-barriers/load-test");
+  await browser.checkAccessibility("coordination-group");
+  await browser.go("/ns/shop/coordination/double-barriers/load-test");
   await page.getByText("1 of 2 arrived").waitFor();
-  await visitor.inspect("coordination-double-barrier");
-  visitor.expectNoComplaints();
+  await browser.checkAccessibility("coordination-double-barrier");
+  browser.expectNoErrors();
 });
 
 test("sessions are filtered by owner and link to their resources", async () => {
   await Promise.all(Array.from({ length: 40 }, (_, index) => session(`worker ${index}`)));
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/sessions");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/sessions");
   await page.getByText("43 sessions").waitFor();
-  await visitor.inspect("sessions");
+  await browser.checkAccessibility("sessions");
   await page.keyboard.press("/");
   await page.keyboard.type("reports");
   await page.getByText("1 of 43 sessions").waitFor();
   await page.getByRole("link", { name: reports.id }).click();
   await page.getByRole("heading", { name: "reports" }).waitFor();
-  await visitor.inspect("session");
+  await browser.checkAccessibility("session");
   await page.getByRole("link", { name: "semaphores / pool", exact: true }).click();
   await page.getByRole("heading", { name: "pool" }).waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });

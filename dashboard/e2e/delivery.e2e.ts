@@ -1,40 +1,40 @@
 import { expect, test } from "vitest";
-import { Stage } from "./stage";
+import { TestEnvironment } from "./stage";
 
-const stage = Stage.of();
+const env = TestEnvironment.create();
 const NAME = "pool.yaml";
 
 function publish(content: string): Promise<unknown> {
-  return stage.muster.call("PUT", `namespaces/shop/configs/${NAME}`, content);
+  return env.muster.call("PUT", `namespaces/shop/configs/${NAME}`, content);
 }
 
 /** Reads the item as a named client. */
 async function read(client: string): Promise<void> {
   const headers = { "Muster-Client": client };
-  await stage.muster.call("GET", `namespaces/shop/configs/${NAME}`, undefined, headers);
+  await env.muster.call("GET", `namespaces/shop/configs/${NAME}`, undefined, headers);
 }
 
 /** Reports that the client applied the current release, or failed to. */
-async function say(client: string, failed?: string): Promise<void> {
-  const { current } = await stage.muster.call("GET", `namespaces/shop/reports/${NAME}`);
+async function sendReport(client: string, failed?: string): Promise<void> {
+  const { current } = await env.muster.call("GET", `namespaces/shop/reports/${NAME}`);
   const result = failed === undefined ? "" : `&failed=${encodeURIComponent(failed)}`;
   const report = `namespaces/shop/reports/${NAME}?revision=${String(current)}${result}`;
-  await stage.muster.call("PUT", report, undefined, { "Muster-Client": client });
+  await env.muster.call("PUT", report, undefined, { "Muster-Client": client });
 }
 
 test("shows each client's release, failures and earlier deliveries", async () => {
-  await stage.muster.call("PUT", "namespaces/shop");
+  await env.muster.call("PUT", "namespaces/shop");
   await publish("pool: 8\n");
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go(`/ns/shop/configs/${NAME}?tab=delivery`);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go(`/ns/shop/configs/${NAME}?tab=delivery`);
   await page.getByRole("heading", { name: "No deliveries yet" }).waitFor();
-  await visitor.inspect("item-delivery-none");
+  await browser.checkAccessibility("item-delivery-none");
 
   await read("cart-1");
-  await say("cart-1");
+  await sendReport("cart-1");
   await read("cart-2");
-  await say("cart-2", "no such pool");
+  await sendReport("cart-2", "no such pool");
   await page.getByRole("row", { name: /cart-1 release 1 applied/ }).waitFor();
   await page.getByRole("row", { name: /cart-2 release 1 failed no such pool/ }).waitFor();
   await publish("pool: 16\n");
@@ -45,7 +45,7 @@ test("shows each client's release, failures and earlier deliveries", async () =>
   await cart.getByRole("button", { name: "Details" }).click();
   const before = page.getByRole("list", { name: "Earlier deliveries to cart-1" });
   await before.getByText("release 1 applied").waitFor();
-  await visitor.inspect("item-delivery");
+  await browser.checkAccessibility("item-delivery");
 
   await page.getByRole("button", { name: "Failed 1" }).click();
   await expect.poll(() => page.getByRole("row", { name: /cart-1/ }).count()).toBe(0);
@@ -53,5 +53,5 @@ test("shows each client's release, failures and earlier deliveries", async () =>
   await page.getByRole("button", { name: "release 2" }).click();
   await page.getByRole("row", { name: /cart-1 release 2/ }).waitFor();
   await expect.poll(() => page.getByRole("row", { name: /cart-2/ }).count()).toBe(0);
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });

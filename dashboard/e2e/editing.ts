@@ -9,9 +9,9 @@ export async function write(page: Page, name: string, text: string): Promise<voi
 }
 
 /** Enters the optional message, clicks the dialog's action and waits for the dialog to close. */
-export async function agree(page: Page, action: string, why?: string): Promise<void> {
+export async function confirmDialog(page: Page, action: string, message?: string): Promise<void> {
   const dialog = page.getByRole("dialog");
-  if (why !== undefined) await dialog.getByLabel("Message").fill(why);
+  if (message !== undefined) await dialog.getByLabel("Message").fill(message);
   await dialog.getByRole("button", { name: action }).click();
   await dialog.waitFor({ state: "detached" });
 }

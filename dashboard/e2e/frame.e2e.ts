@@ -3,9 +3,9 @@ import type { AddressInfo } from "node:net";
 import { gzipSync } from "node:zlib";
 import { afterEach, expect, test } from "vitest";
 import { NARROW, WIDE } from "./browser";
-import { Stage } from "./stage";
+import { TestEnvironment } from "./stage";
 
-const stage = Stage.of();
+const env = TestEnvironment.create();
 const FIRST_LOAD_BYTES_MAX = 350_000;
 let proxy: Server | undefined;
 
@@ -15,26 +15,26 @@ afterEach(() => {
 });
 
 /** A proxy that serves Muster under a path prefix and weakens ETags, as nginx does with gzip. */
-async function behind(prefix: string): Promise<string> {
+async function startProxy(prefix: string): Promise<string> {
   const server = createServer((incoming, outgoing) => {
     const path = incoming.url ?? "";
     if (!path.startsWith(`${prefix}/`)) {
       outgoing.writeHead(404).end("outside");
       return;
     }
-    const url = stage.url + path.slice(prefix.length);
-    const passed = request(
+    const url = env.url + path.slice(prefix.length);
+    const upstream = request(
       url,
       { method: incoming.method, headers: incoming.headers },
-      (answer) => {
-        if (answer.headers.etag?.startsWith('"')) answer.headers.etag = `W/${answer.headers.etag}`;
-        outgoing.writeHead(answer.statusCode ?? 502, answer.headers);
-        answer.pipe(outgoing);
+      (response) => {
+        if (response.headers.etag?.startsWith('"')) response.headers.etag = `W/${response.headers.etag}`;
+        outgoing.writeHead(response.statusCode ?? 502, response.headers);
+        response.pipe(outgoing);
       },
     );
-    passed.on("error", () => outgoing.destroy());
-    outgoing.on("close", () => passed.destroy());
-    incoming.pipe(passed);
+    upstream.on("error", () => outgoing.destroy());
+    outgoing.on("close", () => upstream.destroy());
+    incoming.pipe(upstream);
   });
   proxy = server;
   await new Promise<void>((done) => server.listen(0, "127.0.0.1", done));
@@ -42,52 +42,52 @@ async function behind(prefix: string): Promise<string> {
 }
 
 test("it works behind a proxy with a path prefix and weak ETags", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await page.goto(`${await behind("/ops/muster")}/#/cluster`);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await page.goto(`${await startProxy("/ops/muster")}/#/cluster`);
   await page.getByRole("row", { name: /n1/ }).waitFor();
   await page.getByText("Live", { exact: true }).waitFor();
 
-  await stage.muster.call("PUT", "tree/job", "before");
+  await env.muster.call("PUT", "tree/job", "before");
   await page.getByRole("link", { name: "Tree" }).click();
   await page.getByRole("treeitem", { name: "job" }).click();
   await page.getByRole("button", { name: "Edit" }).click();
   await page.getByLabel("New data").fill("after");
   await page.getByRole("button", { name: "Save" }).click();
-  await expect.poll(() => stage.muster.call("GET", "tree/job")).toBe("after");
-  visitor.expectNoComplaints();
+  await expect.poll(() => env.muster.call("GET", "tree/job")).toBe("after");
+  browser.expectNoErrors();
 });
 
 test("Configs and Services are in the navigation on the first visit", async () => {
-  const visitor = await stage.visitor();
-  const menu = visitor.page.getByRole("navigation", { name: "Main" });
+  const browser = await env.openWindow();
+  const menu = browser.page.getByRole("navigation", { name: "Main" });
   const targets = () =>
     Promise.all(
       ["Configs", "Services"].map((name) => menu.getByRole("link", { name }).getAttribute("href")),
     );
-  await visitor.go("/");
+  await browser.go("/");
   expect(await targets()).toEqual(["#/namespaces", "#/namespaces"]);
-  await stage.muster.call("PUT", "namespaces/first");
+  await env.muster.call("PUT", "namespaces/first");
   await expect.poll(targets).toEqual(["#/ns/first/configs", "#/ns/first/services"]);
 
-  await stage.muster.call("PUT", "namespaces/second");
-  await stage.muster.call("DELETE", "namespaces/first");
+  await env.muster.call("PUT", "namespaces/second");
+  await env.muster.call("DELETE", "namespaces/first");
   await expect.poll(targets).toEqual(["#/ns/second/configs", "#/ns/second/services"]);
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("the namespace picker marks frozen and review-required namespaces", async () => {
   const freezeFrom = (from: string) => [{ from, until: "2100-01-01T00:00:00Z", reason: "sale" }];
-  await stage.muster.call("PUT", "namespaces/prod", {
+  await env.muster.call("PUT", "namespaces/prod", {
     approvals: 1,
     freezes: freezeFrom("2020-01-01T00:00:00Z"),
   });
-  await stage.muster.call("PUT", "namespaces/later", {
+  await env.muster.call("PUT", "namespaces/later", {
     freezes: freezeFrom("2099-01-01T00:00:00Z"),
   });
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/prod/services");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/prod/services");
   const bar = page.getByRole("banner");
   await bar.getByText("Frozen").waitFor();
   await bar.getByRole("button", { name: "prod" }).click();
@@ -95,18 +95,18 @@ test("the namespace picker marks frozen and review-required namespaces", async (
   expect(await option("prod")).toMatch(/frozen/i);
   expect(await option("prod")).toMatch(/review required/i);
   expect(await option("later")).not.toMatch(/frozen|review/i);
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("the first load is small", async () => {
-  const { page } = await stage.visitor();
+  const { page } = await env.openWindow();
   const sizes: Promise<readonly [string, number]>[] = [];
-  page.on("response", (answer) => {
-    if (!/\/api\/|\/q\//.test(answer.url())) {
-      sizes.push(answer.body().then((body) => [answer.url(), gzipSync(body).length] as const));
+  page.on("response", (response) => {
+    if (!/\/api\/|\/q\//.test(response.url())) {
+      sizes.push(response.body().then((body) => [response.url(), gzipSync(body).length] as const));
     }
   });
-  await page.goto(stage.url);
+  await page.goto(env.url);
   await page.getByRole("heading", { level: 1 }).waitFor();
   await page.getByText("Live", { exact: true }).waitFor();
   const loaded = await Promise.all(sizes);
@@ -115,21 +115,21 @@ test("the first load is small", async () => {
 });
 
 test("the command palette navigates, and the theme survives a reload", async () => {
-  await stage.muster.call("PUT", "namespaces/shop");
-  await stage.muster.call("PUT", "namespaces/shop/configs/checkout/limits.json", "{}", {
+  await env.muster.call("PUT", "namespaces/shop");
+  await env.muster.call("PUT", "namespaces/shop/configs/checkout/limits.json", "{}", {
     "Content-Type": "application/json",
   });
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/shop/configs");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/configs");
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Search" }).fill("limits");
   await page.getByRole("option", { name: /checkout\/limits.json/ }).waitFor();
-  await visitor.inspect("palette");
+  await browser.checkAccessibility("palette");
   await page.keyboard.press("Enter");
   await page.waitForURL(/configs\/checkout\/limits.json/);
 
-  await stage.muster.call("PUT", "namespaces/shop/services/payment/instances/p1", {
+  await env.muster.call("PUT", "namespaces/shop/services/payment/instances/p1", {
     address: "10.0.0.1",
     port: 80,
   });
@@ -142,31 +142,31 @@ test("the command palette navigates, and the theme survives a reload", async () 
   await page.getByRole("button", { name: "Dark theme" }).click();
   await page.reload();
   await page.getByRole("button", { name: "Light theme" }).waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("an unknown namespace shows a not-found page until it is created", async () => {
-  await stage.muster.call("PUT", "namespaces/shop");
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/ns/sohp/services");
+  await env.muster.call("PUT", "namespaces/shop");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/sohp/services");
   await page.getByText("Namespace not found").waitFor();
-  await visitor.inspect("no-namespace");
+  await browser.checkAccessibility("no-namespace");
   expect(await page.getByRole("link", { name: "Configs" }).count()).toBe(0);
   // Creating the namespace updates the page.
-  await stage.muster.call("PUT", "namespaces/sohp");
+  await env.muster.call("PUT", "namespaces/sohp");
   await page.getByText("No services registered").waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("the page shows that it is not live while the server is down", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/cluster");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/cluster");
   await page.getByText("Live", { exact: true }).waitFor();
-  await stage.muster.node(0).kill();
+  await env.muster.node(0).kill();
   await page.getByText(/Not live since/).waitFor();
-  await visitor.inspect("not-live");
+  await browser.checkAccessibility("not-live");
   await page.setViewportSize(NARROW);
   // The last button of the top bar still fits in the window.
   const theme = await page.getByRole("button", { name: "Dark theme" }).boundingBox();
@@ -174,8 +174,8 @@ test("the page shows that it is not live while the server is down", async () => 
   await page.setViewportSize(WIDE);
   // A page whose code was not loaded yet appears once the server is back.
   await page.getByRole("link", { name: "Sessions" }).click();
-  stage.muster.node(0).start();
-  await stage.muster.node(0).ready();
+  env.muster.node(0).start();
+  await env.muster.node(0).ready();
   await page.getByText("Live", { exact: true }).waitFor();
   await page.getByRole("heading", { level: 1, name: "Sessions" }).waitFor();
 });

@@ -1,17 +1,17 @@
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
-import { Stage } from "./stage";
+import { TestEnvironment } from "./stage";
 
-const stage = Stage.of();
+const env = TestEnvironment.create();
 const TABS_MAX = 100;
 const SLOW_MILLIS = 1_000;
 
 beforeAll(async () => {
-  await stage.muster.call("PUT", "namespaces/shop");
+  await env.muster.call("PUT", "namespaces/shop");
 });
 
 /** Returns the name of the focused element, or "nothing" if the focus is lost. */
-function focused(page: Page): Promise<string> {
+function focusedName(page: Page): Promise<string> {
   return page.evaluate(() => {
     let element = document.activeElement;
     while (element?.shadowRoot?.activeElement) element = element.shadowRoot.activeElement;
@@ -22,16 +22,16 @@ function focused(page: Page): Promise<string> {
 }
 
 function expectFocus(page: Page, name: string | RegExp): Promise<void> {
-  const poll = expect.poll(() => focused(page));
+  const poll = expect.poll(() => focusedName(page));
   return typeof name === "string" ? poll.toBe(name) : poll.toMatch(name);
 }
 
 /** Presses Tab until the named element has the focus. */
-async function reach(page: Page, name: string | RegExp): Promise<void> {
+async function tabTo(page: Page, name: string | RegExp): Promise<void> {
   const seen: string[] = [];
   for (let count = 0; count < TABS_MAX; count++) {
     await page.keyboard.press("Tab");
-    const now = await focused(page);
+    const now = await focusedName(page);
     if (typeof name === "string" ? now === name : name.test(now)) return;
     seen.push(now);
   }
@@ -39,12 +39,12 @@ async function reach(page: Page, name: string | RegExp): Promise<void> {
 }
 
 test("a namespace and its first item are made without a mouse", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
+  const browser = await env.openWindow();
+  const { page } = browser;
   const { keyboard } = page;
-  await visitor.go("/namespaces");
+  await browser.go("/namespaces");
   await page.getByRole("row", { name: /shop/ }).waitFor();
-  await reach(page, "New namespace");
+  await tabTo(page, "New namespace");
   await keyboard.press("Enter");
   await expectFocus(page, /^Name/);
   await keyboard.type("zoo");
@@ -52,19 +52,19 @@ test("a namespace and its first item are made without a mouse", async () => {
   await page.getByRole("row", { name: /zoo/ }).waitFor();
   await expectFocus(page, "New namespace");
 
-  await reach(page, "zoo");
+  await tabTo(page, "zoo");
   await keyboard.press("Enter");
   await page.getByRole("heading", { level: 1, name: "Configs" }).waitFor();
   // The focus starts at the main content, so that Tab skips the navigation.
   await expectFocus(page, "main");
-  await reach(page, "New item");
+  await tabTo(page, "New item");
   await keyboard.press("Enter");
   await expectFocus(page, /^Name/);
   await keyboard.type("lions.yaml");
   await keyboard.press("Enter");
   await page.getByRole("textbox", { name: "Content of lions.yaml" }).waitFor();
   await expectFocus(page, "main");
-  await reach(page, "Content of lions.yaml");
+  await tabTo(page, "Content of lions.yaml");
   await keyboard.type("count: 2");
   await keyboard.press("Control+s");
   await expectFocus(page, /^Message/);
@@ -75,7 +75,7 @@ test("a namespace and its first item are made without a mouse", async () => {
   await keyboard.press("Enter");
   await page.getByText("release 1").waitFor();
   await expectFocus(page, "Content of lions.yaml");
-  expect(await stage.muster.call("GET", "namespaces/zoo/configs/lions.yaml")).toBe("count: 2");
+  expect(await env.muster.call("GET", "namespaces/zoo/configs/lions.yaml")).toBe("count: 2");
 
   // Delays the counts: the cached list predates the item, and the user types faster than the server
   // responds.
@@ -83,35 +83,35 @@ test("a namespace and its first item are made without a mouse", async () => {
     await new Promise((resolve) => setTimeout(resolve, SLOW_MILLIS));
     await route.continue();
   });
-  await visitor.go("/namespaces");
+  await browser.go("/namespaces");
   await page.getByRole("row", { name: /zoo/ }).waitFor();
-  await reach(page, "Delete zoo");
+  await tabTo(page, "Delete zoo");
   await keyboard.press("Enter");
   await expectFocus(page, "Type zoo to confirm");
   await keyboard.type("zoo");
   await keyboard.press("Enter");
   await page.getByRole("row", { name: /zoo/ }).waitFor({ state: "detached" });
   await expectFocus(page, "Namespaces");
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("Escape leaves an editor, and not the dialog around it", async () => {
   const item = "namespaces/shop/configs/conflict.yaml";
-  await stage.muster.call("PUT", item, "a: 1\nb: 1\nc: 1\nd: 1\n");
-  const visitor = await stage.visitor();
-  const { page } = visitor;
+  await env.muster.call("PUT", item, "a: 1\nb: 1\nc: 1\nd: 1\n");
+  const browser = await env.openWindow();
+  const { page } = browser;
   const { keyboard } = page;
-  await visitor.go("/ns/shop/configs/conflict.yaml");
+  await browser.go("/ns/shop/configs/conflict.yaml");
   await page.getByRole("textbox", { name: "Content of conflict.yaml" }).waitFor();
-  await reach(page, "Content of conflict.yaml");
+  await tabTo(page, "Content of conflict.yaml");
   await keyboard.press("Control+End");
   await keyboard.type("e: 1");
-  await stage.muster.call("PUT", item, "a: 2\nb: 1\nc: 1\nd: 1\n");
+  await env.muster.call("PUT", item, "a: 2\nb: 1\nc: 1\nd: 1\n");
   await page.getByRole("button", { name: "Merge" }).waitFor();
   await keyboard.press("Control+s");
   const merged = "Result: both changes";
   await page.getByRole("textbox", { name: merged }).waitFor();
-  await reach(page, merged);
+  await tabTo(page, merged);
   await keyboard.press("Control+f");
   await expectFocus(page, "Find");
   await keyboard.press("Escape");
@@ -124,29 +124,29 @@ test("Escape leaves an editor, and not the dialog around it", async () => {
   await keyboard.press("Enter");
   await expectFocus(page, /^Message/);
   await keyboard.press("Enter");
-  await expect.poll(() => stage.muster.call("GET", item)).toBe("a: 2\nb: 1\nc: 1\nd: 1\ne: 10");
-  visitor.expectNoComplaints();
+  await expect.poll(() => env.muster.call("GET", item)).toBe("a: 2\nb: 1\nc: 1\nd: 1\ne: 10");
+  browser.expectNoErrors();
 });
 
 test("the focus moves between the instance list and the instance panel", async () => {
   for (const id of ["cart-1", "cart-2", "cart-3"]) {
     const instance = { address: "10.0.0.1", port: 8080, ttlSeconds: 600 };
-    await stage.muster.call("PUT", `namespaces/shop/services/cart/instances/${id}`, instance);
+    await env.muster.call("PUT", `namespaces/shop/services/cart/instances/${id}`, instance);
   }
-  const visitor = await stage.visitor();
-  const { page } = visitor;
+  const browser = await env.openWindow();
+  const { page } = browser;
   const { keyboard } = page;
-  await visitor.go("/ns/shop/services/cart");
+  await browser.go("/ns/shop/services/cart");
   await page.getByRole("row", { name: /cart-1/ }).waitFor();
-  await reach(page, "cart-1");
+  await tabTo(page, "cart-1");
   await keyboard.press("Enter");
   await expectFocus(page, "Instance cart-1");
   await keyboard.press("Escape");
   await expectFocus(page, "cart-1");
   await keyboard.press("Enter");
   await page.getByRole("button", { name: "Drain" }).waitFor();
-  await reach(page, "Drain");
+  await tabTo(page, "Drain");
   await keyboard.press("Enter");
   await expectFocus(page, "Undo drain");
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });

@@ -62,8 +62,8 @@ export class Node {
     const until = Date.now() + READY_MILLIS;
     while (Date.now() < until) {
       if (this.process?.exitCode != null) throw new Error(`${this.name} ended: see ${this.log}`);
-      const answer = await fetch(`${this.url}/q/health/ready`).catch(() => undefined);
-      if (answer?.ok) return;
+      const response = await fetch(`${this.url}/q/health/ready`).catch(() => undefined);
+      if (response?.ok) return;
       await pause(100);
     }
     throw new Error(`${this.name} is not ready: see ${this.log}`);
@@ -86,7 +86,7 @@ export class Muster {
     private readonly folder: string,
   ) {}
 
-  static async start(size: 1 | 3 = 1, more: readonly string[] = []): Promise<Muster> {
+  static async start(size: 1 | 3 = 1, extraSettings: readonly string[] = []): Promise<Muster> {
     const folder = await mkdtemp(join(tmpdir(), "muster-dashboard-"));
     const names = Array.from({ length: size }, (_, index) => `n${index + 1}`);
     const raftPorts = await Promise.all(names.map(freePort));
@@ -100,7 +100,7 @@ export class Muster {
           `-Dmuster.data.dir=${join(folder, name)}`,
           `-Dmuster.node.name=${name}`,
           ...(size > 1 ? [`-Dmuster.cluster.members=${members}`] : []),
-          ...more,
+          ...extraSettings,
         ];
         return new Node(name, port, settings, join(folder, `${name}.log`));
       }),
@@ -127,7 +127,7 @@ export class Muster {
   }
 
   /** Waits until the initial admin token is accepted, and returns it. */
-  async firstToken(): Promise<string> {
+  async adminToken(): Promise<string> {
     const until = Date.now() + READY_MILLIS;
     while (Date.now() < until) {
       const token = await readFile(join(this.folder, "n1", "admin-token"), "utf8").catch(() => "");
@@ -143,7 +143,7 @@ export class Muster {
   /** Calls the REST API and returns the response body. Throws on an error status. */
   async call(method: string, path: string, body?: unknown, headers: Record<string, string> = {}) {
     const text = typeof body === "string";
-    const answer = await fetch(`${this.url}/api/v1/${path}`, {
+    const response = await fetch(`${this.url}/api/v1/${path}`, {
       method,
       headers: {
         ...(body !== undefined && !text && { "Content-Type": "application/json" }),
@@ -151,9 +151,9 @@ export class Muster {
       },
       ...(body !== undefined && { body: text ? body : JSON.stringify(body) }),
     });
-    const said = await answer.text();
-    if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${said}`);
-    return (said.startsWith("{") ? JSON.parse(said) : said) as Record<string, unknown>;
+    const responseText = await response.text();
+    if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${responseText}`);
+    return (responseText.startsWith("{") ? JSON.parse(responseText) : responseText) as Record<string, unknown>;
   }
 
   async close(keepLogs = false): Promise<void> {

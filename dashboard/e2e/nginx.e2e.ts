@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { beforeAll, expect, test, vi } from "vitest";
 import { freePort } from "./muster";
-import { Stage } from "./stage";
+import { TestEnvironment } from "./stage";
 
 const ROOT = resolve(import.meta.dirname, "../..");
-const stage = Stage.of(
+const env = TestEnvironment.create(
   1,
   "-Dmuster.insecure.no-tokens=true",
   "-Dmuster.access.trusted-proxies=127.0.0.1",
@@ -20,7 +20,7 @@ beforeAll(async () => {
   const folder = await mkdtemp(join(tmpdir(), "muster-nginx-"));
   const address = `127.0.0.1:${await freePort()}`;
   const site = (await readFile(join(ROOT, "docs/nginx.conf"), "utf8"))
-    .replace(/(\s*server [^;{]+;)+/, `server ${new URL(stage.url).host};`)
+    .replace(/(\s*server [^;{]+;)+/, `server ${new URL(env.url).host};`)
     .replace("443 ssl", address)
     .replaceAll(/ssl_certificate.*/g, "");
   await writeFile(join(folder, "site.conf"), site);
@@ -39,24 +39,24 @@ beforeAll(async () => {
 });
 
 test("the dashboard streams changes and saves with a weakened ETag", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
+  const browser = await env.openWindow();
+  const { page } = browser;
   await page.goto(`${base}#/cluster`);
   await page.getByText("Live", { exact: true }).waitFor();
   await page.getByRole("link", { name: "Tree" }).click();
 
-  await stage.muster.call("PUT", "tree/job", "before");
+  await env.muster.call("PUT", "tree/job", "before");
   expect((await fetch(`${base}/api/v1/tree/job`)).headers.get("ETag")).toMatch(/^W\//);
   await page.getByRole("treeitem", { name: "job" }).click();
   await page.getByRole("button", { name: "Edit" }).click();
   await page.getByLabel("New data").fill("after");
   await page.getByRole("button", { name: "Save" }).click();
-  await expect.poll(() => stage.muster.call("GET", "tree/job")).toBe("after");
-  visitor.expectNoComplaints();
+  await expect.poll(() => env.muster.call("GET", "tree/job")).toBe("after");
+  browser.expectNoErrors();
 });
 
 test("Swagger UI sends its requests through the prefix", async () => {
-  const { page } = await stage.visitor();
+  const { page } = await env.openWindow();
   page.setDefaultTimeout(90_000); // It renders the whole API document.
   await page.goto(`${base}/q/swagger-ui#/Ping/ping`);
   await page.getByRole("button", { name: "Try it out" }).click();

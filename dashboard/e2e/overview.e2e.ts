@@ -1,36 +1,36 @@
 import { expect, test } from "vitest";
-import { Stage } from "./stage";
+import { TestEnvironment } from "./stage";
 
-const stage = Stage.of();
+const env = TestEnvironment.create();
 const cart = "namespaces/shop/services/cart/instances";
 
 test("an empty cluster shows the welcome panel", async () => {
-  const visitor = await stage.visitor();
-  await visitor.go("/");
-  await visitor.page.getByRole("heading", { name: "Cluster: no alerts" }).waitFor();
-  await visitor.page.getByRole("heading", { name: "Welcome to Muster" }).waitFor();
-  await visitor.inspect("overview-empty");
-  visitor.expectNoComplaints();
+  const browser = await env.openWindow();
+  await browser.go("/");
+  await browser.page.getByRole("heading", { name: "Cluster: no alerts" }).waitFor();
+  await browser.page.getByRole("heading", { name: "Welcome to Muster" }).waitFor();
+  await browser.checkAccessibility("overview-empty");
+  browser.expectNoErrors();
 });
 
 test("an area is not reported healthy while its data is loading or has failed to load", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  let answer = () => {};
-  const asked = new Promise<void>((done) => (answer = done));
+  const browser = await env.openWindow();
+  const { page } = browser;
+  let release = () => {};
+  const released = new Promise<void>((done) => (release = done));
   await page.route("**/api/v1/zones?*", async (route) => {
-    await asked;
+    await released;
     await route.fulfill({ status: 500, json: { detail: "The disk is broken" } });
   });
-  await visitor.go("/");
+  await browser.go("/");
   await page.getByRole("heading", { name: "Services: checking zones…" }).waitFor();
-  answer();
+  release();
   await page.getByText("Failed to load zones").waitFor();
   await page.getByText("The disk is broken").waitFor();
 });
 
 test("failing services raise an alert, and recent releases are listed", async () => {
-  const { muster } = stage;
+  const { muster } = env;
   await muster.call("PUT", "namespaces/shop");
   for (const [name, author, message] of [
     ["checkout/application.yaml", "ann", "payment by card"],
@@ -40,9 +40,9 @@ test("failing services raise an alert, and recent releases are listed", async ()
     const query = new URLSearchParams({ author, message }).toString();
     await muster.call("PUT", `namespaces/shop/configs/${name}?${query}`, "a: 1");
   }
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/");
   await page.getByRole("heading", { name: "Services: no alerts" }).waitFor();
   const why = page.getByText("twice as much for the sale");
   // Line breaks in the message are preserved.
@@ -63,12 +63,12 @@ test("failing services raise an alert, and recent releases are listed", async ()
 
   await page.getByRole("heading", { name: "Services: 1 alert" }).waitFor();
   await page.getByRole("heading", { name: "Cluster: no alerts" }).waitFor();
-  await visitor.inspect("overview");
+  await browser.checkAccessibility("overview");
 
   await page
     .getByRole("list", { name: "Services alerts" })
     .getByRole("link", { name: "cart" })
     .click();
   await page.waitForURL(/\/ns\/shop\/services\/cart$/);
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });

@@ -1,15 +1,15 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import { Stage } from "./stage";
+import { TestEnvironment } from "./stage";
 
-const stage = Stage.of(
+const env = TestEnvironment.create(
   1,
   "-Dmuster.access.tokens-on-loopback=true",
   `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`,
 );
 
 test("a token signs in, shows only permitted pages and stops working when deleted", async () => {
-  const { muster } = stage;
-  const admin = { Authorization: `Bearer ${await muster.firstToken()}` };
+  const { muster } = env;
+  const admin = { Authorization: `Bearer ${await muster.adminToken()}` };
   for (const name of ["shop", "secret"]) {
     await muster.call("PUT", `namespaces/${name}`, undefined, admin);
   }
@@ -22,14 +22,14 @@ test("a token signs in, shows only permitted pages and stops working when delete
   const body = { name: "jane", roles: ["shop"] };
   const { token } = await muster.call("POST", "access/tokens", body, admin);
 
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await page.goto(`${stage.url}/#/ns/shop/configs`);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await page.goto(`${env.url}/#/ns/shop/configs`);
   await page.getByRole("button", { name: "Use a token" }).click();
   await page.getByLabel("Token").fill("guessed");
   await page.getByRole("button", { name: "Sign in" }).click();
   await page.getByText("Sign-in failed").waitFor();
-  await visitor.inspect("sign-in");
+  await browser.checkAccessibility("sign-in");
   await page.getByLabel("Token").fill(String(token));
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { level: 1, name: "Configs" }).waitFor();
@@ -52,7 +52,7 @@ test("a token signs in, shows only permitted pages and stops working when delete
   await page.getByText("Live", { exact: true }).waitFor();
   await muster.call("PUT", "namespaces/shop/configs/web.yaml", "a: 1", admin);
   await page.getByRole("link", { name: "web.yaml" }).waitFor();
-  await visitor.go("/namespaces");
+  await browser.go("/namespaces");
   await page.getByRole("link", { name: "shop", exact: true }).waitFor();
   expect(await page.getByText("secret").count()).toBe(0);
 
@@ -61,8 +61,8 @@ test("a token signs in, shows only permitted pages and stops working when delete
 });
 
 test("a user who can read configs but not services can search configs", async () => {
-  const { muster } = stage;
-  const admin = { Authorization: `Bearer ${await muster.firstToken()}` };
+  const { muster } = env;
+  const admin = { Authorization: `Bearer ${await muster.adminToken()}` };
   await muster.call("PUT", "namespaces/depot", undefined, admin);
   await muster.call("PUT", "namespaces/depot/configs/shelves.yaml", "a: 1", admin);
   const grants = [{ verbs: ["read"], on: "/namespaces/depot/configs" }];
@@ -70,9 +70,9 @@ test("a user who can read configs but not services can search configs", async ()
   const body = { name: "joe", roles: ["depot"] };
   const { token } = await muster.call("POST", "access/tokens", body, admin);
 
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await page.goto(`${stage.url}/#/ns/depot/configs`);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await page.goto(`${env.url}/#/ns/depot/configs`);
   await page.getByRole("button", { name: "Use a token" }).click();
   await page.getByLabel("Token").fill(String(token));
   await page.keyboard.press("Enter");
@@ -81,15 +81,15 @@ test("a user who can read configs but not services can search configs", async ()
   await page.getByRole("combobox", { name: "Search" }).fill("shelv");
   await page.getByRole("option", { name: /shelves.yaml/ }).waitFor();
 
-  await page.goto(`${stage.url}/#/`);
+  await page.goto(`${env.url}/#/`);
   await page.reload();
   await page.getByRole("heading", { level: 1, name: "Namespaces" }).waitFor();
   await page.getByRole("link", { name: "depot", exact: true }).waitFor();
 });
 
 test("a user without the reveal permission cannot see a secret's content", async () => {
-  const { muster } = stage;
-  const admin = { Authorization: `Bearer ${await muster.firstToken()}` };
+  const { muster } = env;
+  const admin = { Authorization: `Bearer ${await muster.adminToken()}` };
   await muster.call("PUT", "namespaces/vault", undefined, admin);
   const item = "namespaces/vault/configs/db.properties";
   for (const password of ["hunter1", "hunter2"]) {
@@ -100,28 +100,28 @@ test("a user without the reveal permission cannot see a secret's content", async
   const body = { name: "eve", roles: ["vault"] };
   const { token } = await muster.call("POST", "access/tokens", body, admin);
 
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await page.goto(`${stage.url}/#/ns/vault/configs/db.properties`);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await page.goto(`${env.url}/#/ns/vault/configs/db.properties`);
   await page.getByRole("button", { name: "Use a token" }).click();
   await page.getByLabel("Token").fill(String(token));
   await page.keyboard.press("Enter");
   await page.getByText("You need the reveal permission").waitFor();
-  await visitor.inspect("item-secret-denied");
+  await browser.checkAccessibility("item-secret-denied");
   await page.getByRole("tab", { name: "History" }).click();
   await page.getByRole("list", { name: "Releases" }).waitFor();
   await page.getByText("You need the reveal permission").waitFor();
   expect(await page.getByRole("button", { name: "Reveal" }).count()).toBe(0);
   expect(await page.getByText("hunter").count()).toBe(0);
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("signing out survives a reload", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await page.goto(stage.url);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await page.goto(env.url);
   await page.getByRole("button", { name: "Use a token" }).click();
-  await page.getByLabel("Token").fill(await stage.muster.firstToken());
+  await page.getByLabel("Token").fill(await env.muster.adminToken());
   await page.getByRole("button", { name: "Sign in" }).click();
   await page.getByRole("heading", { level: 1, name: "Overview" }).waitFor();
   await page.reload();
@@ -130,17 +130,17 @@ test("signing out survives a reload", async () => {
   await page.getByLabel("Token").waitFor();
   await page.reload();
   await page.getByLabel("Token").waitFor();
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("a user signs in with a password and changes it", async () => {
-  const { muster } = stage;
-  const admin = { Authorization: `Bearer ${await muster.firstToken()}` };
+  const { muster } = env;
+  const admin = { Authorization: `Bearer ${await muster.adminToken()}` };
   const { password } = await muster.call("PUT", "access/users/mary", { roles: ["reader"] }, admin);
 
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await page.goto(stage.url);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await page.goto(env.url);
   const signIn = async (secret: string) => {
     await page.getByLabel("Username").fill("mary");
     await page.getByLabel("Password").fill(secret);
@@ -148,7 +148,7 @@ test("a user signs in with a password and changes it", async () => {
   };
   await signIn("guessed");
   await page.getByText("wrong-password").waitFor();
-  await visitor.inspect("sign-in-user");
+  await browser.checkAccessibility("sign-in-user");
   await signIn(String(password));
   await page.getByRole("heading", { level: 1, name: "Overview" }).waitFor();
 
@@ -156,7 +156,7 @@ test("a user signs in with a password and changes it", async () => {
   await page.getByRole("button", { name: "Change password" }).click();
   await page.getByLabel("Current password").fill(String(password));
   await page.getByLabel("New password").fill("correct horse battery");
-  await visitor.inspect("change-password");
+  await browser.checkAccessibility("change-password");
   await page.getByRole("button", { name: "Change", exact: true }).click();
   await page.getByText("Password changed").waitFor();
   await page.reload();
@@ -167,26 +167,26 @@ test("a user signs in with a password and changes it", async () => {
 });
 
 test("administrators do not lock themselves out", async () => {
-  const { muster } = stage;
-  const admin = { Authorization: `Bearer ${await muster.firstToken()}` };
+  const { muster } = env;
+  const admin = { Authorization: `Bearer ${await muster.adminToken()}` };
   const { password } = await muster.call("PUT", "access/users/ada", { roles: ["admin"] }, admin);
   await muster.call("PUT", "access/users/bill", { roles: ["reader"] }, admin);
 
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await page.goto(`${stage.url}/#/access?tab=users`);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await page.goto(`${env.url}/#/access?tab=users`);
   await page.getByLabel("Username").fill("ada");
   await page.getByLabel("Password").fill(String(password));
   await page.keyboard.press("Enter");
-  const drawn = page.getByRole("checkbox", { name: "Reset password" });
+  const resetPassword = page.getByRole("checkbox", { name: "Reset password" });
   await page.getByRole("button", { name: "Edit bill" }).click();
-  await drawn.waitFor();
+  await resetPassword.waitFor();
   await page.getByRole("button", { name: "Cancel" }).click();
   // Resetting the user's own password would end the session that displays it.
   await page.getByRole("button", { name: "Edit ada" }).click();
   await page.getByRole("checkbox", { name: "reader", exact: true }).waitFor();
-  expect(await drawn.count()).toBe(0);
-  await visitor.inspect("access-own-user");
+  expect(await resetPassword.count()).toBe(0);
+  await browser.checkAccessibility("access-own-user");
   await page.getByRole("button", { name: "Cancel" }).click();
   await page.getByRole("button", { name: "Delete ada" }).click();
   await page.getByText("This is your own account").waitFor();
@@ -197,10 +197,10 @@ describe("permissions", () => {
   const instance = "/ns/ops/services/cart?instance=cart-1";
   let admin: Record<string, string>;
   const put = (path: string, body?: unknown, headers = {}) =>
-    stage.muster.call("PUT", path, body, { ...admin, ...headers });
+    env.muster.call("PUT", path, body, { ...admin, ...headers });
 
   beforeAll(async () => {
-    admin = { Authorization: `Bearer ${await stage.muster.firstToken()}` };
+    admin = { Authorization: `Bearer ${await env.muster.adminToken()}` };
     await put("namespaces/ops");
     await put("namespaces/ops/configs/app.yaml", "a: 1");
     await put("namespaces/ops/services/cart/instances/cart-1", {
@@ -212,7 +212,7 @@ describe("permissions", () => {
     await put("namespaces/ops/counters/sold", { value: 41 });
     await put("hosts/10.0.0.9/maintenance", { reason: "new disk" });
     await put("tree/job", "nightly");
-    const { id, secret } = await stage.muster.call(
+    const { id, secret } = await env.muster.call(
       "POST",
       "sessions",
       { owner: "billing", ttlSeconds: 600 },
@@ -226,20 +226,20 @@ describe("permissions", () => {
   /** Opens a browser that is signed in with a new token that has a single grant. */
   async function signedIn(name: string, verbs: readonly string[], on: string) {
     await put(`access/roles/${name}`, { grants: [{ verbs, on }] });
-    const { token } = await stage.muster.call(
+    const { token } = await env.muster.call(
       "POST",
       "access/tokens",
       { name, roles: [name] },
       admin,
     );
-    const visitor = await stage.visitor();
-    await visitor.page.request.post(`${stage.url}/api/v1/access/session`, { data: { token } });
-    return visitor;
+    const browser = await env.openWindow();
+    await browser.page.request.post(`${env.url}/api/v1/access/session`, { data: { token } });
+    return browser;
   }
 
   test("a reader is offered no action that changes anything", async () => {
-    const visitor = await signedIn("viewer", ["read"], "/");
-    const main = visitor.page.getByRole("main");
+    const browser = await signedIn("viewer", ["read"], "/");
+    const main = browser.page.getByRole("main");
     const actions = main.getByRole("button", {
       name: /^(Add|Change|Create|Delete|Deregister|Drain|Edit|End|Force|New|Raise|Remove|Reset|Save|Set|Start)/,
     });
@@ -255,38 +255,38 @@ describe("permissions", () => {
       ["/tree/job", "nightly"],
       ["/cluster", "Data budget"],
     ] as const) {
-      await visitor.go(path);
+      await browser.go(path);
       await main.getByText(content).waitFor();
       expect(await actions.allInnerTexts(), path).toEqual([]);
     }
-    visitor.expectNoComplaints();
+    browser.expectNoErrors();
   });
 
   test("a namespace grant offers its own actions and no cluster-wide ones", async () => {
-    const visitor = await signedIn("deployer", ["read", "register"], "/namespaces/op*");
-    const { page } = visitor;
-    await visitor.go(instance);
+    const browser = await signedIn("deployer", ["read", "register"], "/namespaces/op*");
+    const { page } = browser;
+    await browser.go(instance);
     await page.getByRole("button", { name: "Drain" }).waitFor();
     expect(await page.getByRole("button", { name: "maintenance" }).count()).toBe(0);
     const tabs = () => page.getByRole("tab").allInnerTexts();
-    await visitor.go("/ns/ops/services");
+    await browser.go("/ns/ops/services");
     await expect.poll(tabs).toEqual(["Services"]);
-    await visitor.go("/events?tab=configs");
+    await browser.go("/events?tab=configs");
     await page.getByRole("link", { name: "ops/app.yaml" }).waitFor();
     expect(await tabs()).toEqual(["Live", "Configuration changes"]);
   });
 
   test("a signed-in user is not asked for a name, and a stored one is not sent", async () => {
-    const visitor = await signedIn("oncall", ["read", "admin"], "/namespaces/ops");
-    const { page } = visitor;
+    const browser = await signedIn("oncall", ["read", "admin"], "/namespaces/ops");
+    const { page } = browser;
     await page.addInitScript(() => localStorage.setItem("muster.author", "previous user"));
-    await visitor.go(lock);
+    await browser.go(lock);
     await page.getByRole("button", { name: "Force release" }).click();
     await page.getByLabel("Type orders to confirm").fill("orders");
     expect(await page.getByLabel("Your name").count()).toBe(0);
     await page.keyboard.press("Enter");
     await page.getByText("No holders.").waitFor();
-    const { records } = await stage.muster.call("GET", "audit/acts?limit=1", undefined, admin);
+    const { records } = await env.muster.call("GET", "audit/acts?limit=1", undefined, admin);
     expect(records).toMatchObject([{ subject: "namespaces/ops/locks/orders", author: "oncall" }]);
   });
 });

@@ -1,6 +1,6 @@
 import type { Browser } from "playwright-core";
 import { afterAll, afterEach, beforeAll } from "vitest";
-import { launch, Visitor } from "./browser";
+import { launch, BrowserWindow } from "./browser";
 import { Muster } from "./muster";
 
 /** The Content-Security-Policy that the server sends with the dashboard. */
@@ -9,12 +9,12 @@ const POLICY =
   "font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
 /** The cluster and browser that the tests of one file share. */
-export class Stage {
+export class TestEnvironment {
   private running: Muster | undefined;
   private browser: Browser | undefined;
   private address = "";
-  private closeSite: () => Promise<void> = () => Promise.resolve();
-  private visitors: Visitor[] = [];
+  private closePreview: () => Promise<void> = () => Promise.resolve();
+  private windows: BrowserWindow[] = [];
 
   private constructor(
     private readonly size: 1 | 3,
@@ -27,12 +27,12 @@ export class Stage {
    *
    * @param settings server options, such as `-Dname=value`
    */
-  static of(size: 1 | 3 = 1, ...settings: string[]): Stage {
-    const stage = new Stage(size, settings);
-    beforeAll(() => stage.open());
-    afterEach(() => stage.leave());
-    afterAll(() => stage.close());
-    return stage;
+  static create(size: 1 | 3 = 1, ...settings: string[]): TestEnvironment {
+    const env = new TestEnvironment(size, settings);
+    beforeAll(() => env.open());
+    afterEach(() => env.closeWindows());
+    afterAll(() => env.close());
+    return env;
   }
 
   get muster(): Muster {
@@ -46,11 +46,11 @@ export class Stage {
   }
 
   /** Opens a browser window with empty storage. It is closed after the test. */
-  async visitor(): Promise<Visitor> {
+  async openWindow(): Promise<BrowserWindow> {
     if (this.browser === undefined) throw new Error("the browser has not started");
-    const visitor = await Visitor.at(this.browser, this.address);
-    this.visitors.push(visitor);
-    return visitor;
+    const browser = await BrowserWindow.open(this.browser, this.address);
+    this.windows.push(browser);
+    return browser;
   }
 
   private async open(): Promise<void> {
@@ -73,20 +73,20 @@ export class Stage {
       },
       logLevel: "error",
     });
-    this.closeSite = () => server.close();
+    this.closePreview = () => server.close();
     const address = server.httpServer.address();
     if (address === null || typeof address === "string") throw new Error("no port");
     this.address = `http://127.0.0.1:${address.port}`;
   }
 
-  private async leave(): Promise<void> {
-    await Promise.all(this.visitors.map((visitor) => visitor.close()));
-    this.visitors = [];
+  private async closeWindows(): Promise<void> {
+    await Promise.all(this.windows.map((browser) => browser.close()));
+    this.windows = [];
   }
 
   private async close(): Promise<void> {
     await this.browser?.close();
-    await this.closeSite();
+    await this.closePreview();
     await this.running?.close();
   }
 }

@@ -1,30 +1,30 @@
 import { beforeAll, expect, test } from "vitest";
-import { Stage } from "./stage";
+import { TestEnvironment } from "./stage";
 
-const stage = Stage.of(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
+const env = TestEnvironment.create(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
 const CHILDREN = 2_100;
-const AT_ONCE = 25;
+const CONCURRENCY = 25;
 
 /** Creates many children of a node, a bounded number at a time. */
 async function createChildren(parent: string): Promise<void> {
   let next = 0;
-  await stage.muster.call("PUT", `tree/${parent}`, "");
+  await env.muster.call("PUT", `tree/${parent}`, "");
   const create = async () => {
     while (next < CHILDREN) {
       const name = `job-${String(next++).padStart(5, "0")}`;
-      await stage.muster.call("PUT", `tree/${parent}/${name}`, "at 3");
+      await env.muster.call("PUT", `tree/${parent}/${name}`, "at 3");
     }
   };
-  await Promise.all(Array.from({ length: AT_ONCE }, create));
+  await Promise.all(Array.from({ length: CONCURRENCY }, create));
 }
 
 beforeAll(() => createChildren("many"));
 
 test("a node is created, edited despite a concurrent write, and deleted recursively", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  const { muster } = stage;
-  await visitor.go("/tree");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const { muster } = env;
+  await browser.go("/tree");
   await page.getByRole("button", { name: "Create child" }).click();
   await page.getByLabel("Name", { exact: true }).fill("jobs/nightly");
   await page.getByLabel("Data", { exact: true }).fill('{"at":3,"shards":[1,2]}');
@@ -36,7 +36,7 @@ test("a node is created, edited despite a concurrent write, and deleted recursiv
   await muster.call("PUT", "tree/jobs/nightly", '{"at":5}');
   await page.getByLabel("New data").fill('{"at":4}');
   await page.getByLabel("Current data").getByText('"at": 5').waitFor();
-  await visitor.inspect("tree-overtaken");
+  await browser.checkAccessibility("tree-overtaken");
   await page.getByRole("button", { name: "Keep my changes" }).click();
   await page.getByRole("button", { name: "Save" }).click();
   await page.getByText('"at": 4').waitFor();
@@ -50,19 +50,19 @@ test("a node is created, edited despite a concurrent write, and deleted recursiv
   await page.getByRole("heading", { name: "Tree" }).waitFor();
   await page.getByRole("treeitem", { name: /^jobs/ }).waitFor({ state: "detached" });
   await expect(muster.call("GET", "tree/jobs")).rejects.toThrow("404");
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("thousands of children load on scroll, and new ones appear live", async () => {
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/tree/many");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/tree/many");
   const tree = page.getByRole("tree");
   const item = (name: string) => page.getByRole("treeitem", { name, exact: true });
   await item("job-00000").waitFor();
   expect(await page.getByRole("treeitem").count()).toBeLessThan(100);
 
-  await stage.muster.call("PUT", "tree/many/job-00000a", "new");
+  await env.muster.call("PUT", "tree/many/job-00000a", "new");
   await item("job-00000a").waitFor();
 
   const last = item(`job-0${CHILDREN - 1}`);
@@ -78,34 +78,34 @@ test("thousands of children load on scroll, and new ones appear live", async () 
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { name: "job-01234" }).waitFor();
   await expect.poll(() => item("job-01234").getAttribute("aria-selected")).toBe("true");
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });
 
 test("a node managed by Muster is read-only and links to its page", async () => {
-  const { muster } = stage;
+  const { muster } = env;
   await muster.call("PUT", "namespaces/shop");
   const yaml = { "Content-Type": "application/yaml" };
   await muster.call("PUT", "namespaces/shop/configs/checkout/app.yaml", "port: 80", yaml);
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/tree/history/shop/checkout%252Fapp.yaml");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/tree/history/shop/checkout%252Fapp.yaml");
   await page.getByRole("heading", { name: "checkout%2Fapp.yaml" }).waitFor();
   const screen = page.getByRole("link", { name: "Config checkout/app.yaml" });
   await screen.waitFor();
   expect(await screen.getAttribute("href")).toBe("#/ns/shop/configs/checkout/app.yaml");
   expect(await page.getByRole("button", { name: "Delete" }).count()).toBe(0);
-  await visitor.inspect("tree");
-  visitor.expectNoComplaints();
+  await browser.checkAccessibility("tree");
+  browser.expectNoErrors();
 });
 
 test("a secret shows a link to its config instead of data", async () => {
-  await stage.muster.call("PUT", "namespaces/vault");
-  await stage.muster.call("PUT", "namespaces/vault/configs/db.txt?secret=true", "hunter2");
-  const visitor = await stage.visitor();
-  const { page } = visitor;
-  await visitor.go("/tree/config/vault/db.txt");
+  await env.muster.call("PUT", "namespaces/vault");
+  await env.muster.call("PUT", "namespaces/vault/configs/db.txt?secret=true", "hunter2");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/tree/config/vault/db.txt");
   await page.getByRole("heading", { name: "Encrypted secret" }).waitFor();
   await page.getByRole("link", { name: "Config db.txt" }).waitFor();
   expect(await page.getByRole("link", { name: "Download" }).count()).toBe(0);
-  visitor.expectNoComplaints();
+  browser.expectNoErrors();
 });

@@ -11,8 +11,8 @@ import { routes as overview } from "./overview/routes";
 import { routes as services } from "./services/routes";
 import { routes as sessions } from "./sessions/routes";
 import { routes as tree } from "./tree/routes";
-import { Elsewhere } from "./shell/Elsewhere";
-import { Lost } from "./shell/Lost";
+import { UnknownRoute } from "./shell/Elsewhere";
+import { ErrorPage } from "./shell/Lost";
 import { Shell } from "./shell/Shell";
 
 /**
@@ -22,11 +22,11 @@ import { Shell } from "./shell/Shell";
 export const router = createHashRouter([
   {
     element: <Shell />,
-    errorElement: <Lost />,
+    errorElement: <ErrorPage />,
     children: [
       {
         // A page that fails is replaced by the error page, while the shell stays.
-        errorElement: <Lost />,
+        errorElement: <ErrorPage />,
         children: [
           ...overview,
           ...applications,
@@ -40,7 +40,7 @@ export const router = createHashRouter([
           ...cluster,
           ...access,
           ...events,
-          { path: "*", element: <Elsewhere /> },
+          { path: "*", element: <UnknownRoute /> },
         ],
       },
     ],

@@ -5,15 +5,15 @@ import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { RouterProvider } from "react-router/dom";
 import { LiveStream } from "./api/live";
-import { createQueryClient, keepLive } from "./api/queries";
+import { createQueryClient, refetchOnChanges } from "./api/queries";
 import { router } from "./App";
-import { beginTheme } from "./shell/theme";
+import { initTheme } from "./shell/theme";
 import { LiveContext } from "./ui/live";
 
-beginTheme();
+initTheme();
 const stream = new LiveStream();
 const client = createQueryClient();
-keepLive(client, stream);
+refetchOnChanges(client, stream);
 
 const root = document.getElementById("root");
 if (root === null) throw new Error("index.html has no #root element");

@@ -8,14 +8,14 @@ import {
   TextInput,
 } from "@patternfly/react-core";
 import { Loaded } from "../ui/Loaded";
-import { useLater } from "../ui/useLater";
+import { useDebounced } from "../ui/useLater";
 import { useUrlState } from "../ui/useUrlState";
 import { useDecision, useTokens, useUsers, VERBS } from "./api";
 
-const TYPING_MILLIS = 300;
+const DEBOUNCE_MILLIS = 300;
 
 /** Distinguishes a user from a token with the same name. Names cannot contain a slash. */
-const USER = "user/";
+const USER_PREFIX = "user/";
 
 /** Tests a permission for a user or token and shows the server's explanation. */
 export function AccessCheck() {
@@ -25,23 +25,23 @@ export function AccessCheck() {
   const [on, setOn] = useUrlState("on", "/namespaces");
   const tokens = useTokens();
   const users = useUsers();
-  const decision = useDecision(token, user, verb, useLater(on, TYPING_MILLIS));
+  const decision = useDecision(token, user, verb, useDebounced(on, DEBOUNCE_MILLIS));
   return (
     <>
       <Form className="access-ask" onSubmit={(event) => event.preventDefault()}>
         <FormGroup label="User or token" fieldId="ask-token">
           <FormSelect
             id="ask-token"
-            value={user === "" ? token : `${USER}${user}`}
+            value={user === "" ? token : `${USER_PREFIX}${user}`}
             onChange={(_, value) => {
-              setToken(value.startsWith(USER) ? "" : value);
-              setUser(value.startsWith(USER) ? value.slice(USER.length) : "");
+              setToken(value.startsWith(USER_PREFIX) ? "" : value);
+              setUser(value.startsWith(USER_PREFIX) ? value.slice(USER_PREFIX.length) : "");
             }}
           >
             <FormSelectOption value="" label="Current user" />
             <FormSelectOptionGroup label="Users">
               {users.data?.map(({ name }) => (
-                <FormSelectOption key={name} value={`${USER}${name}`} label={name} />
+                <FormSelectOption key={name} value={`${USER_PREFIX}${name}`} label={name} />
               ))}
             </FormSelectOptionGroup>
             <FormSelectOptionGroup label="Tokens">

@@ -10,10 +10,10 @@ import { Users } from "./Users";
 
 /** Manages tokens, users and roles. */
 export function AccessPage() {
-  const lets = useMe().data?.lets;
+  const authMode = useMe().data?.lets;
   return (
     <Screen title="Access">
-      {lets === "this-machine" && (
+      {authMode === "this-machine" && (
         <Alert
           isInline
           component="p"
@@ -24,7 +24,7 @@ export function AccessPage() {
           authentication.
         </Alert>
       )}
-      {lets === "everybody" && (
+      {authMode === "everybody" && (
         <Alert
           isInline
           component="p"

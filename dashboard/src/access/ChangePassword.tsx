@@ -24,7 +24,7 @@ export function ChangePassword({ name, onClose }: { name: string; onClose: () =>
       title="Change password"
       action="Change"
       isReady={old !== "" && password.length >= CHARACTERS_MIN}
-      doing={changing}
+      mutation={changing}
       onSubmit={changing.mutate}
       onClose={onClose}
     >

@@ -3,14 +3,14 @@ import { Loaded } from "../ui/Loaded";
 import { useRoles } from "./api";
 
 /** A checkbox for each role. */
-export function ChosenRoles({
+export function RolePicker({
   id,
-  chosen,
+  selected,
   onChange,
 }: {
   id: string;
-  chosen: readonly string[];
-  onChange: (chosen: readonly string[]) => void;
+  selected: readonly string[];
+  onChange: (selected: readonly string[]) => void;
 }) {
   return (
     <FormGroup label="Roles" role="group" isStack fieldId={`${id}-roles`} isRequired>
@@ -22,10 +22,10 @@ export function ChosenRoles({
               id={`${id}-role-${role.name}`}
               label={role.name}
               description={role.description}
-              isChecked={chosen.includes(role.name)}
+              isChecked={selected.includes(role.name)}
               onChange={(_, checked) =>
                 onChange(
-                  checked ? [...chosen, role.name] : chosen.filter((each) => each !== role.name),
+                  checked ? [...selected, role.name] : selected.filter((each) => each !== role.name),
                 )
               }
             />

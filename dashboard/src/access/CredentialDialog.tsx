@@ -10,18 +10,18 @@ import {
 
 /** Shows a new token or password. The server returns it only once. */
 export function CredentialDialog({
-  what,
+  kind,
   name,
   secret,
   onClose,
 }: {
-  what: "token" | "password";
+  kind: "token" | "password";
   /** The name of the token or user. */
   name: string;
   secret: string;
   onClose: () => void;
 }) {
-  const title = `New ${what} for ${name}`;
+  const title = `New ${kind} for ${name}`;
   return (
     // There is no onClose, because dismissing the dialog by accident would lose the credential.
     <Modal isOpen variant="small" aria-label={title}>
@@ -32,7 +32,7 @@ export function CredentialDialog({
           isCode
           hoverTip="Copy"
           clickTip="Copied"
-          textAriaLabel={what === "token" ? "Token" : "Password"}
+          textAriaLabel={kind === "token" ? "Token" : "Password"}
         >
           {secret}
         </ClipboardCopy>

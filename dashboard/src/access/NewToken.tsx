@@ -4,11 +4,11 @@ import { useState } from "react";
 import { FormDialog } from "../ui/FormDialog";
 import { NameField } from "../ui/NameField";
 import { createToken } from "./api";
-import { ChosenRoles } from "./ChosenRoles";
+import { RolePicker } from "./ChosenRoles";
 import { CredentialDialog } from "./CredentialDialog";
 
 const DAY_SECONDS = 86_400;
-const TERMS = [
+const LIFETIMES = [
   ["90 days", 90],
   ["30 days", 30],
   ["1 day", 1],
@@ -19,14 +19,14 @@ const TERMS = [
 /** Creates a token and shows it once. */
 export function NewToken({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState("");
-  const [chosen, setChosen] = useState<readonly string[]>([]);
-  const [days, setDays] = useState<number>(TERMS[0][1]);
+  const [selected, setSelected] = useState<readonly string[]>([]);
+  const [days, setDays] = useState<number>(LIFETIMES[0][1]);
   const client = useQueryClient();
   const creating = useMutation({
     mutationFn: () =>
       createToken({
         name,
-        roles: [...chosen],
+        roles: [...selected],
         ...(days > 0 && { expiresInSeconds: days * DAY_SECONDS }),
       }),
     onSuccess: () => void client.invalidateQueries({ queryKey: ["access"] }),
@@ -34,7 +34,7 @@ export function NewToken({ onClose }: { onClose: () => void }) {
   if (creating.data) {
     return (
       <CredentialDialog
-        what="token"
+        kind="token"
         name={creating.data.name}
         secret={creating.data.token}
         onClose={onClose}
@@ -45,8 +45,8 @@ export function NewToken({ onClose }: { onClose: () => void }) {
     <FormDialog
       title="New token"
       action="Create"
-      isReady={name !== "" && chosen.length > 0}
-      doing={creating}
+      isReady={name !== "" && selected.length > 0}
+      mutation={creating}
       onSubmit={creating.mutate}
       onClose={onClose}
     >
@@ -57,10 +57,10 @@ export function NewToken({ onClose }: { onClose: () => void }) {
         value={name}
         onChange={setName}
       />
-      <ChosenRoles id="token" chosen={chosen} onChange={setChosen} />
+      <RolePicker id="token" selected={selected} onChange={setSelected} />
       <FormGroup label="Expires after" fieldId="token-days">
         <FormSelect id="token-days" value={days} onChange={(_, value) => setDays(Number(value))}>
-          {TERMS.map(([label, value]) => (
+          {LIFETIMES.map(([label, value]) => (
             <FormSelectOption key={value} value={value} label={label} />
           ))}
         </FormSelect>

@@ -15,19 +15,19 @@ import { Hint } from "../ui/Hint";
 import { notify } from "../ui/notices";
 import { saveRole, useRoles, VERBS, type Role } from "./api";
 
-interface Draft {
+interface GrantDraft {
   readonly verbs: readonly string[];
   readonly on: string;
 }
 
-const NEW: Draft = { verbs: ["read"], on: "/namespaces/" };
+const DEFAULT_GRANT: GrantDraft = { verbs: ["read"], on: "/namespaces/" };
 
 /** Creates or edits a role. */
 export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }) {
   const [name, setName] = useState(role?.name ?? "");
   const [description, setDescription] = useState(role?.description ?? "");
-  const [grants, setGrants] = useState<readonly Draft[]>(
-    role?.grants.map(({ verbs, on }) => ({ verbs, on })) ?? [NEW],
+  const [grants, setGrants] = useState<readonly GrantDraft[]>(
+    role?.grants.map(({ verbs, on }) => ({ verbs, on })) ?? [DEFAULT_GRANT],
   );
   const [holders, setHolders] = useState(role?.holders.join("\n") ?? "");
   const roles = useRoles();
@@ -47,7 +47,7 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
       onClose();
     },
   });
-  const change = (index: number, changed: Partial<Draft>) =>
+  const change = (index: number, changed: Partial<GrantDraft>) =>
     setGrants(grants.map((grant, at) => (at === index ? { ...grant, ...changed } : grant)));
   return (
     <FormDialog
@@ -58,7 +58,7 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
         !isTaken &&
         grants.every(({ verbs, on }) => verbs.length > 0 && on.startsWith("/"))
       }
-      doing={saving}
+      mutation={saving}
       onSubmit={saving.mutate}
       onClose={onClose}
     >
@@ -67,7 +67,7 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
           id="role-name"
           placeholder="payment"
           value={name}
-          fault={isTaken ? "A role with this name already exists." : ""}
+          validationError={isTaken ? "A role with this name already exists." : ""}
           onChange={setName}
         />
       )}
@@ -146,7 +146,7 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
           </FormGroup>
         </FormFieldGroup>
       ))}
-      <Button variant="link" isInline onClick={() => setGrants([...grants, NEW])}>
+      <Button variant="link" isInline onClick={() => setGrants([...grants, DEFAULT_GRANT])}>
         Add grant
       </Button>
     </FormDialog>

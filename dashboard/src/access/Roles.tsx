@@ -8,15 +8,15 @@ import { RowActions } from "../ui/RowActions";
 import { deleteRole, useRoles, type Role } from "./api";
 import { RoleForm } from "./RoleForm";
 
-type Doing =
-  | { readonly what: "save"; readonly role?: Role }
-  | { readonly what: "delete"; readonly role: Role };
+type OpenDialog =
+  | { readonly kind: "save"; readonly role?: Role }
+  | { readonly kind: "delete"; readonly role: Role };
 
 /** Lists the roles and their grants. */
 export function Roles() {
   const roles = useRoles();
-  const [doing, setDoing] = useState<Doing>();
-  const close = () => setDoing(undefined);
+  const [dialog, setDialog] = useState<OpenDialog>();
+  const close = () => setDialog(undefined);
   return (
     <>
       <div className="muster-bar access-bar">
@@ -24,7 +24,7 @@ export function Roles() {
           Users and tokens have the combined permissions of their roles. Everything else is denied.
         </span>
         <span className="muster-spring" />
-        <Button onClick={() => setDoing({ what: "save" })}>New role</Button>
+        <Button onClick={() => setDialog({ kind: "save" })}>New role</Button>
       </div>
       <Loaded query={roles}>
         {(all) => (
@@ -60,8 +60,8 @@ export function Roles() {
                     {!role.builtIn && (
                       <RowActions
                         name={role.name}
-                        onEdit={() => setDoing({ what: "save", role })}
-                        onDelete={() => setDoing({ what: "delete", role })}
+                        onEdit={() => setDialog({ kind: "save", role })}
+                        onDelete={() => setDialog({ kind: "delete", role })}
                       />
                     )}
                   </Td>
@@ -71,17 +71,17 @@ export function Roles() {
           </Table>
         )}
       </Loaded>
-      {doing?.what === "save" && (
-        <RoleForm {...(doing.role && { role: doing.role })} onClose={close} />
+      {dialog?.kind === "save" && (
+        <RoleForm {...(dialog.role && { role: dialog.role })} onClose={close} />
       )}
-      {doing?.what === "delete" && (
+      {dialog?.kind === "delete" && (
         <ConfirmByName
-          title={`Delete role ${doing.role.name}?`}
-          name={doing.role.name}
+          title={`Delete role ${dialog.role.name}?`}
+          name={dialog.role.name}
           action="Delete"
           onConfirm={async () => {
-            await deleteRole(doing.role.name);
-            notify(`Role ${doing.role.name} deleted`);
+            await deleteRole(dialog.role.name);
+            notify(`Role ${dialog.role.name} deleted`);
           }}
           onClose={close}
         >

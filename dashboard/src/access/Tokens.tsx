@@ -3,12 +3,12 @@ import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { useState } from "react";
 import { useMe } from "../api/me";
 import { ConfirmByName } from "../ui/ConfirmByName";
-import { Find } from "../ui/Find";
+import { SearchField } from "../ui/Find";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import { firstOf } from "../ui/numbers";
-import { Teach } from "../ui/Teach";
-import { useNow, When } from "../ui/time";
+import { formatTotal } from "../ui/numbers";
+import { EmptyHelp } from "../ui/Teach";
+import { useNow, RelativeTime } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
 import { deleteToken, useTokens, type Token } from "./api";
 import { NewToken } from "./NewToken";
@@ -30,17 +30,17 @@ export function Tokens() {
       <Loaded query={tokens}>
         {(all) =>
           all.length === 0 ? (
-            <Teach
+            <EmptyHelp
               title="No tokens"
               curl={`curl -X POST $api/access/tokens -H 'Content-Type: application/json' -d '{"name":"ci","roles":["reader"]}'`}
             >
               <p>Applications and scripts use tokens to authenticate to the API.</p>
               <p>{create}</p>
-            </Teach>
+            </EmptyHelp>
           ) : (
             <>
               <div className="muster-bar access-bar">
-                <Find label="Filter by name or role" value={search} onChange={setSearch} />
+                <SearchField label="Filter by name or role" value={search} onChange={setSearch} />
                 <span className="muster-spring" />
                 {create}
               </div>
@@ -102,16 +102,16 @@ function TokenTable({
             <Tr key={token.name}>
               <Td dataLabel="Name">{token.name}</Td>
               <Td dataLabel="Roles">
-                <RoleLabels of={token.name} roles={token.roles} />
+                <RoleLabels owner={token.name} roles={token.roles} />
               </Td>
               <Td dataLabel="Last used">
-                {token.lastUsed ? <When at={token.lastUsed} /> : "never"}
+                {token.lastUsed ? <RelativeTime at={token.lastUsed} /> : "never"}
               </Td>
               <Td dataLabel="Expires">
                 <Expires at={token.expires} />
               </Td>
               <Td dataLabel="Created">
-                <When at={token.created} />
+                <RelativeTime at={token.created} />
                 {token.createdBy !== "" && ` by ${token.createdBy}`}
               </Td>
               <Td isActionCell>
@@ -129,7 +129,7 @@ function TokenTable({
           ))}
         </Tbody>
       </Table>
-      <p className="muster-subtle">{firstOf(SHOWN_MAX, tokens.length, "token")}</p>
+      <p className="muster-subtle">{formatTotal(SHOWN_MAX, tokens.length, "token")}</p>
     </>
   );
 }
@@ -137,5 +137,5 @@ function TokenTable({
 function Expires({ at }: { at: string | undefined }) {
   const now = useNow();
   if (at === undefined) return "never";
-  return Date.parse(at) > now ? <When at={at} /> : <Label color="red">Expired</Label>;
+  return Date.parse(at) > now ? <RelativeTime at={at} /> : <Label color="red">Expired</Label>;
 }

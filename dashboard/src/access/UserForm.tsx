@@ -6,15 +6,15 @@ import { FormDialog } from "../ui/FormDialog";
 import { NameField } from "../ui/NameField";
 import { notify } from "../ui/notices";
 import { saveUser, useUsers, type User } from "./api";
-import { ChosenRoles } from "./ChosenRoles";
+import { RolePicker } from "./ChosenRoles";
 import { CredentialDialog } from "./CredentialDialog";
 
 /** Creates or edits a user, and shows the password if the server generates one. */
 export function UserForm({ user, onClose }: { user?: User; onClose: () => void }) {
   const [name, setName] = useState(user?.name ?? "");
-  const [chosen, setChosen] = useState<readonly string[]>(user?.roles ?? []);
+  const [selected, setSelected] = useState<readonly string[]>(user?.roles ?? []);
   const [disabled, setDisabled] = useState(user?.disabled ?? false);
-  const [drawPassword, setDrawPassword] = useState(false);
+  const [resetPassword, setResetPassword] = useState(false);
   const users = useUsers();
   const me = useMe().data;
   // Resetting your own password would end the session that displays it. Use "Change password"
@@ -25,7 +25,7 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
   const client = useQueryClient();
   const saving = useMutation({
     mutationFn: () =>
-      saveUser(name, user?.revision ?? 0, { roles: [...chosen], disabled, drawPassword }),
+      saveUser(name, user?.revision ?? 0, { roles: [...selected], disabled, drawPassword: resetPassword }),
     onSuccess: ({ password }) => {
       void client.invalidateQueries({ queryKey: ["access"] });
       if (password === undefined) {
@@ -37,7 +37,7 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
   if (saving.data?.password !== undefined) {
     return (
       <CredentialDialog
-        what="password"
+        kind="password"
         name={name}
         secret={saving.data.password}
         onClose={onClose}
@@ -48,8 +48,8 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
     <FormDialog
       title={user === undefined ? "New user" : `Edit ${user.name}`}
       action={user === undefined ? "Create" : "Save"}
-      isReady={name !== "" && !isTaken && chosen.length > 0}
-      doing={saving}
+      isReady={name !== "" && !isTaken && selected.length > 0}
+      mutation={saving}
       onSubmit={saving.mutate}
       onClose={onClose}
     >
@@ -58,11 +58,11 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
           id="user-name"
           placeholder="jane"
           value={name}
-          fault={isTaken ? "A user with this name already exists." : ""}
+          validationError={isTaken ? "A user with this name already exists." : ""}
           onChange={setName}
         />
       )}
-      <ChosenRoles id="user" chosen={chosen} onChange={setChosen} />
+      <RolePicker id="user" selected={selected} onChange={setSelected} />
       {user !== undefined && !isOwn && (
         <FormGroup role="group" isStack label="Account" fieldId="user-access">
           <Checkbox
@@ -76,8 +76,8 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
             id="user-draw"
             label="Reset password"
             description="Generates a new password and shows it once"
-            isChecked={drawPassword}
-            onChange={(_, checked) => setDrawPassword(checked)}
+            isChecked={resetPassword}
+            onChange={(_, checked) => setResetPassword(checked)}
           />
         </FormGroup>
       )}

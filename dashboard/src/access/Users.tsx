@@ -3,13 +3,13 @@ import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { useState } from "react";
 import { useMe } from "../api/me";
 import { ConfirmByName } from "../ui/ConfirmByName";
-import { Find } from "../ui/Find";
+import { SearchField } from "../ui/Find";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import { firstOf } from "../ui/numbers";
+import { formatTotal } from "../ui/numbers";
 import { RowActions } from "../ui/RowActions";
-import { Teach } from "../ui/Teach";
-import { When } from "../ui/time";
+import { EmptyHelp } from "../ui/Teach";
+import { RelativeTime } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
 import { deleteUser, useUsers, type User } from "./api";
 import { RoleLabels } from "./RoleLabels";
@@ -17,34 +17,34 @@ import { UserForm } from "./UserForm";
 
 const SHOWN_MAX = 200;
 
-type Doing =
-  | { readonly what: "save"; readonly user?: User }
-  | { readonly what: "delete"; readonly user: User };
+type OpenDialog =
+  | { readonly kind: "save"; readonly user?: User }
+  | { readonly kind: "delete"; readonly user: User };
 
 /** Lists the users who sign in with a password. */
 export function Users() {
   const users = useUsers();
   const [search, setSearch] = useUrlState("find");
-  const [doing, setDoing] = useState<Doing>();
+  const [dialog, setDialog] = useState<OpenDialog>();
   const me = useMe().data;
-  const close = () => setDoing(undefined);
-  const create = <Button onClick={() => setDoing({ what: "save" })}>New user</Button>;
+  const close = () => setDialog(undefined);
+  const create = <Button onClick={() => setDialog({ kind: "save" })}>New user</Button>;
   return (
     <>
       <Loaded query={users}>
         {(all) =>
           all.length === 0 ? (
-            <Teach
+            <EmptyHelp
               title="No users"
               curl={`curl -X PUT $api/access/users/jane -H 'Content-Type: application/json' -d '{"roles":["reader"]}'`}
             >
               <p>Users sign in with a password. Their changes are recorded under their username.</p>
               <p>{create}</p>
-            </Teach>
+            </EmptyHelp>
           ) : (
             <>
               <div className="muster-bar access-bar">
-                <Find label="Filter by name or role" value={search} onChange={setSearch} />
+                <SearchField label="Filter by name or role" value={search} onChange={setSearch} />
                 <span className="muster-spring" />
                 {create}
               </div>
@@ -52,28 +52,28 @@ export function Users() {
                 users={all.filter(({ name, roles }) =>
                   `${name} ${roles.join(" ")}`.toLowerCase().includes(search.toLowerCase()),
                 )}
-                onDo={setDoing}
+                onAction={setDialog}
               />
             </>
           )
         }
       </Loaded>
-      {doing?.what === "save" && (
-        <UserForm {...(doing.user && { user: doing.user })} onClose={close} />
+      {dialog?.kind === "save" && (
+        <UserForm {...(dialog.user && { user: dialog.user })} onClose={close} />
       )}
-      {doing?.what === "delete" && (
+      {dialog?.kind === "delete" && (
         <ConfirmByName
-          title={`Delete user ${doing.user.name}?`}
-          name={doing.user.name}
+          title={`Delete user ${dialog.user.name}?`}
+          name={dialog.user.name}
           action="Delete"
           onConfirm={async () => {
-            await deleteUser(doing.user.name);
-            notify(`User ${doing.user.name} deleted`);
+            await deleteUser(dialog.user.name);
+            notify(`User ${dialog.user.name} deleted`);
           }}
           onClose={close}
         >
           <p>
-            {me?.kind === "user" && me.name === doing.user.name
+            {me?.kind === "user" && me.name === dialog.user.name
               ? "This is your own account. You will be signed out and cannot sign in again."
               : "All of the user's sessions end. Their name remains in the history and audit log."}
           </p>
@@ -83,7 +83,7 @@ export function Users() {
   );
 }
 
-function UserTable({ users, onDo }: { users: readonly User[]; onDo: (doing: Doing) => void }) {
+function UserTable({ users, onAction }: { users: readonly User[]; onAction: (dialog: OpenDialog) => void }) {
   return (
     <>
       <Table aria-label="Users" variant="compact">
@@ -108,27 +108,27 @@ function UserTable({ users, onDo }: { users: readonly User[]; onDo: (doing: Doin
                 )}
               </Td>
               <Td dataLabel="Roles">
-                <RoleLabels of={user.name} roles={user.roles} />
+                <RoleLabels owner={user.name} roles={user.roles} />
               </Td>
               <Td dataLabel="Last sign-in">
-                {user.lastSignIn ? <When at={user.lastSignIn} /> : "never"}
+                {user.lastSignIn ? <RelativeTime at={user.lastSignIn} /> : "never"}
               </Td>
               <Td dataLabel="Created">
-                <When at={user.created} />
+                <RelativeTime at={user.created} />
                 {user.createdBy !== "" && ` by ${user.createdBy}`}
               </Td>
               <Td isActionCell>
                 <RowActions
                   name={user.name}
-                  onEdit={() => onDo({ what: "save", user })}
-                  onDelete={() => onDo({ what: "delete", user })}
+                  onEdit={() => onAction({ kind: "save", user })}
+                  onDelete={() => onAction({ kind: "delete", user })}
                 />
               </Td>
             </Tr>
           ))}
         </Tbody>
       </Table>
-      <p className="muster-subtle">{firstOf(SHOWN_MAX, users.length, "user")}</p>
+      <p className="muster-subtle">{formatTotal(SHOWN_MAX, users.length, "user")}</p>
     </>
   );
 }

@@ -5,7 +5,7 @@ export type Token = Schemas["TokenInfo"];
 export type User = Schemas["UserInfo"];
 export type Role = Schemas["RoleInfo"];
 
-const HOLDERS_MAX = 10_000;
+const IDENTITIES_MAX = 10_000;
 
 /** The verbs that a role can grant, with their descriptions. */
 export const VERBS = [
@@ -23,7 +23,7 @@ export function useTokens() {
   return useQuery({
     queryKey: ["access", "tokens"],
     queryFn: async ({ signal }) =>
-      (await getAll<Token>("access/tokens", "tokens", { signal, max: HOLDERS_MAX })).entries,
+      (await getAll<Token>("access/tokens", "tokens", { signal, max: IDENTITIES_MAX })).entries,
     meta: { watches: ["/muster/access/tokens"] },
   });
 }
@@ -32,7 +32,7 @@ export function useUsers() {
   return useQuery({
     queryKey: ["access", "users"],
     queryFn: async ({ signal }) =>
-      (await getAll<User>("access/users", "users", { signal, max: HOLDERS_MAX })).entries,
+      (await getAll<User>("access/users", "users", { signal, max: IDENTITIES_MAX })).entries,
     meta: { watches: ["/muster/access/users"] },
   });
 }

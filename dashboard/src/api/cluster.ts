@@ -1,10 +1,10 @@
 import { queryOptions, useQuery } from "@tanstack/react-query";
 import { get, type Schemas } from "./http";
 import { useCan } from "./permissions";
-import { every } from "./queries";
+import { pollEvery } from "./queries";
 
 /** The status that a member reports about itself. */
-export type NodeFigures = Schemas["ClusterNode"];
+export type NodeStatus = Schemas["ClusterNode"];
 export type AllNodes = Schemas["ClusterNodeList"];
 
 export type ClusterStatus = Schemas["ClusterStatus"] & {
@@ -12,16 +12,16 @@ export type ClusterStatus = Schemas["ClusterStatus"] & {
   readonly all?: AllNodes;
 };
 
-const POLLED_MILLIS = 3_000;
-const NODES_POLLED_MILLIS = 5_000;
-const PATIENCE_MILLIS = 5_000;
+const POLL_MILLIS = 3_000;
+const NODES_POLL_MILLIS = 5_000;
+const TIMEOUT_MILLIS = 5_000;
 
 /** The cluster status is not in the tree, so it is polled. */
 const STATUS = queryOptions({
   queryKey: ["cluster"],
   queryFn: ({ signal }) =>
-    get<Schemas["ClusterStatus"]>("cluster", { signal, patienceMillis: PATIENCE_MILLIS }),
-  refetchInterval: every(POLLED_MILLIS),
+    get<Schemas["ClusterStatus"]>("cluster", { signal, timeoutMillis: TIMEOUT_MILLIS }),
+  refetchInterval: pollEvery(POLL_MILLIS),
   // The next poll is the retry. Failing at once keeps stale data from looking current.
   retry: false,
   staleTime: 0,
@@ -48,8 +48,8 @@ function useAllNodes(): AllNodes | undefined {
   const { data, isError } = useQuery({
     queryKey: ["cluster", "nodes"],
     queryFn: ({ signal }) =>
-      get<AllNodes>("cluster/nodes", { signal, patienceMillis: PATIENCE_MILLIS }),
-    refetchInterval: every(NODES_POLLED_MILLIS),
+      get<AllNodes>("cluster/nodes", { signal, timeoutMillis: TIMEOUT_MILLIS }),
+    refetchInterval: pollEvery(NODES_POLL_MILLIS),
     retry: false,
     staleTime: 0,
   });
@@ -61,7 +61,7 @@ export interface Quorum {
   readonly reachable: number;
   readonly needed: number;
   /** How many more voters can fail before writes stop. */
-  readonly spare: number;
+  readonly failuresTolerated: number;
 }
 
 /** Returns the members that count toward the quorum. */
@@ -75,12 +75,12 @@ export function quorumOf(status: ClusterStatus): Quorum {
     members: voters.length,
     reachable: voters.filter((member) => member.reachable).length,
     needed: status.quorum,
-    spare: status.failuresTolerated,
+    failuresTolerated: status.failuresTolerated,
   };
 }
 
 /** Checks that the serving node has a leader and reaches a quorum, and so receives new writes. */
-export function isLed(status: ClusterStatus): boolean {
+export function hasLeaderAndQuorum(status: ClusterStatus): boolean {
   const { reachable, needed } = quorumOf(status);
   return status.leader !== null && reachable >= needed;
 }
@@ -90,7 +90,7 @@ export const LAG_MAX = 1_000;
 
 export interface Lag {
   /** The largest lag in log entries. Absent if no member reported its lag. */
-  readonly most?: number;
+  readonly max?: number;
   /** The members whose lag is unknown. */
   readonly unknown: readonly string[];
 }
@@ -99,13 +99,13 @@ export interface Lag {
 export function lagOf({ all, members }: ClusterStatus): Lag | undefined {
   if (all === undefined) return undefined;
   // A member may have become unreachable after it responded.
-  const gone = new Set(members.filter(({ reachable }) => !reachable).map(({ name }) => name));
+  const unreachable = new Set(members.filter(({ reachable }) => !reachable).map(({ name }) => name));
   const lags = new Map(
-    all.nodes.filter(({ name }) => !gone.has(name)).map(({ name, lag }) => [name, lag]),
+    all.nodes.filter(({ name }) => !unreachable.has(name)).map(({ name, lag }) => [name, lag]),
   );
   const known = [...lags.values()].filter((lag) => lag !== undefined);
   return {
-    ...(known.length > 0 && { most: Math.max(...known) }),
+    ...(known.length > 0 && { max: Math.max(...known) }),
     unknown: members.map(({ name }) => name).filter((name) => lags.get(name) === undefined),
   };
 }

@@ -18,12 +18,12 @@ function hang() {
 
 test("a read that times out fails as unreachable", async () => {
   hang();
-  const answer = expect(call("GET", "cluster", { patienceMillis: 5_000 })).rejects.toMatchObject({
+  const rejection = expect(call("GET", "cluster", { timeoutMillis: 5_000 })).rejects.toMatchObject({
     status: 0,
     code: "unreachable",
   });
   await vi.advanceTimersByTimeAsync(5_000);
-  await answer;
+  await rejection;
 });
 
 test("a write has no timeout", async () => {

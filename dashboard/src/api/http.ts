@@ -21,7 +21,7 @@ export class ApiProblem extends Error {
   }
 }
 
-export interface Answer<T> {
+export interface ApiResponse<T> {
   readonly data: T;
   /** The revision that last modified the resource, or 0 if there is no ETag. */
   readonly etag: number;
@@ -30,7 +30,7 @@ export interface Answer<T> {
   readonly headers: Headers;
 }
 
-export interface Options {
+export interface RequestOptions {
   readonly query?: Readonly<Record<string, string | number | boolean | undefined>>;
   readonly headers?: Readonly<Record<string, string>>;
   /** Sent as JSON, except that a string or Blob is sent unchanged. */
@@ -41,7 +41,7 @@ export interface Options {
   readonly ifRevision?: number;
   readonly signal?: AbortSignal;
   /** How long a GET waits for the response headers. The default is 15 s. */
-  readonly patienceMillis?: number;
+  readonly timeoutMillis?: number;
 }
 
 /**
@@ -54,17 +54,17 @@ let newestRevision = 0;
 let oldestRevision: number | undefined;
 
 /** Returns the revision to watch from, so that no loaded data misses a change. */
-export async function followFrom(): Promise<number> {
+export async function watchStartRevision(): Promise<number> {
   return oldestRevision ?? (await call("GET", "cluster")).revision;
 }
 
 /** Resets the watch start revision. Call it before reloading all queries. */
-export function forgetWhatWasRead(): void {
+export function resetWatchStart(): void {
   oldestRevision = undefined;
 }
 
 /** Raises the minimum revision of later reads. */
-export function sawRevision(revision: number): void {
+export function recordRevision(revision: number): void {
   newestRevision = Math.max(newestRevision, revision);
 }
 
@@ -73,7 +73,7 @@ export function encodePath(name: string): string {
   return name.split("/").map(encodeURIComponent).join("/");
 }
 
-function urlOf(path: string, query: Options["query"]): URL {
+function urlOf(path: string, query: RequestOptions["query"]): URL {
   const url = new URL(path, API);
   for (const [name, value] of Object.entries(query ?? {})) {
     if (value !== undefined && value !== "") url.searchParams.set(name, String(value));
@@ -81,7 +81,7 @@ function urlOf(path: string, query: Options["query"]): URL {
   return url;
 }
 
-function headersOf(method: string, options: Options): Headers {
+function headersOf(method: string, options: RequestOptions): Headers {
   const headers = new Headers(options.headers);
   if (method === "GET" && newestRevision > 0) {
     headers.set("Muster-Min-Revision", String(newestRevision));
@@ -101,11 +101,11 @@ async function problemOf(response: Response): Promise<ApiProblem> {
   const text = await response.text();
   try {
     const body = JSON.parse(text) as Record<string, unknown>;
-    const say = (value: unknown) => (typeof value === "string" ? value : "");
+    const asText = (value: unknown) => (typeof value === "string" ? value : "");
     return new ApiProblem(
       response.status,
-      say(body.code),
-      say(body.detail) || say(body.title),
+      asText(body.code),
+      asText(body.detail) || asText(body.title),
       body,
     );
   } catch {
@@ -113,18 +113,18 @@ async function problemOf(response: Response): Promise<ApiProblem> {
   }
 }
 
-function isSentAsItIs(body: unknown): body is string | Blob {
+function isRawBody(body: unknown): body is string | Blob {
   return typeof body === "string" || body instanceof Blob;
 }
 
 /** The default timeout of a read. A hung server keeps the connection open indefinitely. */
-const PATIENCE_MILLIS = 15_000;
+const TIMEOUT_MILLIS = 15_000;
 
-async function send(method: string, path: string, options: Options): Promise<Response> {
-  const silent = new AbortController();
+async function send(method: string, path: string, options: RequestOptions): Promise<Response> {
+  const timeout = new AbortController();
   // Writes have no timeout, because only the response reveals whether they were applied.
-  const patience = method === "GET" ? (options.patienceMillis ?? PATIENCE_MILLIS) : undefined;
-  const silence = patience && setTimeout(() => silent.abort(), patience);
+  const timeoutMillis = method === "GET" ? (options.timeoutMillis ?? TIMEOUT_MILLIS) : undefined;
+  const timer = timeoutMillis && setTimeout(() => timeout.abort(), timeoutMillis);
   let response: Response;
   try {
     response = await fetch(urlOf(path, options.query), {
@@ -134,26 +134,26 @@ async function send(method: string, path: string, options: Options): Promise<Res
       cache: "no-store",
       ...(options.body === undefined
         ? {}
-        : { body: isSentAsItIs(options.body) ? options.body : JSON.stringify(options.body) }),
-      signal: AbortSignal.any([silent.signal, ...(options.signal ? [options.signal] : [])]),
+        : { body: isRawBody(options.body) ? options.body : JSON.stringify(options.body) }),
+      signal: AbortSignal.any([timeout.signal, ...(options.signal ? [options.signal] : [])]),
     });
   } catch (failure) {
     if (options.signal?.aborted) throw failure;
     throw new ApiProblem(0, "unreachable", "Cannot reach the server. Check that it is running.");
   } finally {
-    clearTimeout(silence);
+    clearTimeout(timer);
   }
   if (!response.ok) throw await problemOf(response);
   return response;
 }
 
-async function answer<T>(
+async function toApiResponse<T>(
   response: Response,
   read: (response: Response) => Promise<T>,
-): Promise<Answer<T>> {
+): Promise<ApiResponse<T>> {
   const data = await read(response);
   const revision = Number(response.headers.get("Muster-Revision") ?? 0);
-  sawRevision(revision);
+  recordRevision(revision);
   if (revision > 0) oldestRevision = Math.min(revision, oldestRevision ?? revision);
   const etag = Number(/\d+/.exec(response.headers.get("ETag") ?? "")?.[0] ?? 0);
   return { data, etag, revision, headers: response.headers };
@@ -168,22 +168,22 @@ async function answer<T>(
 export async function call<T>(
   method: "GET" | "PUT" | "POST" | "PATCH" | "DELETE",
   path: string,
-  options: Options = {},
-): Promise<Answer<T>> {
-  return answer(await send(method, path, options), async (response) => {
+  options: RequestOptions = {},
+): Promise<ApiResponse<T>> {
+  return toApiResponse(await send(method, path, options), async (response) => {
     const text = await response.text();
     return (text === "" ? undefined : JSON.parse(text)) as T;
   });
 }
 
 /** Sends a GET and returns only the body. See {@link call}. */
-export async function get<T>(path: string, options: Options = {}): Promise<T> {
+export async function get<T>(path: string, options: RequestOptions = {}): Promise<T> {
   return (await call<T>("GET", path, options)).data;
 }
 
 /** Sends a GET and returns the raw bytes. The content type is in the headers. */
-export async function getBytes(path: string, options: Options = {}): Promise<Answer<Uint8Array>> {
-  return answer(
+export async function getBytes(path: string, options: RequestOptions = {}): Promise<ApiResponse<Uint8Array>> {
+  return toApiResponse(
     await send("GET", path, options),
     async (response) => new Uint8Array(await response.arrayBuffer()),
   );
@@ -204,11 +204,11 @@ export async function getText(path: string, signal?: AbortSignal): Promise<strin
 export async function getAll<E>(
   path: string,
   entries: string,
-  options: Options & { readonly max: number },
+  options: RequestOptions & { readonly max: number },
 ): Promise<{ readonly entries: readonly E[]; readonly complete: boolean }> {
   const found: E[] = [];
   let cursor: string | undefined;
-  let silent = false;
+  let hasUnresponsiveNodes = false;
   do {
     const page = await get<Record<string, unknown>>(path, {
       ...options,
@@ -217,7 +217,7 @@ export async function getAll<E>(
     found.push(...(page[entries] as E[]));
     cursor = page.next as string | undefined;
     // The listing lacks the entries of nodes that did not respond.
-    silent ||= Array.isArray(page.silentNodes) && page.silentNodes.length > 0;
+    hasUnresponsiveNodes ||= Array.isArray(page.silentNodes) && page.silentNodes.length > 0;
   } while (cursor !== undefined && found.length < options.max);
-  return { entries: found, complete: cursor === undefined && !silent };
+  return { entries: found, complete: cursor === undefined && !hasUnresponsiveNodes };
 }

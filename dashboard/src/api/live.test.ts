@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { LiveStream, type Liveness, type TreeEvent } from "./live";
 
 /** A fake EventSource whose events the test emits. */
-class Source extends EventTarget {
+class FakeEventSource extends EventTarget {
   readyState = 1;
   onerror: (() => void) | null = null;
 
@@ -10,7 +10,7 @@ class Source extends EventTarget {
     super();
   }
 
-  say(kind: string, revision: number, path = "/a", last = true): void {
+  emit(kind: string, revision: number, path = "/a", last = true): void {
     const data = JSON.stringify({ path, revision });
     const lastEventId = last ? String(revision) : "";
     this.dispatchEvent(new MessageEvent(kind, { data, lastEventId }));
@@ -26,8 +26,8 @@ class Source extends EventTarget {
   }
 }
 
-let sources: Source[];
-let told: TreeEvent[][];
+let sources: FakeEventSource[];
+let delivered: TreeEvent[][];
 let resets: number;
 let liveness: Liveness[];
 let stop: () => void;
@@ -46,15 +46,15 @@ beforeEach(async () => {
     vi.fn(() => Promise.resolve(new Response("{}", { headers: { "Muster-Revision": "7" } }))),
   );
   sources = [];
-  told = [];
+  delivered = [];
   resets = 0;
   liveness = [];
   const stream = new LiveStream((url) => {
-    sources.push(new Source(url));
+    sources.push(new FakeEventSource(url));
     return newest() as unknown as EventSource;
   });
   stop = stream.subscribe({
-    changes: (events) => told.push([...events]),
+    changes: (events) => delivered.push([...events]),
     reset: () => resets++,
     liveness: (next) => liveness.push(next),
   });
@@ -72,31 +72,31 @@ test("starts at the revision that the page has read", () => {
 });
 
 test("delivers the events of a revision together", async () => {
-  newest().say("created", 8, "/a", false);
+  newest().emit("created", 8, "/a", false);
   await vi.advanceTimersByTimeAsync(1_000);
-  expect(told).toEqual([]);
-  newest().say("changed", 8, "/b");
+  expect(delivered).toEqual([]);
+  newest().emit("changed", 8, "/b");
   await vi.advanceTimersByTimeAsync(1_000);
-  expect(told.map((events) => events.map((event) => event.path))).toEqual([["/a", "/b"]]);
+  expect(delivered.map((events) => events.map((event) => event.path))).toEqual([["/a", "/b"]]);
 });
 
 test("resumes after a disconnect without repeating a partial revision", async () => {
-  newest().say("changed", 8);
-  newest().say("created", 9, "/half", false);
+  newest().emit("changed", 8);
+  newest().emit("created", 9, "/half", false);
   newest().fail(false);
   expect(liveness.at(-1)?.live).toBe(false);
   await vi.advanceTimersByTimeAsync(3_000);
   expect(newest().url).toContain("from=8");
-  newest().say("created", 9, "/half", false);
-  newest().say("created", 9, "/whole");
+  newest().emit("created", 9, "/half", false);
+  newest().emit("created", 9, "/whole");
   await vi.advanceTimersByTimeAsync(1_000);
-  expect(told.flat().map((event) => event.path)).toEqual(["/a", "/half", "/whole"]);
+  expect(delivered.flat().map((event) => event.path)).toEqual(["/a", "/half", "/whole"]);
   expect(liveness.at(-1)?.live).toBe(true);
   expect(resets).toBe(0);
 });
 
 test("reconnects when no event arrives in time", async () => {
-  newest().say("bookmark", 8);
+  newest().emit("bookmark", 8);
   await vi.advanceTimersByTimeAsync(34_000);
   expect(sources).toHaveLength(1);
   await vi.advanceTimersByTimeAsync(4_000);
@@ -104,7 +104,7 @@ test("reconnects when no event arrives in time", async () => {
 });
 
 test("resets when the revision is no longer available", async () => {
-  newest().say("bookmark", 8);
+  newest().emit("bookmark", 8);
   newest().fail(true);
   expect(resets).toBe(1);
   await vi.advanceTimersByTimeAsync(3_000);
@@ -112,7 +112,7 @@ test("resets when the revision is no longer available", async () => {
 });
 
 test("disconnects in a hidden tab and resumes when it is visible", async () => {
-  newest().say("bookmark", 8);
+  newest().emit("bookmark", 8);
   const hidden = vi.spyOn(document, "hidden", "get").mockReturnValue(true);
   document.dispatchEvent(new Event("visibilitychange"));
   await vi.advanceTimersByTimeAsync(60_000);

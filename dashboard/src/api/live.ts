@@ -1,4 +1,4 @@
-import { API, followFrom, forgetWhatWasRead, sawRevision } from "./http";
+import { API, watchStartRevision, resetWatchStart, recordRevision } from "./http";
 
 /** A change of the tree, as sent by the watch stream. */
 export interface TreeEvent {
@@ -21,7 +21,7 @@ interface Listener {
   liveness?(liveness: Liveness): void;
 }
 
-export const KINDS = ["created", "changed", "attributes", "deleted"] as const;
+export const EVENT_KINDS = ["created", "changed", "attributes", "deleted"] as const;
 
 /** Parses a stream event. The `kind` in its data is the node's kind, and is ignored. */
 export function parseEvent(kind: TreeEvent["kind"], event: MessageEvent<string>): TreeEvent {
@@ -30,9 +30,9 @@ export function parseEvent(kind: TreeEvent["kind"], event: MessageEvent<string>)
 }
 
 /** Events are batched for at most this long. */
-const GATHER_MILLIS = 200;
+const BATCH_MILLIS = 200;
 /** The server sends an event or a bookmark at least every 15 s. */
-const SILENT_MILLIS = 35_000;
+const IDLE_TIMEOUT_MILLIS = 35_000;
 const RETRY_MILLIS = 2_000;
 /** A browser allows six connections per host, so a hidden tab disconnects after this time. */
 const HIDDEN_MILLIS = 10_000;
@@ -44,14 +44,14 @@ const HIDDEN_MILLIS = 10_000;
 export class LiveStream {
   private readonly listeners = new Set<Listener>();
   private source: EventSource | undefined;
-  private seen = 0;
+  private lastRevision = 0;
   /** Identifies the current connection attempt, so that a cancelled one does not connect late. */
   private attempt = 0;
-  private gathered: TreeEvent[] = [];
-  private gathering: ReturnType<typeof setTimeout> | undefined;
-  private silence: ReturnType<typeof setTimeout> | undefined;
-  private retry: ReturnType<typeof setTimeout> | undefined;
-  private hiding: ReturnType<typeof setTimeout> | undefined;
+  private pending: TreeEvent[] = [];
+  private batchTimer: ReturnType<typeof setTimeout> | undefined;
+  private idleTimer: ReturnType<typeof setTimeout> | undefined;
+  private retryTimer: ReturnType<typeof setTimeout> | undefined;
+  private hiddenTimer: ReturnType<typeof setTimeout> | undefined;
   private current: Liveness = { live: false, sinceMillis: Date.now() };
 
   constructor(
@@ -76,111 +76,111 @@ export class LiveStream {
   }
 
   private start(): void {
-    document.addEventListener("visibilitychange", this.visibility);
+    document.addEventListener("visibilitychange", this.onVisibilityChange);
     this.open();
   }
 
   private stop(): void {
-    document.removeEventListener("visibilitychange", this.visibility);
-    clearTimeout(this.hiding);
+    document.removeEventListener("visibilitychange", this.onVisibilityChange);
+    clearTimeout(this.hiddenTimer);
     this.close();
   }
 
-  private readonly visibility = (): void => {
-    clearTimeout(this.hiding);
-    if (document.hidden) this.hiding = setTimeout(() => this.close(), HIDDEN_MILLIS);
+  private readonly onVisibilityChange = (): void => {
+    clearTimeout(this.hiddenTimer);
+    if (document.hidden) this.hiddenTimer = setTimeout(() => this.close(), HIDDEN_MILLIS);
     else if (this.source === undefined) this.open();
   };
 
   private open(): void {
     this.close();
     const attempt = ++this.attempt;
-    const from = this.seen > 0 ? Promise.resolve(this.seen) : followFrom();
+    const from = this.lastRevision > 0 ? Promise.resolve(this.lastRevision) : watchStartRevision();
     from.then(
       (revision) => {
-        if (attempt === this.attempt) this.follow(revision);
+        if (attempt === this.attempt) this.connect(revision);
       },
       () => {
-        if (attempt === this.attempt) this.again();
+        if (attempt === this.attempt) this.reconnect();
       },
     );
   }
 
-  private follow(from: number): void {
+  private connect(from: number): void {
     const url = new URL(`tree?recursive=true&from=${from}`, API);
     const source = this.create(url.href);
     this.source = source;
-    for (const kind of KINDS) {
-      source.addEventListener(kind, (event: MessageEvent<string>) => this.take(kind, event));
+    for (const kind of EVENT_KINDS) {
+      source.addEventListener(kind, (event: MessageEvent<string>) => this.onChange(kind, event));
     }
-    source.addEventListener("bookmark", (event: MessageEvent<string>) => this.heard(event));
-    source.addEventListener("reset", () => this.lost());
-    source.addEventListener("problem", () => this.again());
+    source.addEventListener("bookmark", (event: MessageEvent<string>) => this.onRevisionComplete(event));
+    source.addEventListener("reset", () => this.reset());
+    source.addEventListener("problem", () => this.reconnect());
     source.onerror = () => {
       // An error response, such as 410 for a compacted revision, closes the source permanently.
-      if (source.readyState === EventSource.CLOSED) this.lost();
-      else this.again();
+      if (source.readyState === EventSource.CLOSED) this.reset();
+      else this.reconnect();
     };
-    this.awaitSign();
+    this.restartIdleTimer();
   }
 
   private close(): void {
     this.attempt++;
-    clearTimeout(this.silence);
-    clearTimeout(this.retry);
+    clearTimeout(this.idleTimer);
+    clearTimeout(this.retryTimer);
     this.source?.close();
     this.source = undefined;
   }
 
-  private take(kind: TreeEvent["kind"], event: MessageEvent<string>): void {
+  private onChange(kind: TreeEvent["kind"], event: MessageEvent<string>): void {
     const change = parseEvent(kind, event);
-    this.gathered.push(change);
+    this.pending.push(change);
     // The last event of a revision has the revision as its ID, which marks the revision complete.
-    if (event.lastEventId === String(change.revision)) this.heard(event);
-    else this.awaitSign();
+    if (event.lastEventId === String(change.revision)) this.onRevisionComplete(event);
+    else this.restartIdleTimer();
   }
 
-  private heard(event: MessageEvent<string>): void {
+  private onRevisionComplete(event: MessageEvent<string>): void {
     const revision = Number(event.lastEventId);
-    if (revision > this.seen) {
-      this.seen = revision;
-      sawRevision(revision);
+    if (revision > this.lastRevision) {
+      this.lastRevision = revision;
+      recordRevision(revision);
     }
-    this.become({ live: true });
-    this.awaitSign();
-    this.gathering ??= setTimeout(() => this.tell(), GATHER_MILLIS);
+    this.setLiveness({ live: true });
+    this.restartIdleTimer();
+    this.batchTimer ??= setTimeout(() => this.flush(), BATCH_MILLIS);
   }
 
-  private tell(): void {
-    this.gathering = undefined;
-    const whole = this.gathered.filter((event) => event.revision <= this.seen);
-    if (whole.length === 0) return;
-    this.gathered = this.gathered.filter((event) => event.revision > this.seen);
-    for (const listener of [...this.listeners]) listener.changes?.(whole);
+  private flush(): void {
+    this.batchTimer = undefined;
+    const complete = this.pending.filter((event) => event.revision <= this.lastRevision);
+    if (complete.length === 0) return;
+    this.pending = this.pending.filter((event) => event.revision > this.lastRevision);
+    for (const listener of [...this.listeners]) listener.changes?.(complete);
   }
 
   /** Starts over after the events since the last revision became unavailable. */
-  private lost(): void {
-    this.seen = 0;
-    this.gathered = [];
-    forgetWhatWasRead();
+  private reset(): void {
+    this.lastRevision = 0;
+    this.pending = [];
+    resetWatchStart();
     for (const listener of [...this.listeners]) listener.reset?.();
-    this.again();
+    this.reconnect();
   }
 
-  private again(): void {
-    this.become({ live: false, sinceMillis: Date.now() });
-    this.gathered = this.gathered.filter((event) => event.revision <= this.seen);
+  private reconnect(): void {
+    this.setLiveness({ live: false, sinceMillis: Date.now() });
+    this.pending = this.pending.filter((event) => event.revision <= this.lastRevision);
     this.close();
-    this.retry = setTimeout(() => this.open(), RETRY_MILLIS);
+    this.retryTimer = setTimeout(() => this.open(), RETRY_MILLIS);
   }
 
-  private awaitSign(): void {
-    clearTimeout(this.silence);
-    this.silence = setTimeout(() => this.again(), SILENT_MILLIS);
+  private restartIdleTimer(): void {
+    clearTimeout(this.idleTimer);
+    this.idleTimer = setTimeout(() => this.reconnect(), IDLE_TIMEOUT_MILLIS);
   }
 
-  private become(next: Liveness): void {
+  private setLiveness(next: Liveness): void {
     if (next.live === this.current.live) return;
     this.current = next;
     for (const listener of [...this.listeners]) listener.liveness?.(next);

@@ -23,8 +23,8 @@ export function parseMetrics(text: string, atMillis: number): Metrics {
 export function total(metrics: Metrics, name: string, ...labels: readonly string[]): number {
   let sum = 0;
   for (const [series, value] of metrics.values) {
-    const own = series === name || series.startsWith(`${name}{`);
-    if (own && labels.every((label) => series.includes(label))) sum += value;
+    const isSameMetric = series === name || series.startsWith(`${name}{`);
+    if (isSameMetric && labels.every((label) => series.includes(label))) sum += value;
   }
   return sum;
 }
@@ -35,13 +35,13 @@ export function rates(history: readonly Metrics[], read: (metrics: Metrics) => n
     const before = history[index];
     if (before === undefined) return 0;
     // A restart resets the counter to zero.
-    const grown = Math.max(0, read(now) - read(before));
-    return (grown * 1000) / Math.max(1, now.atMillis - before.atMillis);
+    const increase = Math.max(0, read(now) - read(before));
+    return (increase * 1000) / Math.max(1, now.atMillis - before.atMillis);
   });
 }
 
-const POLLED_MILLIS = 3_000;
-const KEPT_MAX = 100;
+const POLL_MILLIS = 3_000;
+const RETAINED_MAX = 100;
 let history: readonly Metrics[] = [];
 
 /** Polls the serving node's metrics and returns the last few minutes, oldest first. */
@@ -50,10 +50,10 @@ export function useMetrics() {
     queryKey: ["metrics"],
     queryFn: async ({ signal }) => {
       const text = await getText("q/metrics", signal);
-      history = [...history, parseMetrics(text, Date.now())].slice(-KEPT_MAX);
+      history = [...history, parseMetrics(text, Date.now())].slice(-RETAINED_MAX);
       return history;
     },
-    refetchInterval: POLLED_MILLIS,
+    refetchInterval: POLL_MILLIS,
     staleTime: 0,
   });
 }

@@ -25,7 +25,7 @@ export function useNamespaces() {
 }
 
 /** Returns a predicate that is true only if a namespace is known not to exist. */
-export function useUnknown(): (name: string) => boolean {
+export function useIsUnknownNamespace(): (name: string) => boolean {
   const { data } = useNamespaces();
   return (name) =>
     name !== "" &&

@@ -7,7 +7,7 @@ import {
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { ApiProblem } from "./http";
 import type { LiveStream, TreeEvent } from "./live";
-import { concerns, createQueryClient, every, keepLive } from "./queries";
+import { affectsQuery, createQueryClient, pollEvery, refetchOnChanges } from "./queries";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -21,7 +21,7 @@ function live(client: QueryClient) {
       return () => undefined;
     },
   };
-  const stop = keepLive(client, stream as unknown as LiveStream);
+  const stop = refetchOnChanges(client, stream as unknown as LiveStream);
   const change = (events: readonly TreeEvent[]) =>
     listeners.forEach((listener) => listener.changes(events));
   return { change, stop };
@@ -58,17 +58,17 @@ test.each([
 ])("after a %i, a polled and watched query is fetched %i times", async (status, times) => {
   const client = createQueryClient();
   const { change, stop } = live(client);
-  const ask = vi.fn(() => Promise.reject(new ApiProblem(status, "", "")));
+  const queryFn = vi.fn(() => Promise.reject(new ApiProblem(status, "", "")));
   const unsubscribe = new QueryObserver(client, {
     queryKey: ["polled"],
-    queryFn: ask,
-    refetchInterval: every(5_000),
+    queryFn: queryFn,
+    refetchInterval: pollEvery(5_000),
     meta: { watches: ["/services"] },
   }).subscribe(() => undefined);
   await vi.advanceTimersByTimeAsync(11_000);
   change([event("/services/shop")]);
   await vi.advanceTimersByTimeAsync(1_000);
-  expect(ask).toHaveBeenCalledTimes(times);
+  expect(queryFn).toHaveBeenCalledTimes(times);
   unsubscribe();
   stop();
 });
@@ -97,10 +97,10 @@ test.each<[string, TreeEvent, boolean]>([
   ["the deletion of an ancestor", event("/config", "deleted"), true],
   ["an unrelated change", event("/services/shop"), false],
 ])("a query that watches /config/shop is affected by %s", (_, change, expected) => {
-  expect(concerns([change], watching("/config/shop"))).toBe(expected);
+  expect(affectsQuery([change], watching("/config/shop"))).toBe(expected);
 });
 
 test("an empty watch path matches every event, and no watch matches none", () => {
-  expect(concerns([event("/x")], watching(""))).toBe(true);
-  expect(concerns([event("/x")], { meta: undefined })).toBe(false);
+  expect(affectsQuery([event("/x")], watching(""))).toBe(true);
+  expect(affectsQuery([event("/x")], { meta: undefined })).toBe(false);
 });

@@ -10,7 +10,7 @@ declare module "@tanstack/react-query" {
       /**
        * The tree paths that the response depends on. The query is refetched when one of them or a
        * descendant changes, or an ancestor is created or deleted; "" matches everything. Data
-       * outside the tree needs a `refetchInterval` instead: see {@link every}.
+       * outside the tree needs a `refetchInterval` instead: see {@link pollEvery}.
        */
       readonly watches?: readonly string[];
     };
@@ -18,7 +18,7 @@ declare module "@tanstack/react-query" {
 }
 
 /** The minimum interval between refetches caused by events. */
-const PAUSE_MILLIS = 1_000;
+const THROTTLE_MILLIS = 1_000;
 
 export function createQueryClient(): QueryClient {
   // Notifies at once, so that a button is disabled before it can be clicked twice.
@@ -39,7 +39,7 @@ export function createQueryClient(): QueryClient {
         // The watch stream invalidates queries, so they can stay fresh for long.
         staleTime: 30_000,
         refetchOnWindowFocus: false,
-        retry: (failures, problem) => isPassing(problem) && failures < 3,
+        retry: (failures, problem) => isTransient(problem) && failures < 3,
         retryDelay: (failures) => Math.min(500 * 2 ** failures, 5_000),
       },
       // An offline write fails at once instead of being silently queued.
@@ -49,21 +49,21 @@ export function createQueryClient(): QueryClient {
   return client;
 }
 
-interface Asked {
+interface QueryWithError {
   readonly state: { readonly error: ApiProblem | null };
 }
 
 /** Checks whether the query got a 403. It is not repeated, because each denial is audited. */
-function isRefused({ state }: Asked): boolean {
+function isForbidden({ state }: QueryWithError): boolean {
   return state.error?.status === 403;
 }
 
 /** Returns a `refetchInterval` that polls until the server denies access. */
-export function every(millis: number): (query: Asked) => number | false {
-  return (query) => !isRefused(query) && millis;
+export function pollEvery(millis: number): (query: QueryWithError) => number | false {
+  return (query) => !isForbidden(query) && millis;
 }
 
-function isPassing(problem: ApiProblem): boolean {
+function isTransient(problem: ApiProblem): boolean {
   return problem.status === 0 || problem.status === 503;
 }
 
@@ -77,7 +77,7 @@ function touches(event: TreeEvent, watched: string): boolean {
 }
 
 /** Checks whether any of the events affects a path that the query watches. */
-export function concerns(events: readonly TreeEvent[], query: Pick<Query, "meta">): boolean {
+export function affectsQuery(events: readonly TreeEvent[], query: Pick<Query, "meta">): boolean {
   const watches = query.meta?.watches ?? [];
   return watches.some((watched) => events.some((event) => touches(event, watched)));
 }
@@ -85,28 +85,28 @@ export function concerns(events: readonly TreeEvent[], query: Pick<Query, "meta"
 /**
  * Refetches queries when the paths that they watch change. Returns the function that stops this.
  */
-export function keepLive(client: QueryClient, stream: LiveStream): () => void {
-  let waiting: TreeEvent[] = [];
+export function refetchOnChanges(client: QueryClient, stream: LiveStream): () => void {
+  let pending: TreeEvent[] = [];
   /** The hashes of queries that were being fetched when an event affected them. */
-  let late = new Set<string>();
-  let pause: ReturnType<typeof setTimeout> | undefined;
+  let deferred = new Set<string>();
+  let throttleTimer: ReturnType<typeof setTimeout> | undefined;
 
   const flush = () => {
-    const events = waiting;
-    const again = late;
-    waiting = [];
-    late = new Set();
-    if (events.length === 0 && again.size === 0) {
-      pause = undefined;
+    const events = pending;
+    const due = deferred;
+    pending = [];
+    deferred = new Set();
+    if (events.length === 0 && due.size === 0) {
+      throttleTimer = undefined;
       return;
     }
-    pause = setTimeout(flush, PAUSE_MILLIS);
+    throttleTimer = setTimeout(flush, THROTTLE_MILLIS);
     void client.invalidateQueries({
       predicate: (query) => {
-        if (!again.has(query.queryHash) && !concerns(events, query)) return false;
-        if (isRefused(query)) return false;
+        if (!due.has(query.queryHash) && !affectsQuery(events, query)) return false;
+        if (isForbidden(query)) return false;
         // Restarting the fetch on every event would keep a multi-page query from ever completing.
-        if (query.state.fetchStatus === "fetching") late.add(query.queryHash);
+        if (query.state.fetchStatus === "fetching") deferred.add(query.queryHash);
         return query.state.fetchStatus !== "fetching";
       },
     });
@@ -114,8 +114,8 @@ export function keepLive(client: QueryClient, stream: LiveStream): () => void {
 
   const unsubscribe = stream.subscribe({
     changes(events) {
-      waiting.push(...events);
-      if (pause === undefined) flush();
+      pending.push(...events);
+      if (throttleTimer === undefined) flush();
     },
     reset: () => void client.invalidateQueries(),
     liveness(liveness) {
@@ -126,7 +126,7 @@ export function keepLive(client: QueryClient, stream: LiveStream): () => void {
     },
   });
   return () => {
-    clearTimeout(pause);
+    clearTimeout(throttleTimer);
     unsubscribe();
   };
 }

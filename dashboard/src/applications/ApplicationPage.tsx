@@ -14,7 +14,7 @@ export function ApplicationPage() {
   return (
     <Screen
       title={name}
-      trail={[["Applications", `/ns/${encodeURIComponent(namespace)}/applications`]]}
+      breadcrumbs={[["Applications", `/ns/${encodeURIComponent(namespace)}/applications`]]}
     >
       <Loaded query={query}>
         {({ applications }) => {

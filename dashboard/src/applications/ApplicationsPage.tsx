@@ -2,10 +2,10 @@ import { Alert } from "@patternfly/react-core";
 import { Link, useParams } from "react-router";
 import { encodePath } from "../api/http";
 import { useApplications } from "../effective/api";
-import { Find } from "../ui/Find";
+import { SearchField } from "../ui/Find";
 import { Loaded } from "../ui/Loaded";
 import { Screen } from "../ui/Page";
-import { Teach } from "../ui/Teach";
+import { EmptyHelp } from "../ui/Teach";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import type { Application } from "./api";
@@ -29,7 +29,7 @@ export function ApplicationsPage() {
   return (
     <Screen
       title="Applications"
-      actions={<Find label="Filter applications" value={search} onChange={setSearch} />}
+      actions={<SearchField label="Filter applications" value={search} onChange={setSearch} />}
     >
       {query.data?.truncated && (
         <Alert
@@ -45,13 +45,13 @@ export function ApplicationsPage() {
             name.toLowerCase().includes(search.toLowerCase()),
           );
           return rows.length === 0 ? (
-            <Teach
+            <EmptyHelp
               title={search ? "No matching applications" : "No applications"}
               curl={`curl -X PUT $api/namespaces/${namespace}/configs/checkout/application.yaml --data-binary 'timeout: 5'`}
             >
               An application appears here once it has an item such as checkout/application.yaml or
               checkout-prod.yaml.
-            </Teach>
+            </EmptyHelp>
           ) : (
             <VirtualTable
               label="Applications"

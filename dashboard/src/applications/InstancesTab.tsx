@@ -2,11 +2,11 @@ import { Alert, Label, Skeleton } from "@patternfly/react-core";
 import { Link } from "react-router";
 import { resourceIn, useCan } from "../api/permissions";
 import { useInstances, type Instance } from "../services/api";
-import { InstanceStanding } from "../services/Parts";
+import { InstanceStatusLabel } from "../services/Parts";
 import { itemAddress, serviceAddress } from "../ui/addresses";
 import { ProblemAlert } from "../ui/Loaded";
-import { Teach } from "../ui/Teach";
-import { When } from "../ui/time";
+import { EmptyHelp } from "../ui/Teach";
+import { RelativeTime } from "../ui/time";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useConfigurations, useDeliveries, type Application } from "./api";
 import { deliveriesOf, type Delivery } from "./deliveries";
@@ -38,13 +38,13 @@ export function InstancesTab(props: Props) {
   const mayRead = useCan("read", resourceIn(props.namespace, "services", name));
   // A service name cannot contain a slash.
   return mayRead && !name.includes("/") ? (
-    <Registered {...props} />
+    <RegisteredInstances {...props} />
   ) : (
     <InstanceTable {...props} instances={[]} />
   );
 }
 
-function Registered(props: Props) {
+function RegisteredInstances(props: Props) {
   const { data, error, isPending } = useInstances({
     namespace: props.namespace,
     service: props.application.name,
@@ -111,10 +111,10 @@ function InstanceTable({
         />
       )}
       {rows.length === 0 ? (
-        <Teach title="No instances">
+        <EmptyHelp title="No instances">
           An instance appears here when it registers as the service {application.name} or loads this
           application's configuration.
-        </Teach>
+        </EmptyHelp>
       ) : (
         <VirtualTable
           label="Instances"
@@ -155,7 +155,7 @@ function columnsOf(namespace: string, service: string): Column<Row>[] {
       wideOnly: true,
       cell: ({ instance }) =>
         instance ? (
-          <InstanceStanding instance={instance} />
+          <InstanceStatusLabel instance={instance} />
         ) : (
           <span className="muster-subtle">client only</span>
         ),
@@ -191,7 +191,7 @@ function columnsOf(namespace: string, service: string): Column<Row>[] {
               <Link to={`${itemAddress(namespace, delivery.item)}?tab=delivery`}>
                 {delivery.item}
               </Link>{" "}
-              <When at={delivery.report.reported} />
+              <RelativeTime at={delivery.report.reported} />
             </small>
           </div>
         ),

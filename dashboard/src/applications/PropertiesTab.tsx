@@ -2,7 +2,7 @@ import { Alert, Checkbox, FormSelect, FormSelectOption, Skeleton } from "@patter
 import { useNamespaces } from "../api/namespaces";
 import { resourceIn, usePermissions } from "../api/permissions";
 import { useApplications, type Configuration } from "../effective/api";
-import { Place } from "../effective/Place";
+import { SourceLink } from "../effective/Place";
 import { ProblemAlert } from "../ui/Loaded";
 import { useUrlState } from "../ui/useUrlState";
 import { profileName, useConfigurations, type Application } from "./api";
@@ -131,7 +131,7 @@ function SkippedItems({
     >
       {[...reasons].map(([item, reason]) => (
         <p key={item}>
-          <Place namespace={namespace} item={item} />: {reason}
+          <SourceLink namespace={namespace} item={item} />: {reason}
         </p>
       ))}
     </Alert>

@@ -11,7 +11,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { useNamespaces } from "../api/namespaces";
 import { resourceIn, usePermissions } from "../api/permissions";
-import { useKey, type Configuration } from "../effective/api";
+import { useKeyUsage, type Configuration } from "../effective/api";
 import { AuthorField } from "../ui/AuthorField";
 import { FormDialog } from "../ui/FormDialog";
 import { Hint } from "../ui/Hint";
@@ -39,7 +39,7 @@ function useRestriction(namespace: string): string | undefined {
  * Returns where the cell can be written, narrowest first, with a hint if no override is possible.
  */
 function useTargets(namespace: string, cell: Cell): { targets?: Target[]; hint?: string } {
-  const usage = useKey(namespace, cell.key);
+  const usage = useKeyUsage(namespace, cell.key);
   if (usage.isFetching && !usage.isFetchedAfterMount) return {};
   const origin = originOf(cell, usage.data);
   if (origin && !origin.isShared) return { targets: [origin] };
@@ -104,7 +104,7 @@ export function PropertyDialog({
       description={`${app} · ${namespace} · ${profileName(profile)}`}
       action={restriction ? "Create change request" : "Publish"}
       isReady={target !== undefined && !isStale && (!isSecret || isRemoval || value !== "")}
-      doing={save}
+      mutation={save}
       onSubmit={save.mutate}
       onClose={onClose}
     >

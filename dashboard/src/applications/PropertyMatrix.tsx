@@ -3,10 +3,10 @@ import PencilAltIcon from "@patternfly/react-icons/dist/esm/icons/pencil-alt-ico
 import { useState } from "react";
 import { resourceIn, usePermissions } from "../api/permissions";
 import type { Configuration } from "../effective/api";
-import { Place } from "../effective/Place";
+import { SourceLink } from "../effective/Place";
 import { matches } from "../effective/search";
-import { Find } from "../ui/Find";
-import { counted } from "../ui/numbers";
+import { SearchField } from "../ui/Find";
+import { formatCount } from "../ui/numbers";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { AddProperty } from "./AddProperty";
@@ -61,7 +61,7 @@ export function PropertyMatrix({
             <div>{differs ? <mark>{value}</mark> : value}</div>
             {property && (
               <small>
-                <Place namespace={namespace} item={property.item} line={property.line} />
+                <SourceLink namespace={namespace} item={property.item} line={property.line} />
               </small>
             )}
             {editable.includes(title) && (
@@ -82,7 +82,7 @@ export function PropertyMatrix({
   return (
     <>
       <div className="application-bar">
-        <Find label="Filter keys and values" value={search} onChange={setSearch} />
+        <SearchField label="Filter keys and values" value={search} onChange={setSearch} />
         <Switch
           label="Differences only"
           isChecked={only !== ""}
@@ -104,9 +104,9 @@ export function PropertyMatrix({
         </div>
       </div>
       <p className="muster-subtle" role="status">
-        Showing {shown.length} of {counted(rows.length, "key")}.{" "}
+        Showing {shown.length} of {formatCount(rows.length, "key")}.{" "}
         {columns.length > 1 &&
-          `${counted(differing.length, "key differs", "keys differ")} from ${baseline}.`}
+          `${formatCount(differing.length, "key differs", "keys differ")} from ${baseline}.`}
       </p>
       {editing && edited && (
         <PropertyDialog

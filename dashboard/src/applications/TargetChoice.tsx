@@ -9,7 +9,7 @@ function labelOf({ kind, item, line, revision }: Target): string {
   return revision === 0 ? `Create ${item}` : `Add to ${item}`;
 }
 
-function reachOf({ isShared, alsoChanges }: Target, app: string, profile: string): string {
+function describeScope({ isShared, alsoChanges }: Target, app: string, profile: string): string {
   if (!isShared) {
     return profile
       ? `Applies to ${app} with profile ${profile} only.`
@@ -46,7 +46,7 @@ export function TargetChoice({
       label={labelOf(target)}
       description={
         isAllowed
-          ? reachOf(target, app, profile)
+          ? describeScope(target, app, profile)
           : "You do not have permission to publish this item."
       }
       isDisabled={!isAllowed}

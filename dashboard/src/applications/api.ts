@@ -1,9 +1,9 @@
 import { useQueries, useQueryClient } from "@tanstack/react-query";
 import { call, encodePath, get, type Schemas } from "../api/http";
 import { pathIn } from "../api/namespaces";
-import { pathOf, segmentOf } from "../configs/item/api";
+import { itemPath, segmentOf } from "../configs/item/api";
 import type { ReportPage } from "../configs/item/reports";
-import { useAsk } from "../configs/requests/useAsk";
+import { useProposeChange } from "../configs/requests/useAsk";
 import { showWarnings } from "../configs/warnings";
 import type { Configuration } from "../effective/api";
 import { notify } from "../ui/notices";
@@ -45,7 +45,7 @@ export function useDeliveries(namespace: string, items: readonly string[]) {
     queries: items.map((name) => ({
       queryKey: ["applications", "reports", namespace, name],
       queryFn: ({ signal }: { signal: AbortSignal }) =>
-        get<ReportPage>(pathOf("reports", { namespace, name }), {
+        get<ReportPage>(itemPath("reports", { namespace, name }), {
           query: { limit: REPORTS_MAX },
           signal,
         }),
@@ -70,7 +70,7 @@ export function usePropertyWrite(
   asRequest: boolean,
 ) {
   const id = { namespace, name: target?.item ?? "" };
-  const request = useAsk(id);
+  const request = useProposeChange(id);
   const client = useQueryClient();
   return async (value: string | undefined, message: string) => {
     if (target === undefined) return;
@@ -82,7 +82,7 @@ export function usePropertyWrite(
     }
     const { data } = await call(
       value === undefined ? "DELETE" : "PUT",
-      pathOf(content ? "configs" : "properties", id),
+      itemPath(content ? "configs" : "properties", id),
       {
         ifRevision: revision,
         query: { author: AUTHOR.get(), message, ...(!content && { key, line }) },

@@ -1,10 +1,10 @@
 import { Label } from "@patternfly/react-core";
 import { ExpandableRowContent, Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
-import { counted, whole } from "../ui/numbers";
-import { duration } from "../ui/time";
+import { formatCount, formatNumber } from "../ui/numbers";
+import { formatDuration } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
 import type { Client } from "./api";
-import { Followed } from "./Followed";
+import { WatchTable } from "./Followed";
 
 function keyOf(client: Client): string {
   return client.client ?? `${client.address} ${client.agent}`;
@@ -54,11 +54,11 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
               <Td className="muster-wide">
                 <Connection client={client} />
               </Td>
-              <Td>{whole(client.follows)}</Td>
+              <Td>{formatNumber(client.follows)}</Td>
               <Td>
                 {client.behind > 0 ? (
                   <Label isCompact color="orange">
-                    {whole(client.behind)} outdated
+                    {formatNumber(client.behind)} outdated
                   </Label>
                 ) : (
                   <Label isCompact color="green" variant="outline">
@@ -71,10 +71,10 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
               <Tr isExpanded>
                 <Td colSpan={8} noPadding>
                   <ExpandableRowContent>
-                    <Followed some={client.some} />
+                    <WatchTable watches={client.some} />
                     {client.follows > client.some.length && (
                       <p className="muster-subtle">
-                        And {counted(client.follows - client.some.length, "more", "more")}.
+                        And {formatCount(client.follows - client.some.length, "more", "more")}.
                       </p>
                     )}
                   </ExpandableRowContent>
@@ -89,12 +89,12 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
 }
 
 function Connection({ client }: { client: Client }) {
-  const how = client.kind === "stream" ? "stream" : "long poll";
+  const transport = client.kind === "stream" ? "stream" : "long poll";
   return client.connected ? (
-    how
+    transport
   ) : (
     <span className="muster-subtle">
-      {how}, last seen {duration(client.heardSecondsAgo * 1000)} ago
+      {transport}, last seen {formatDuration(client.heardSecondsAgo * 1000)} ago
     </span>
   );
 }

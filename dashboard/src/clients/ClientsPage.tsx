@@ -1,27 +1,27 @@
 import { Alert, Switch } from "@patternfly/react-core";
-import { Find } from "../ui/Find";
+import { SearchField } from "../ui/Find";
 import { Loaded } from "../ui/Loaded";
-import { counted, whole } from "../ui/numbers";
+import { formatCount, formatNumber } from "../ui/numbers";
 import { Screen } from "../ui/Page";
-import { Teach } from "../ui/Teach";
-import { useLater } from "../ui/useLater";
+import { EmptyHelp } from "../ui/Teach";
+import { useDebounced } from "../ui/useLater";
 import { useUrlState } from "../ui/useUrlState";
 import { useClients } from "./api";
 import "./clients.css";
 import { ClientTable } from "./ClientTable";
 
-const TYPING_MILLIS = 300;
+const DEBOUNCE_MILLIS = 300;
 
 /** Lists the clients that watch for changes, and whether they are up to date. */
 export function ClientsPage() {
   const [search, setSearch] = useUrlState("find");
   const [only, setOnly] = useUrlState("only");
   const behind = only === "behind";
-  const clients = useClients(useLater(search, TYPING_MILLIS), behind);
+  const clients = useClients(useDebounced(search, DEBOUNCE_MILLIS), behind);
   return (
     <Screen title="Clients">
       <div className="clients-bar">
-        <Find label="Search by name, address or user agent" value={search} onChange={setSearch} />
+        <SearchField label="Search by name, address or user agent" value={search} onChange={setSearch} />
         <Switch
           label="Outdated only"
           isChecked={behind}
@@ -44,7 +44,7 @@ export function ClientsPage() {
                 component="p"
                 isInline
                 variant="info"
-                title={`Tracking limit reached: ${counted(list.notKept, "request")} not shown`}
+                title={`Tracking limit reached: ${formatCount(list.notKept, "request")} not shown`}
               />
             )}
             {list.clients.length === 0 ? (
@@ -54,8 +54,8 @@ export function ClientsPage() {
                 <ClientTable clients={list.clients} />
                 <p className="muster-subtle">
                   {list.total > list.clients.length
-                    ? `Showing ${whole(list.clients.length)} of ${whole(list.total)}, most outdated first. Search to narrow the list.`
-                    : counted(list.total, "client")}
+                    ? `Showing ${formatNumber(list.clients.length)} of ${formatNumber(list.total)}, most outdated first. Search to narrow the list.`
+                    : formatCount(list.total, "client")}
                 </p>
               </>
             )}
@@ -67,14 +67,14 @@ export function ClientsPage() {
 }
 
 function NoClients({ searched, behind }: { searched: boolean; behind: boolean }) {
-  if (searched) return <Teach title="No matching clients">Try a different search or filter.</Teach>;
-  if (behind) return <Teach title="No outdated clients">All clients are up to date.</Teach>;
+  if (searched) return <EmptyHelp title="No matching clients">Try a different search or filter.</EmptyHelp>;
+  if (behind) return <EmptyHelp title="No outdated clients">All clients are up to date.</EmptyHelp>;
   return (
-    <Teach
+    <EmptyHelp
       title="No connected clients"
       curl="curl -N $api/namespaces/shop/configs -H 'Accept: text/event-stream' -H 'Muster-Client: me'"
     >
       Clients appear here while they watch for changes with a long poll or a stream. For example:
-    </Teach>
+    </EmptyHelp>
   );
 }

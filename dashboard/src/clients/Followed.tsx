@@ -2,12 +2,12 @@ import { Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { Link } from "react-router";
 import { itemAddress, serviceAddress } from "../ui/addresses";
-import { whole } from "../ui/numbers";
-import { When } from "../ui/time";
-import type { Follows } from "./api";
+import { formatNumber } from "../ui/numbers";
+import { RelativeTime } from "../ui/time";
+import type { ClientWatch } from "./api";
 
 /** The resources that a client watches, with the revision that it has of each. */
-export function Followed({ some }: { some: readonly Follows[] }) {
+export function WatchTable({ watches }: { watches: readonly ClientWatch[] }) {
   return (
     <Table aria-label="Watches" variant="compact" borders={false} gridBreakPoint="">
       <Thead>
@@ -19,17 +19,17 @@ export function Followed({ some }: { some: readonly Follows[] }) {
         </Tr>
       </Thead>
       <Tbody>
-        {some.map((each, index) => {
+        {watches.map((each, index) => {
           const { name, to } = targetOf(each);
           // An up-to-date client may have a later revision that changed other resources.
-          const has = each.behind ? each.revision : each.current;
+          const clientRevision = each.behind ? each.revision : each.current;
           return (
             <Tr key={index}>
               <Td modifier="breakWord">
                 <Link to={to}>{name}</Link>
               </Td>
-              <Td>{has === 0 ? "none" : whole(has)}</Td>
-              <Td>{each.current === 0 ? "not found" : whole(each.current)}</Td>
+              <Td>{clientRevision === 0 ? "none" : formatNumber(clientRevision)}</Td>
+              <Td>{each.current === 0 ? "not found" : formatNumber(each.current)}</Td>
               <Td>
                 {!each.behind ? (
                   "up to date"
@@ -38,7 +38,7 @@ export function Followed({ some }: { some: readonly Follows[] }) {
                     outdated{" "}
                     {each.sinceMillis !== undefined && (
                       <>
-                        (changed <When at={each.sinceMillis} />)
+                        (changed <RelativeTime at={each.sinceMillis} />)
                       </>
                     )}
                   </Label>
@@ -52,7 +52,7 @@ export function Followed({ some }: { some: readonly Follows[] }) {
   );
 }
 
-function targetOf({ namespace, item, prefix, service }: Follows) {
+function targetOf({ namespace, item, prefix, service }: ClientWatch) {
   if (service !== undefined) {
     return {
       name: `service ${namespace}/${service}`,

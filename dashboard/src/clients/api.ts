@@ -1,12 +1,12 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { get, type Schemas } from "../api/http";
-import { every } from "../api/queries";
+import { pollEvery } from "../api/queries";
 
 export type Client = Schemas["ClientStatus"];
 /** A client's watch on an item, a prefix or a service. */
-export type Follows = Schemas["ClientSubscription"];
+export type ClientWatch = Schemas["ClientSubscription"];
 
-const POLLED_MILLIS = 3_000;
+const POLL_MILLIS = 3_000;
 const SHOWN_MAX = 200;
 
 /** Polls the watching clients of all nodes, most outdated first. */
@@ -19,7 +19,7 @@ export function useClients(search: string, behind: boolean) {
         signal,
       }),
     placeholderData: keepPreviousData,
-    refetchInterval: every(POLLED_MILLIS),
+    refetchInterval: pollEvery(POLL_MILLIS),
     staleTime: 0,
   });
 }

@@ -1,12 +1,12 @@
 import { Alert, Button, Title } from "@patternfly/react-core";
 import type { AllNodes, ClusterStatus } from "../api/cluster";
 import { Loaded } from "../ui/Loaded";
-import { listed, whole } from "../ui/numbers";
+import { formatList, formatNumber } from "../ui/numbers";
 import { useDigests } from "./api";
 import { verdictOf, type Verdict } from "./compare";
 
 /** Digests load automatically up to this data size. Above it, the user must request them. */
-const AT_ONCE_BYTES_MAX = 64 * 2 ** 20;
+const AUTO_COMPARE_BYTES_MAX = 64 * 2 ** 20;
 
 const VARIANTS = {
   agree: "success",
@@ -18,9 +18,9 @@ const VARIANTS = {
 /**
  * Compares the members' state digests on demand. The members also do this continuously themselves.
  */
-export function Agreement({ status }: { status: ClusterStatus }) {
-  const digests = useDigests(status.dataBytes <= AT_ONCE_BYTES_MAX);
-  const isAsked = digests.isFetching || digests.data !== undefined || digests.isError;
+export function ConsistencyCheck({ status }: { status: ClusterStatus }) {
+  const digests = useDigests(status.dataBytes <= AUTO_COMPARE_BYTES_MAX);
+  const isRequested = digests.isFetching || digests.data !== undefined || digests.isError;
   return (
     <section>
       <div className="cluster-title">
@@ -34,20 +34,20 @@ export function Agreement({ status }: { status: ClusterStatus }) {
           isDisabled={digests.isFetching}
           onClick={() => void digests.refetch()}
         >
-          {isAsked ? "Compare again" : "Compare"}
+          {isRequested ? "Compare again" : "Compare"}
         </Button>
       </div>
       <p className="muster-subtle">
         Members at the same log index must have identical state. They compare checksums
         continuously, and a member that diverges shuts down.
       </p>
-      {isAsked && <Loaded query={digests}>{(found) => <Compared found={found} />}</Loaded>}
+      {isRequested && <Loaded query={digests}>{(digests) => <DigestComparison digests={digests} />}</Loaded>}
     </section>
   );
 }
 
-function Compared({ found }: { found: AllNodes }) {
-  const verdict = verdictOf(found);
+function DigestComparison({ digests }: { digests: AllNodes }) {
+  const verdict = verdictOf(digests);
   return (
     <>
       <Alert
@@ -55,14 +55,14 @@ function Compared({ found }: { found: AllNodes }) {
         isInline
         isPlain
         variant={
-          verdict === "agree" && found.silentNodes.length > 0 ? "warning" : VARIANTS[verdict]
+          verdict === "agree" && digests.silentNodes.length > 0 ? "warning" : VARIANTS[verdict]
         }
-        title={sentence(verdict, found)}
+        title={describeVerdict(verdict, digests)}
       />
       <ul className="cluster-digests" aria-label="Digests">
-        {found.nodes.map(({ name, digest }) => (
+        {digests.nodes.map(({ name, digest }) => (
           <li key={name}>
-            {name} at index {digest === undefined ? "…" : whole(digest.applied)}{" "}
+            {name} at index {digest === undefined ? "…" : formatNumber(digest.applied)}{" "}
             <code>{digest?.sha256}</code>
           </li>
         ))}
@@ -71,16 +71,16 @@ function Compared({ found }: { found: AllNodes }) {
   );
 }
 
-function sentence(verdict: Verdict, { nodes, silentNodes }: AllNodes): string {
-  const silent = silentNodes.length === 0 ? "" : `; ${listed(silentNodes)} did not respond`;
-  const names = listed(nodes.map(({ name }) => name));
+function describeVerdict(verdict: Verdict, { nodes, silentNodes }: AllNodes): string {
+  const unresponsive = silentNodes.length === 0 ? "" : `; ${formatList(silentNodes)} did not respond`;
+  const names = formatList(nodes.map(({ name }) => name));
   switch (verdict) {
     case "agree":
-      return `${names} have the same state${silent}`;
+      return `${names} have the same state${unresponsive}`;
     case "differ":
-      return `State mismatch: see docs/operations.md for recovery${silent}`;
+      return `State mismatch: see docs/operations.md for recovery${unresponsive}`;
     case "other positions":
-      return `Inconclusive: writes are in progress and members responded at different log indexes${silent}`;
+      return `Inconclusive: writes are in progress and members responded at different log indexes${unresponsive}`;
     case "alone":
       return `Inconclusive: only ${names} responded`;
   }

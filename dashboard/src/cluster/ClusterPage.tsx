@@ -1,9 +1,9 @@
 import { quorumOf, useCluster, type ClusterStatus } from "../api/cluster";
-import { Figure } from "../ui/Figure";
+import { Stat } from "../ui/Figure";
 import { Loaded } from "../ui/Loaded";
-import { bytes, counted, whole } from "../ui/numbers";
+import { formatBytes, formatCount, formatNumber } from "../ui/numbers";
 import { Screen } from "../ui/Page";
-import { Agreement } from "./Agreement";
+import { ConsistencyCheck } from "./Agreement";
 import { Budget } from "./Budget";
 import "./cluster.css";
 import { Features } from "./Features";
@@ -17,13 +17,13 @@ export function ClusterPage() {
       <Loaded query={cluster}>
         {(status) => (
           <div className="cluster">
-            <Figures status={status} />
+            <ClusterStats status={status} />
             <Members status={status} />
             <div className="cluster-parts">
               <Budget status={status} />
               <Features />
             </div>
-            {status.members.length > 1 && <Agreement status={status} />}
+            {status.members.length > 1 && <ConsistencyCheck status={status} />}
           </div>
         )}
       </Loaded>
@@ -31,23 +31,23 @@ export function ClusterPage() {
   );
 }
 
-function Figures({ status }: { status: ClusterStatus }) {
+function ClusterStats({ status }: { status: ClusterStatus }) {
   const quorum = quorumOf(status);
   return (
     <div className="muster-figures">
-      <Figure
+      <Stat
         name="Reachable"
         value={`${quorum.reachable} of ${quorum.members}`}
         note={`${quorum.needed} needed for quorum`}
       />
-      <Figure name="Leader" value={status.leader ?? "none"} note={`term ${whole(status.term)}`} />
-      <Figure name="Revision" value={whole(status.revision)} note="latest applied" />
-      <Figure
+      <Stat name="Leader" value={status.leader ?? "none"} note={`term ${formatNumber(status.term)}`} />
+      <Stat name="Revision" value={formatNumber(status.revision)} note="latest applied" />
+      <Stat
         name="Data"
-        value={bytes(status.dataBytes)}
-        note={counted(status.nodes, "tree node")}
+        value={formatBytes(status.dataBytes)}
+        note={formatCount(status.nodes, "tree node")}
       />
-      <Figure name="Sessions" value={whole(status.sessions)} note="active" />
+      <Stat name="Sessions" value={formatNumber(status.sessions)} note="active" />
     </div>
   );
 }

@@ -117,13 +117,13 @@ function ChangeDialog({
   onClose: () => void;
   children: ReactNode;
 }) {
-  const doing = useMutation({ mutationFn: change });
+  const mutation = useMutation({ mutationFn: change });
   return (
     <FormDialog
       {...dialog}
       isReady={isReady}
-      doing={doing}
-      onSubmit={() => doing.mutate(undefined, { onSuccess: dialog.onClose })}
+      mutation={mutation}
+      onSubmit={() => mutation.mutate(undefined, { onSuccess: dialog.onClose })}
     />
   );
 }

@@ -1,11 +1,11 @@
 import { Button, Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { useState, type ComponentType } from "react";
-import { LAG_MAX, type ClusterStatus, type NodeFigures } from "../api/cluster";
+import { LAG_MAX, type ClusterStatus, type NodeStatus } from "../api/cluster";
 import { useCan } from "../api/permissions";
 import { Allowed } from "../ui/Allowed";
-import { bytes, counted, whole } from "../ui/numbers";
-import { duration, useNow } from "../ui/time";
+import { formatBytes, formatCount, formatNumber } from "../ui/numbers";
+import { formatDuration, useNow } from "../ui/time";
 import {
   AddMember,
   PromoteMember,
@@ -54,7 +54,7 @@ export function Members({ status }: { status: ClusterStatus }) {
         </Thead>
         <Tbody>
           {status.members.map((member) => {
-            const own = status.all?.nodes.find(({ name }) => name === member.name);
+            const nodeStatus = status.all?.nodes.find(({ name }) => name === member.name);
             return (
               <Tr key={member.name}>
                 <Td dataLabel="Name">
@@ -67,11 +67,11 @@ export function Members({ status }: { status: ClusterStatus }) {
                 </Td>
                 <Td dataLabel="Role">
                   <span>
-                    <Role member={member} own={own} />
+                    <Role member={member} nodeStatus={nodeStatus} />
                   </span>
                 </Td>
-                {own ? (
-                  <Own node={own} />
+                {nodeStatus ? (
+                  <NodeCells node={nodeStatus} />
                 ) : (
                   <Td dataLabel="Lag" colSpan={7} className="muster-subtle">
                     {status.all === undefined ? "…" : "no response"}
@@ -106,7 +106,7 @@ export function Members({ status }: { status: ClusterStatus }) {
   );
 }
 
-function Role({ member, own }: { member: Member; own: NodeFigures | undefined }) {
+function Role({ member, nodeStatus }: { member: Member; nodeStatus: NodeStatus | undefined }) {
   const isVoter = member.role === "voter";
   if (!member.reachable)
     return <Label color="red">unreachable{!isVoter && ` ${member.role}`}</Label>;
@@ -117,12 +117,12 @@ function Role({ member, own }: { member: Member; own: NodeFigures | undefined })
       ) : (
         <Label>{isVoter ? "follower" : member.role}</Label>
       )}{" "}
-      {own?.ready === false && <Label color="orange">not ready</Label>}
+      {nodeStatus?.ready === false && <Label color="orange">not ready</Label>}
     </>
   );
 }
 
-function Own({ node }: { node: NodeFigures }) {
+function NodeCells({ node }: { node: NodeStatus }) {
   const nowMillis = useNow();
   const { diskBytes, diskFreeBytes, startedMillis } = node;
   return (
@@ -132,20 +132,20 @@ function Own({ node }: { node: NodeFigures }) {
           <Lag lag={node.lag} />
         </span>
       </Td>
-      <Td dataLabel="Applied">{whole(node.appliedPosition)}</Td>
-      <Td dataLabel="Log">{bytes(node.logBytes)}</Td>
+      <Td dataLabel="Applied">{formatNumber(node.appliedPosition)}</Td>
+      <Td dataLabel="Log">{formatBytes(node.logBytes)}</Td>
       <Td dataLabel="Snapshot">
-        {node.snapshotBytes === 0 ? "none yet" : bytes(node.snapshotBytes)}
+        {node.snapshotBytes === 0 ? "none yet" : formatBytes(node.snapshotBytes)}
       </Td>
       <Td dataLabel="Free disk">
         {diskBytes === undefined || diskFreeBytes === undefined
           ? "unknown"
-          : `${bytes(diskFreeBytes)} of ${bytes(diskBytes)}`}
+          : `${formatBytes(diskFreeBytes)} of ${formatBytes(diskBytes)}`}
       </Td>
       <Td dataLabel="Version">{node.version}</Td>
       <Td dataLabel="Uptime">
         <span title={new Date(startedMillis).toLocaleString()}>
-          {duration(nowMillis - startedMillis)}
+          {formatDuration(nowMillis - startedMillis)}
         </span>
       </Td>
     </>
@@ -155,6 +155,6 @@ function Own({ node }: { node: NodeFigures }) {
 function Lag({ lag }: { lag: number | undefined }) {
   if (lag === undefined) return <span className="muster-subtle">unknown</span>;
   if (lag === 0) return "in sync";
-  const told = counted(lag, "entry", "entries");
-  return lag > LAG_MAX ? <Label color="orange">{told}</Label> : told;
+  const text = formatCount(lag, "entry", "entries");
+  return lag > LAG_MAX ? <Label color="orange">{text}</Label> : text;
 }

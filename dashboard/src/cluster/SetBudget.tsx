@@ -12,7 +12,7 @@ import type { Schemas } from "../api/http";
 import { FormDialog } from "../ui/FormDialog";
 import { Hint } from "../ui/Hint";
 import { notify } from "../ui/notices";
-import { bytes } from "../ui/numbers";
+import { formatBytes } from "../ui/numbers";
 import { useSetBudget } from "./api";
 import { inUnit, toBytes, UNITS, type Unit } from "./units";
 
@@ -23,18 +23,18 @@ interface Props {
 }
 
 export function SetBudget({ status, settings, onClose }: Props) {
-  const [seen] = useState(settings);
-  const now = inUnit(seen.dataBudgetBytes);
-  const [amount, setAmount] = useState(String(now.amount));
-  const [unit, setUnit] = useState<Unit>(now.unit);
-  const setBudget = useSetBudget(seen);
-  const wanted = toBytes(amount, unit);
+  const [initial] = useState(settings);
+  const current = inUnit(initial.dataBudgetBytes);
+  const [amount, setAmount] = useState(String(current.amount));
+  const [unit, setUnit] = useState<Unit>(current.unit);
+  const setBudget = useSetBudget(initial);
+  const budgetBytes = toBytes(amount, unit);
 
   const save = () => {
-    if (wanted === undefined) return;
-    setBudget.mutate(wanted, {
+    if (budgetBytes === undefined) return;
+    setBudget.mutate(budgetBytes, {
       onSuccess: () => {
-        notify(`Data budget set to ${bytes(wanted)}`);
+        notify(`Data budget set to ${formatBytes(budgetBytes)}`);
         onClose();
       },
     });
@@ -45,8 +45,8 @@ export function SetBudget({ status, settings, onClose }: Props) {
       title="Data budget"
       description="The maximum size of all stored data. Every member holds a full copy in memory."
       action="Save"
-      isReady={wanted !== undefined}
-      doing={setBudget}
+      isReady={budgetBytes !== undefined}
+      mutation={setBudget}
       onSubmit={save}
       onClose={onClose}
     >
@@ -58,7 +58,7 @@ export function SetBudget({ status, settings, onClose }: Props) {
               autoFocus
               inputMode="decimal"
               value={amount}
-              validated={wanted === undefined ? "error" : "default"}
+              validated={budgetBytes === undefined ? "error" : "default"}
               onChange={(_, value) => setAmount(value)}
             />
           </InputGroupItem>
@@ -74,19 +74,19 @@ export function SetBudget({ status, settings, onClose }: Props) {
             </FormSelect>
           </InputGroupItem>
         </InputGroup>
-        <Hint variant={warningOf(wanted, status.dataBytes)}>
-          {wanted === undefined
+        <Hint variant={hintVariant(budgetBytes, status.dataBytes)}>
+          {budgetBytes === undefined
             ? "1 MiB to 1 TiB"
-            : wanted < status.dataBytes
-              ? `${bytes(status.dataBytes)} in use: new data would be rejected`
-              : `${bytes(status.dataBytes)} in use`}
+            : budgetBytes < status.dataBytes
+              ? `${formatBytes(status.dataBytes)} in use: new data would be rejected`
+              : `${formatBytes(status.dataBytes)} in use`}
         </Hint>
       </FormGroup>
     </FormDialog>
   );
 }
 
-function warningOf(wanted: number | undefined, used: number) {
-  if (wanted === undefined) return "error";
-  return wanted < used ? "warning" : "default";
+function hintVariant(budgetBytes: number | undefined, used: number) {
+  if (budgetBytes === undefined) return "error";
+  return budgetBytes < used ? "warning" : "default";
 }

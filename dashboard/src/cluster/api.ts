@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import type { AllNodes } from "../api/cluster";
-import { call, get, type Options, type Schemas } from "../api/http";
-import { every } from "../api/queries";
+import { call, get, type RequestOptions, type Schemas } from "../api/http";
+import { pollEvery } from "../api/queries";
 import { verdictOf } from "./compare";
 
 /** Polls the cluster-wide settings, which are not in the tree. */
@@ -9,16 +9,16 @@ export function useSettings() {
   return useQuery({
     queryKey: ["cluster", "settings"],
     queryFn: ({ signal }) => get<Schemas["ClusterSettingsInfo"]>("cluster/settings", { signal }),
-    refetchInterval: every(15_000),
+    refetchInterval: pollEvery(15_000),
   });
 }
 
 /** Sets the data budget. Fails if the settings changed since `base` was read. */
-export function useSetBudget(seen: Schemas["ClusterSettingsInfo"]) {
+export function useSetBudget(base: Schemas["ClusterSettingsInfo"]) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (dataBudgetBytes: number) =>
-      call("PUT", "cluster/settings", { body: { dataBudgetBytes }, ifRevision: seen.revision }),
+      call("PUT", "cluster/settings", { body: { dataBudgetBytes }, ifRevision: base.revision }),
     onSuccess: () => client.invalidateQueries({ queryKey: ["cluster"] }),
   });
 }
@@ -26,7 +26,7 @@ export function useSetBudget(seen: Schemas["ClusterSettingsInfo"]) {
 /** Changes the members or the leader, and then reloads the cluster's status. */
 export function useMembership() {
   const client = useQueryClient();
-  const change = async (method: "PUT" | "POST" | "DELETE", path: string, options: Options = {}) => {
+  const change = async (method: "PUT" | "POST" | "DELETE", path: string, options: RequestOptions = {}) => {
     await call(method, `cluster/${path}`, options);
     void client.invalidateQueries({ queryKey: ["cluster"] });
   };
@@ -45,51 +45,51 @@ export function useMembership() {
  * During writes, members may respond at different log indexes, so one comparison makes up to this
  * many requests.
  */
-const ASKED_MAX = 5;
+const ATTEMPTS_MAX = 5;
 /** The interval and maximum number of automatic comparisons while the result is inconclusive. */
-const PAUSE_MILLIS = 5_000;
-const COMPARED_MAX = 6;
+const RECHECK_MILLIS = 5_000;
+const COMPARISONS_MAX = 6;
 /** Longer than the server waits for an unresponsive member. */
-const PATIENCE_MILLIS = 40_000;
+const TIMEOUT_MILLIS = 40_000;
 
 /**
  * Fetches the state digests of all members. Each hashes the whole state, so this runs only on
  * `refetch`, or on mount if `isAutomatic` is set.
  */
-export function useDigests(atOnce: boolean) {
+export function useDigests(isAutomatic: boolean) {
   return useQuery({
     queryKey: ["digests"],
     queryFn: async ({ signal }) => {
-      const ask = () =>
+      const fetchDigests = () =>
         get<AllNodes>("cluster/nodes", {
           query: { digest: true },
           signal,
-          patienceMillis: PATIENCE_MILLIS,
+          timeoutMillis: TIMEOUT_MILLIS,
         });
-      let found = await ask();
-      for (let asked = 1; asked < ASKED_MAX && isWorthAsking(found); asked++) found = await ask();
-      return found;
+      let digests = await fetchDigests();
+      for (let attempt = 1; attempt < ATTEMPTS_MAX && shouldRetry(digests); attempt++) digests = await fetchDigests();
+      return digests;
     },
-    enabled: atOnce,
+    enabled: isAutomatic,
     retry: false,
     staleTime: Infinity,
     // A member that has just started may not have responded.
     refetchInterval: ({ state: { data, status, dataUpdateCount } }) =>
-      atOnce &&
+      isAutomatic &&
       status !== "error" &&
       data !== undefined &&
-      dataUpdateCount < COMPARED_MAX &&
-      !isSettled(data) &&
-      PAUSE_MILLIS,
+      dataUpdateCount < COMPARISONS_MAX &&
+      !isConclusive(data) &&
+      RECHECK_MILLIS,
     gcTime: 0,
   });
 }
 
-function isSettled(found: AllNodes): boolean {
-  const verdict = verdictOf(found);
-  return verdict === "differ" || (verdict === "agree" && found.silentNodes.length === 0);
+function isConclusive(digests: AllNodes): boolean {
+  const verdict = verdictOf(digests);
+  return verdict === "differ" || (verdict === "agree" && digests.silentNodes.length === 0);
 }
 
-function isWorthAsking(found: AllNodes): boolean {
-  return found.silentNodes.length === 0 && verdictOf(found) === "other positions";
+function shouldRetry(digests: AllNodes): boolean {
+  return digests.silentNodes.length === 0 && verdictOf(digests) === "other positions";
 }

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { verdictOf } from "./compare";
 import { inUnit, toBytes } from "./units";
 
-function digests(...told: readonly (readonly [applied: number, sha256: string] | null)[]) {
-  const nodes = told.map((digest, index) => ({
+function digests(...reported: readonly (readonly [applied: number, sha256: string] | null)[]) {
+  const nodes = reported.map((digest, index) => ({
     name: `n${index + 1}`,
     version: "1.0.0",
     startedMillis: 0,

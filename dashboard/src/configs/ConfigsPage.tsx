@@ -3,18 +3,18 @@ import { useState, type ComponentType } from "react";
 import { useParams } from "react-router";
 import { API } from "../api/http";
 import { pathIn } from "../api/namespaces";
-import { Find } from "../ui/Find";
+import { SearchField } from "../ui/Find";
 import { NamespaceStatus } from "../ui/NamespaceStatus";
 import { Screen } from "../ui/Page";
-import { useLater } from "../ui/useLater";
+import { useDebounced } from "../ui/useLater";
 import { useUrlState } from "../ui/useUrlState";
-import { Listeners } from "./cells";
+import { ListenerStatus } from "./cells";
 import "./configs.css";
 import { DeletedItems } from "./DeletedItems";
 import { FolderTree } from "./FolderTree";
 import { ItemList } from "./ItemList";
-import { useListening } from "./listening";
-import { below, prefixOf } from "./names";
+import { useListenerCounts } from "./listening";
+import { joinPath, prefixOf } from "./names";
 import { NewItem } from "./NewItem";
 import { NoItems, useIsEmpty } from "./NoItems";
 import { useFolderActions } from "./permissions";
@@ -27,7 +27,7 @@ const VIEWS = [
   ["list", "List"],
   ["deleted", "Deleted"],
 ] as const;
-const TYPING_MILLIS = 250;
+const DEBOUNCE_MILLIS = 250;
 
 /** The configuration items of a namespace, or of one folder in it. */
 export function ConfigsPage() {
@@ -37,32 +37,32 @@ export function ConfigsPage() {
   const [search, setSearch] = useUrlState("search");
   const [content, setContent] = useUrlState("content");
   const [label, setLabel] = useUrlState("label");
-  const [dialog, setDialog] = useState<{ readonly Shown: Dialog }>();
-  const listening = useListening(namespace, prefixOf(folder));
-  const followed = listening?.prefixes.get(prefixOf(folder));
+  const [dialog, setDialog] = useState<{ readonly Component: Dialog }>();
+  const listenerCounts = useListenerCounts(namespace, prefixOf(folder));
+  const folderListeners = listenerCounts?.prefixes.get(prefixOf(folder));
   const isEmpty = useIsEmpty(namespace);
   const { canCreate, canExport, canImport, canCopy } = useFolderActions(namespace, folder);
   const filter = {
     prefix: prefixOf(folder),
-    search: useLater(search, TYPING_MILLIS),
-    searchContent: useLater(content, TYPING_MILLIS),
-    label: useLater(label, TYPING_MILLIS),
+    search: useDebounced(search, DEBOUNCE_MILLIS),
+    searchContent: useDebounced(content, DEBOUNCE_MILLIS),
+    label: useDebounced(label, DEBOUNCE_MILLIS),
   };
-  const filtered = [search, content, label].some((wanted) => wanted !== "");
+  const filtered = [search, content, label].some((text) => text !== "");
   // Search results are always shown as a list.
-  const shown = filtered ? "list" : view;
-  const open = (Shown: Dialog) => () => setDialog({ Shown });
+  const activeView = filtered ? "list" : view;
+  const open = (Component: Dialog) => () => setDialog({ Component });
 
   return (
     <Screen
       title={folder.slice(folder.lastIndexOf("/") + 1) || "Configs"}
-      trail={trailOf(namespace, folder)}
+      breadcrumbs={breadcrumbsOf(namespace, folder)}
       labels={
         <>
           <NamespaceStatus name={namespace} />{" "}
-          {followed && (
+          {folderListeners && (
             <span className="muster-subtle">
-              {folder === "" ? "Namespace" : "Folder"} listeners: <Listeners line={followed} />
+              {folder === "" ? "Namespace" : "Folder"} listeners: <ListenerStatus counts={folderListeners} />
             </span>
           )}
         </>
@@ -70,7 +70,7 @@ export function ConfigsPage() {
       actions={
         <div className="config-actions">
           {!isEmpty && canExport && (
-            <Button variant="link" component="a" href={exportOf(namespace, folder)} download>
+            <Button variant="link" component="a" href={exportUrl(namespace, folder)} download>
               Export
             </Button>
           )}
@@ -89,7 +89,7 @@ export function ConfigsPage() {
       }
     >
       <div className="config-filters">
-        <Find label="Search by name" value={search} onChange={setSearch} />
+        <SearchField label="Search by name" value={search} onChange={setSearch} />
         <SearchInput
           aria-label="Search content"
           placeholder="Search content"
@@ -111,37 +111,37 @@ export function ConfigsPage() {
                 key={name}
                 buttonId={`view-${name}`}
                 text={text}
-                isSelected={shown === name}
+                isSelected={activeView === name}
                 onChange={() => setView(name)}
               />
             ))}
           </ToggleGroup>
         )}
       </div>
-      {shown === "deleted" ? (
+      {activeView === "deleted" ? (
         <DeletedItems namespace={namespace} />
       ) : isEmpty ? (
         <NoItems namespace={namespace} onNew={open(NewItem)} onImport={open(ImportDialog)} />
-      ) : shown === "list" ? (
-        <ItemList namespace={namespace} filter={filter} listening={listening} />
+      ) : activeView === "list" ? (
+        <ItemList namespace={namespace} filter={filter} listenerCounts={listenerCounts} />
       ) : (
-        <FolderTree namespace={namespace} folder={folder} listening={listening} />
+        <FolderTree namespace={namespace} folder={folder} listenerCounts={listenerCounts} />
       )}
       {dialog && (
-        <dialog.Shown namespace={namespace} folder={folder} onClose={() => setDialog(undefined)} />
+        <dialog.Component namespace={namespace} folder={folder} onClose={() => setDialog(undefined)} />
       )}
     </Screen>
   );
 }
 
-function exportOf(namespace: string, folder: string): string {
+function exportUrl(namespace: string, folder: string): string {
   const url = new URL(pathIn(namespace, "export"), API);
   if (folder !== "") url.searchParams.set("prefix", prefixOf(folder));
   return url.href;
 }
 
 /** Returns the breadcrumbs of the folder's ancestors. */
-function trailOf(namespace: string, folder: string): readonly (readonly [string, string])[] {
+function breadcrumbsOf(namespace: string, folder: string): readonly (readonly [string, string])[] {
   if (folder === "") return [];
   const home = `/ns/${encodeURIComponent(namespace)}/configs`;
   const names = folder.split("/").slice(0, -1);
@@ -149,7 +149,7 @@ function trailOf(namespace: string, folder: string): readonly (readonly [string,
   return [
     [namespace, home],
     ...names.map((name): readonly [string, string] => {
-      path = below(path, name);
+      path = joinPath(path, name);
       return [name, `${home}?${new URLSearchParams({ in: path }).toString()}`];
     }),
   ];

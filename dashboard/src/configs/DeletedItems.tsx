@@ -5,17 +5,17 @@ import { Link } from "react-router";
 import { itemAddress } from "../ui/addresses";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import { When } from "../ui/time";
+import { RelativeTime } from "../ui/time";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
-import { restore, useGone, type Gone } from "./api";
+import { restore, useDeletedItems, type DeletedItem } from "./api";
 import { useCanPublish } from "./permissions";
 import { useApprovals } from "./requests/api";
 
 /** Lists the deleted items that are still retained, and restores them. */
 export function DeletedItems({ namespace }: { namespace: string }) {
-  const gone = useGone(namespace);
-  const rows = gone.data?.pages.flatMap((page) => page.items) ?? [];
-  const columns = useMemo<Column<Gone>[]>(
+  const deletedItems = useDeletedItems(namespace);
+  const rows = deletedItems.data?.pages.flatMap((page) => page.items) ?? [];
+  const columns = useMemo<Column<DeletedItem>[]>(
     () => [
       {
         name: "Name",
@@ -28,7 +28,7 @@ export function DeletedItems({ namespace }: { namespace: string }) {
         wideOnly: true,
         cell: ({ at, author }) => (
           <>
-            <When at={at} />
+            <RelativeTime at={at} />
             {author !== "" && <span className="muster-subtle"> by {author}</span>}
           </>
         ),
@@ -41,15 +41,15 @@ export function DeletedItems({ namespace }: { namespace: string }) {
       {
         name: "Actions",
         width: "8.5rem",
-        cell: (item) => <Restore namespace={namespace} gone={item} />,
+        cell: (item) => <Restore namespace={namespace} item={item} />,
       },
     ],
     [namespace],
   );
   return (
-    <Loaded query={gone}>
+    <Loaded query={deletedItems}>
       {() =>
-        rows.length === 0 && !gone.hasNextPage ? (
+        rows.length === 0 && !deletedItems.hasNextPage ? (
           <EmptyState titleText="No deleted items" headingLevel="h2" variant="sm">
             <EmptyStateBody>
               Deleted items can be restored here until their retention period ends.
@@ -62,7 +62,7 @@ export function DeletedItems({ namespace }: { namespace: string }) {
             columns={columns}
             keyOf={({ name }) => name}
             onEnd={() => {
-              if (gone.hasNextPage && !gone.isFetching) void gone.fetchNextPage();
+              if (deletedItems.hasNextPage && !deletedItems.isFetching) void deletedItems.fetchNextPage();
             }}
           />
         )
@@ -71,25 +71,25 @@ export function DeletedItems({ namespace }: { namespace: string }) {
   );
 }
 
-function Restore({ namespace, gone }: { namespace: string; gone: Gone }) {
-  const canPublish = useCanPublish({ namespace, name: gone.name });
+function Restore({ namespace, item }: { namespace: string; item: DeletedItem }) {
+  const canPublish = useCanPublish({ namespace, name: item.name });
   // The item's own page can restore it through a change request.
-  const isReviewed = useApprovals(namespace) > 0;
+  const requiresReview = useApprovals(namespace) > 0;
   const restoring = useMutation({
-    mutationFn: () => restore(namespace, gone),
-    onSuccess: () => notify(`Restored ${gone.name}`),
-    onError: (problem) => notify(`Could not restore ${gone.name}: ${problem.message}`, "danger"),
+    mutationFn: () => restore(namespace, item),
+    onSuccess: () => notify(`Restored ${item.name}`),
+    onError: (problem) => notify(`Could not restore ${item.name}: ${problem.message}`, "danger"),
   });
-  if (restoring.isSuccess || !canPublish || isReviewed) {
-    return <Link to={itemAddress(namespace, gone.name)}>View</Link>;
+  if (restoring.isSuccess || !canPublish || requiresReview) {
+    return <Link to={itemAddress(namespace, item.name)}>View</Link>;
   }
-  return gone.restorable === undefined ? (
+  return item.restorable === undefined ? (
     <span className="muster-subtle">Not restorable</span>
   ) : (
     <Button
       variant="secondary"
       size="sm"
-      aria-label={`Restore ${gone.name}`}
+      aria-label={`Restore ${item.name}`}
       isLoading={restoring.isPending}
       isDisabled={restoring.isPending}
       onClick={() => restoring.mutate()}

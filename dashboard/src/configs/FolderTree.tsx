@@ -6,50 +6,50 @@ import { useMemo, useState } from "react";
 import { Link } from "react-router";
 import { itemAddress } from "../ui/addresses";
 import { ProblemAlert } from "../ui/Loaded";
-import { counted } from "../ui/numbers";
+import { formatCount } from "../ui/numbers";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { folderQuery } from "./api";
-import { aboutColumns, Listeners, type Entry } from "./cells";
-import type { Listening } from "./listening";
-import { UnderWay, UnderWayIn } from "./RolloutState";
+import { itemColumns, ListenerStatus, type Entry } from "./cells";
+import type { ListenerCounts } from "./listening";
+import { RolloutLink, FolderRollouts } from "./RolloutState";
 import { rowsOf, type TreeRow } from "./tree";
 
-const READ_FIRST = 1_000;
+const INITIAL_ENTRIES = 1_000;
 /** "Show more" multiplies the number of loaded entries by this factor. */
 const GROWTH = 5;
 /** Separates the open folders in the URL. A name cannot contain two consecutive slashes. */
-const BETWEEN = "//";
+const SEPARATOR = "//";
 
 /** A tree of folders and items. Each folder is loaded when it is expanded. */
 export function FolderTree({
   namespace,
   folder,
-  listening,
+  listenerCounts,
 }: {
   namespace: string;
   folder: string;
-  listening: Listening | undefined;
+  listenerCounts: ListenerCounts | undefined;
 }) {
   const [opened, setOpened] = useUrlState("open");
   const [sizes, setSizes] = useState<Readonly<Record<string, number>>>({});
-  const open = useMemo(() => (opened === "" ? [] : opened.split(BETWEEN)), [opened]);
+  const open = useMemo(() => (opened === "" ? [] : opened.split(SEPARATOR)), [opened]);
   const shown = [folder, ...open.filter((path) => path !== folder)];
-  const found = useQueries({
-    queries: shown.map((path) => folderQuery(namespace, path, sizes[path] ?? READ_FIRST)),
+  const folderQueries = useQueries({
+    queries: shown.map((path) => folderQuery(namespace, path, sizes[path] ?? INITIAL_ENTRIES)),
   });
-  const problem = found[0]?.error;
-  const rows = rowsOf(folder, new Map(shown.map((path, index) => [path, found[index]?.data])));
+  const problem = folderQueries[0]?.error;
+  const rows = rowsOf(folder, new Map(shown.map((path, index) => [path, folderQueries[index]?.data])));
 
   const columns = useMemo<Column<TreeRow>[]>(() => {
     const toggle = (path: string) =>
       setOpened(
         (open.includes(path) ? open.filter((each) => each !== path) : [...open, path]).join(
-          BETWEEN,
+          SEPARATOR,
         ),
       );
     const grow = (path: string) =>
-      setSizes((before) => ({ ...before, [path]: (before[path] ?? READ_FIRST) * GROWTH }));
+      setSizes((before) => ({ ...before, [path]: (before[path] ?? INITIAL_ENTRIES) * GROWTH }));
     return [
       {
         name: "Name",
@@ -58,18 +58,18 @@ export function FolderTree({
           <TreeName
             namespace={namespace}
             row={row}
-            listening={listening}
+            listenerCounts={listenerCounts}
             onToggle={toggle}
             onMore={grow}
           />
         ),
       },
-      ...aboutColumns(namespace, listening, entryOf),
+      ...itemColumns(namespace, listenerCounts, entryOf),
     ];
-  }, [namespace, listening, open, setOpened]);
+  }, [namespace, listenerCounts, open, setOpened]);
 
-  if (problem && found[0]?.data === undefined) {
-    return <ProblemAlert problem={problem} onRetry={() => void found[0]?.refetch()} />;
+  if (problem && folderQueries[0]?.data === undefined) {
+    return <ProblemAlert problem={problem} onRetry={() => void folderQueries[0]?.refetch()} />;
   }
   return (
     <VirtualTable
@@ -90,13 +90,13 @@ function entryOf(row: TreeRow): Entry | undefined {
 function TreeName({
   namespace,
   row,
-  listening,
+  listenerCounts,
   onToggle,
   onMore,
 }: {
   namespace: string;
   row: TreeRow;
-  listening: Listening | undefined;
+  listenerCounts: ListenerCounts | undefined;
   onToggle: (path: string) => void;
   onMore: (path: string) => void;
 }) {
@@ -115,7 +115,7 @@ function TreeName({
     );
   }
   const { child, path, isFolder, isItem, isOpen } = row;
-  const followed = listening?.prefixes.get(`${path}/`);
+  const folderListeners = listenerCounts?.prefixes.get(`${path}/`);
   return (
     <span className="config-node" style={indent}>
       {isFolder ? (
@@ -141,16 +141,16 @@ function TreeName({
           <Link to={itemAddress(namespace, path)} title={path}>
             {child.name}
           </Link>
-          <UnderWay namespace={namespace} name={path} />
+          <RolloutLink namespace={namespace} name={path} />
         </>
       )}
       {isFolder && (
         <>
           <span className="muster-subtle muster-wide">
-            {counted(child.children, "entry", "entries")}
+            {formatCount(child.children, "entry", "entries")}
           </span>
-          {!isOpen && <UnderWayIn namespace={namespace} folder={path} />}
-          {followed && <Listeners line={followed} />}
+          {!isOpen && <FolderRollouts namespace={namespace} folder={path} />}
+          {folderListeners && <ListenerStatus counts={folderListeners} />}
           <Link
             className="config-enter"
             aria-label={`Open ${child.name}`}

@@ -3,13 +3,13 @@ import { useCallback, useEffect, useMemo } from "react";
 import { Link } from "react-router";
 import { itemAddress } from "../ui/addresses";
 import { Loaded } from "../ui/Loaded";
-import { counted } from "../ui/numbers";
+import { formatCount } from "../ui/numbers";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useItems, type Filter, type Item } from "./api";
-import { aboutColumns } from "./cells";
-import type { Listening } from "./listening";
+import { itemColumns } from "./cells";
+import type { ListenerCounts } from "./listening";
 import { splitName } from "./names";
-import { UnderWay } from "./RolloutState";
+import { RolloutLink } from "./RolloutState";
 
 /**
  * A page of search results can be almost empty, so pages are loaded until there are this many rows.
@@ -20,21 +20,21 @@ const ROWS_MIN = 50;
 export function ItemList({
   namespace,
   filter,
-  listening,
+  listenerCounts,
 }: {
   namespace: string;
   filter: Filter;
-  listening: Listening | undefined;
+  listenerCounts: ListenerCounts | undefined;
 }) {
   const items = useItems(namespace, filter);
   const { fetchNextPage, hasNextPage, isFetching, isError } = items;
   const rows = useMemo(() => items.data?.pages.flatMap((page) => page.items) ?? [], [items.data]);
-  const more = useCallback(() => {
+  const loadMore = useCallback(() => {
     if (hasNextPage && !isFetching && !isError) void fetchNextPage({ cancelRefetch: false });
   }, [fetchNextPage, hasNextPage, isFetching, isError]);
   useEffect(() => {
-    if (rows.length < ROWS_MIN) more();
-  }, [rows.length, more]);
+    if (rows.length < ROWS_MIN) loadMore();
+  }, [rows.length, loadMore]);
 
   const columns = useMemo<Column<Item>[]>(
     () => [
@@ -44,13 +44,13 @@ export function ItemList({
         cell: (item) => (
           <span className="config-node">
             <ItemName namespace={namespace} item={item} />
-            <UnderWay namespace={namespace} name={item.name} />
+            <RolloutLink namespace={namespace} name={item.name} />
           </span>
         ),
       },
-      ...aboutColumns(namespace, listening, (item: Item) => ({ ...item, item })),
+      ...itemColumns(namespace, listenerCounts, (item: Item) => ({ ...item, item })),
     ],
-    [namespace, listening],
+    [namespace, listenerCounts],
   );
 
   return (
@@ -69,12 +69,12 @@ export function ItemList({
               rows={rows}
               columns={columns}
               keyOf={(item) => item.name}
-              onEnd={more}
+              onEnd={loadMore}
             />
             <p className="config-count" role="status">
               {hasNextPage
-                ? `${counted(rows.length, "item")} loaded. Scroll for more.`
-                : counted(rows.length, "item")}{" "}
+                ? `${formatCount(rows.length, "item")} loaded. Scroll for more.`
+                : formatCount(rows.length, "item")}{" "}
               {isFetching && <Spinner size="sm" aria-label="Loading" />}
             </p>
           </>

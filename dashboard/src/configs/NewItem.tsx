@@ -4,7 +4,7 @@ import { useNavigate } from "react-router";
 import { itemAddress } from "../ui/addresses";
 import { FormDialog } from "../ui/FormDialog";
 import { Hint } from "../ui/Hint";
-import { faultOf, prefixOf } from "./names";
+import { validateName, prefixOf } from "./names";
 import { useCanPublish } from "./permissions";
 
 /** Asks for the name of a new item and opens its editor. */
@@ -23,12 +23,12 @@ export function NewItem({
   const denied = useCanPublish({ namespace, name })
     ? ""
     : "You do not have permission to publish this item.";
-  const fault = typed ? faultOf(name) || denied : "";
+  const validationError = typed ? validateName(name) || denied : "";
   return (
     <FormDialog
       title="New item"
       action="Continue"
-      isReady={typed && name !== "" && fault === ""}
+      isReady={typed && name !== "" && validationError === ""}
       onSubmit={() => void navigate(`${itemAddress(namespace, name)}?new=true`)}
       onClose={onClose}
     >
@@ -43,11 +43,11 @@ export function NewItem({
           spellCheck={false}
           placeholder="checkout/application.yaml"
           value={name}
-          validated={fault === "" ? "default" : "error"}
+          validated={validationError === "" ? "default" : "error"}
           onChange={(_, value) => setName(value)}
         />
-        <Hint variant={fault === "" ? "default" : "error"}>
-          {fault || "Use slashes for folders. The file extension sets the format."}
+        <Hint variant={validationError === "" ? "default" : "error"}>
+          {validationError || "Use slashes for folders. The file extension sets the format."}
         </Hint>
       </FormGroup>
     </FormDialog>

@@ -1,6 +1,6 @@
 import { Button } from "@patternfly/react-core";
 import { useQuery } from "@tanstack/react-query";
-import { Teach } from "../ui/Teach";
+import { EmptyHelp } from "../ui/Teach";
 import { folderQuery } from "./api";
 import { useFolderActions } from "./permissions";
 
@@ -20,7 +20,7 @@ export function NoItems({
 }) {
   const { canCreate, canImport } = useFolderActions(namespace, "");
   return (
-    <Teach
+    <EmptyHelp
       title="No configuration yet"
       curl={`curl -X PUT $api/namespaces/${encodeURIComponent(namespace)}/configs/checkout/application.yaml --data-binary 'payment: card'`}
     >
@@ -36,6 +36,6 @@ export function NoItems({
           </Button>
         )}
       </p>
-    </Teach>
+    </EmptyHelp>
   );
 }

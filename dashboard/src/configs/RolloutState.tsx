@@ -1,8 +1,8 @@
 import { Label } from "@patternfly/react-core";
 import { Link } from "react-router";
 import { rolloutAddress } from "../ui/addresses";
-import { counted, whole } from "../ui/numbers";
-import { useRollouts, type RolloutLine } from "./api";
+import { formatCount, formatNumber } from "../ui/numbers";
+import { useRollouts, type RolloutSummary } from "./api";
 import { prefixOf } from "./names";
 
 /** A label with a rollout's state and percentage. */
@@ -10,13 +10,13 @@ export function RolloutState({
   rollout,
   prefix = "",
 }: {
-  rollout: RolloutLine;
+  rollout: RolloutSummary;
   /** Text before the state, for places where the context does not mention a rollout. */
   prefix?: string;
 }) {
   const { state, percent, where } = rollout;
-  const isOfAll = where === "" && (percent > 0 || namedOf(rollout).length === 0);
-  const share = isOfAll ? `${percent}%` : "targeted";
+  const isByPercentage = where === "" && (percent > 0 || explicitTargets(rollout).length === 0);
+  const audience = isByPercentage ? `${percent}%` : "targeted";
   const isCompact = prefix !== "";
   if (state === "halted") {
     return (
@@ -29,18 +29,18 @@ export function RolloutState({
   return (
     <Label color={isPaused ? "orange" : "blue"} isCompact={isCompact}>
       {prefix}
-      {isPaused ? `paused (${share})` : share}
+      {isPaused ? `paused (${audience})` : audience}
     </Label>
   );
 }
 
 /** Returns the client names and addresses that receive the canary regardless of the percentage. */
-export function namedOf({ clients, addresses }: RolloutLine): readonly string[] {
+export function explicitTargets({ clients, addresses }: RolloutSummary): readonly string[] {
   return [...clients, ...addresses];
 }
 
 /** Links to an item's rollout, if it has one. */
-export function UnderWay({ namespace, name }: { namespace: string; name: string }) {
+export function RolloutLink({ namespace, name }: { namespace: string; name: string }) {
   const rollout = useRollouts(namespace)?.get(name);
   return (
     rollout && (
@@ -52,7 +52,7 @@ export function UnderWay({ namespace, name }: { namespace: string; name: string 
 }
 
 /** Counts the rollouts inside a collapsed folder. */
-export function UnderWayIn({ namespace, folder }: { namespace: string; folder: string }) {
+export function FolderRollouts({ namespace, folder }: { namespace: string; folder: string }) {
   const inside = [...(useRollouts(namespace)?.values() ?? [])].filter(({ name }) =>
     name.startsWith(prefixOf(folder)),
   );
@@ -60,8 +60,8 @@ export function UnderWayIn({ namespace, folder }: { namespace: string; folder: s
   const halted = inside.filter(({ state }) => state === "halted").length;
   return (
     <Label className="config-rollout" color={halted > 0 ? "red" : "blue"} isCompact>
-      {counted(inside.length, "rollout")}
-      {halted > 0 && `, ${whole(halted)} halted`}
+      {formatCount(inside.length, "rollout")}
+      {halted > 0 && `, ${formatNumber(halted)} halted`}
     </Label>
   );
 }

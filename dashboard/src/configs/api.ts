@@ -15,15 +15,15 @@ import { showWarnings } from "./warnings";
 
 export type { Item } from "./pages";
 export type Release = Schemas["ReleaseSummary"];
-export type Gone = Schemas["HistorySummary"];
-export type RolloutLine = Schemas["RolloutSummary"];
+export type DeletedItem = Schemas["HistorySummary"];
+export type RolloutSummary = Schemas["RolloutSummary"];
 
-const PAGE = 1_000;
+const PAGE_SIZE = 1_000;
 /** If more items than this change at once, the whole list is refetched instead of each item. */
-const LOOKED_UP_MAX = 20;
+const LOOKUPS_MAX = 20;
 /** The minimum interval between such full refetches. */
-const MANY_MILLIS = 5_000;
-const READING_MILLIS = 300;
+const FULL_REFETCH_MILLIS = 5_000;
+const FETCH_WAIT_MILLIS = 300;
 
 export interface Filter {
   readonly prefix: string;
@@ -47,7 +47,7 @@ export function useItems(namespace: string, filter: Filter) {
     queryKey,
     queryFn: ({ pageParam, signal }) =>
       get<Schemas["ItemPage"]>(pathIn(namespace, "configs"), {
-        query: { ...filter, limit: PAGE, cursor: pageParam },
+        query: { ...filter, limit: PAGE_SIZE, cursor: pageParam },
         signal,
       }),
     initialPageParam: undefined as string | undefined,
@@ -60,7 +60,7 @@ function useChangedItems(namespace: string, filter: Filter, queryKey: readonly u
   const client = useQueryClient();
   const { prefix, search, searchContent, label } = filter;
   useEffect(() => {
-    const above = `/config/${namespace}/`;
+    const root = `/config/${namespace}/`;
 
     const lookUp = async (name: string) => {
       const page = await get<Schemas["ItemPage"]>(pathIn(namespace, "configs"), {
@@ -70,31 +70,31 @@ function useChangedItems(namespace: string, filter: Filter, queryKey: readonly u
       client.setQueryData<ItemPages>(queryKey, (pages) => pages && withItem(pages, name, item));
     };
 
-    const waiting = new Set<string>();
+    const pending = new Set<string>();
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const readAgain = () => void client.invalidateQueries({ queryKey, exact: true });
+    const refetchAll = () => void client.invalidateQueries({ queryKey, exact: true });
     const flush = () => {
       timer = undefined;
-      if (waiting.size === 0) return;
+      if (pending.size === 0) return;
       // A fetch in flight would overwrite the patched pages.
       if (client.isFetching({ queryKey, exact: true }) > 0) {
-        timer = setTimeout(flush, READING_MILLIS);
+        timer = setTimeout(flush, FETCH_WAIT_MILLIS);
         return;
       }
-      const names = [...waiting];
-      waiting.clear();
-      if (names.length > LOOKED_UP_MAX) {
-        readAgain();
-        timer = setTimeout(flush, MANY_MILLIS);
+      const names = [...pending];
+      pending.clear();
+      if (names.length > LOOKUPS_MAX) {
+        refetchAll();
+        timer = setTimeout(flush, FULL_REFETCH_MILLIS);
       } else {
-        Promise.all(names.map(lookUp)).catch(readAgain);
+        Promise.all(names.map(lookUp)).catch(refetchAll);
       }
     };
 
     const unsubscribe = stream.subscribe({
       changes(events) {
         for (const { path } of events) {
-          if (path.startsWith(above + prefix)) waiting.add(path.slice(above.length));
+          if (path.startsWith(root + prefix)) pending.add(path.slice(root.length));
         }
         timer ??= setTimeout(flush);
       },
@@ -132,11 +132,11 @@ export function folderQuery(namespace: string, folder: string, max: number) {
 }
 
 /** Delays per-row requests, so that rows that scroll past quickly send none. */
-const SETTLED_MILLIS = 120;
+const SETTLE_MILLIS = 120;
 
-function settled(signal: AbortSignal): Promise<void> {
+function waitToSettle(signal: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(resolve, SETTLED_MILLIS);
+    const timer = setTimeout(resolve, SETTLE_MILLIS);
     signal.addEventListener("abort", () => {
       clearTimeout(timer);
       reject(new DOMException("The request was cancelled.", "AbortError"));
@@ -145,16 +145,16 @@ function settled(signal: AbortSignal): Promise<void> {
 }
 
 /** Fetches an item's latest release. The revision is in the query key, so a change refetches it. */
-export function useNewest(namespace: string, name: string, revision: number, wanted: boolean) {
+export function useLatestRelease(namespace: string, name: string, revision: number, enabled: boolean) {
   return useQuery({
     queryKey: ["configs", "newest", namespace, name, revision],
     queryFn: async ({ signal }) => {
-      await settled(signal);
+      await waitToSettle(signal);
       const path = pathIn(namespace, `history/${encodePath(name)}`);
       const history = await get<Schemas["ReleasePage"]>(path, { query: { limit: 1 }, signal });
       return history.releases[0] ?? null;
     },
-    enabled: wanted,
+    enabled: enabled,
     staleTime: Infinity,
     placeholderData: keepPreviousData,
   });
@@ -163,12 +163,12 @@ export function useNewest(namespace: string, name: string, revision: number, wan
 const ROLLOUTS_MAX = 10_000;
 
 /** Returns the rollouts of a namespace by item name, or undefined while they load. */
-export function useRollouts(namespace: string): ReadonlyMap<string, RolloutLine> | undefined {
+export function useRollouts(namespace: string): ReadonlyMap<string, RolloutSummary> | undefined {
   return useQuery({
     queryKey: ["configs", "rollouts", namespace],
     queryFn: async ({ signal }) => {
       const options = { signal, max: ROLLOUTS_MAX };
-      const found = await getAll<RolloutLine>(pathIn(namespace, "rollouts"), "rollouts", options);
+      const found = await getAll<RolloutSummary>(pathIn(namespace, "rollouts"), "rollouts", options);
       return new Map(found.entries.map((rollout) => [rollout.name, rollout]));
     },
     meta: { watches: [`/muster/rollouts/${namespace}`] },
@@ -178,12 +178,12 @@ export function useRollouts(namespace: string): ReadonlyMap<string, RolloutLine>
 }
 
 /** Lists the deleted items whose history is retained. */
-export function useGone(namespace: string) {
+export function useDeletedItems(namespace: string) {
   return useInfiniteQuery({
     queryKey: ["configs", "gone", namespace],
     queryFn: ({ pageParam, signal }) =>
       get<Schemas["HistoryPage"]>(pathIn(namespace, "history"), {
-        query: { deleted: true, limit: PAGE, cursor: pageParam },
+        query: { deleted: true, limit: PAGE_SIZE, cursor: pageParam },
         signal,
       }),
     initialPageParam: undefined as string | undefined,
@@ -193,9 +193,9 @@ export function useGone(namespace: string) {
 }
 
 /** Republishes the last content of a deleted item. Fails if the item exists again. */
-export async function restore(namespace: string, gone: Gone): Promise<void> {
-  const { data } = await call("POST", pathIn(namespace, `history/${encodePath(gone.name)}`), {
-    query: { rollback: gone.restorable, author: AUTHOR.get(), message: "restored" },
+export async function restore(namespace: string, item: DeletedItem): Promise<void> {
+  const { data } = await call("POST", pathIn(namespace, `history/${encodePath(item.name)}`), {
+    query: { rollback: item.restorable, author: AUTHOR.get(), message: "restored" },
     headers: { "If-Match": '"0"' },
   });
   showWarnings(data);

@@ -1,12 +1,12 @@
 import { Label } from "@patternfly/react-core";
 import type { ReactNode } from "react";
 import { Link, useLocation } from "react-router";
-import { bytes, counted, whole } from "../ui/numbers";
-import { When } from "../ui/time";
+import { formatBytes, formatCount, formatNumber } from "../ui/numbers";
+import { RelativeTime } from "../ui/time";
 import type { Column } from "../ui/VirtualTable";
-import { useNewest, type Item, type Release } from "./api";
+import { useLatestRelease, type Item, type Release } from "./api";
 import { formatOf } from "./formats";
-import { countByPrefix, type Line, type Listening } from "./listening";
+import { countByPrefix, type WatchedItem, type ListenerCounts } from "./listening";
 
 /**
  * An item in the list or folder tree. Without `item`, its metadata comes from its latest release.
@@ -17,35 +17,35 @@ export interface Entry {
   readonly item?: Item;
 }
 
-type About = Pick<Release, "contentType" | "size" | "owner" | "labels">;
+type ItemMetadata = Pick<Release, "contentType" | "size" | "owner" | "labels">;
 
 /** Renders its children once the item's metadata is available. */
-function Known({
+function WithMetadata({
   namespace,
   entry,
   children,
 }: {
   namespace: string;
   entry: Entry;
-  children: (about: About) => ReactNode;
+  children: (metadata: ItemMetadata) => ReactNode;
 }) {
-  const newest = useNewest(namespace, entry.name, entry.revision, entry.item === undefined);
-  const about = entry.item ?? newest.data;
-  return about && children(about);
+  const newest = useLatestRelease(namespace, entry.name, entry.revision, entry.item === undefined);
+  const metadata = entry.item ?? newest.data;
+  return metadata && children(metadata);
 }
 
 function ReleaseNumber({ namespace, entry }: { namespace: string; entry: Entry }) {
-  const newest = useNewest(namespace, entry.name, entry.revision, true).data;
-  return newest && whole(newest.release);
+  const newest = useLatestRelease(namespace, entry.name, entry.revision, true).data;
+  return newest && formatNumber(newest.release);
 }
 
 function LastChange({ namespace, entry }: { namespace: string; entry: Entry }) {
-  const newest = useNewest(namespace, entry.name, entry.revision, true).data;
+  const newest = useLatestRelease(namespace, entry.name, entry.revision, true).data;
   const at = entry.item?.modified ?? newest?.at;
   return (
     at !== undefined && (
       <span title={newest?.message}>
-        <When at={at} />
+        <RelativeTime at={at} />
         {newest?.author && <span className="muster-subtle"> by {newest.author}</span>}
       </span>
     )
@@ -53,21 +53,21 @@ function LastChange({ namespace, entry }: { namespace: string; entry: Entry }) {
 }
 
 /** Shows how many listeners are up to date. */
-export function Listeners({ line }: { line: Line }) {
-  if (line.behind === 0) return <>{whole(line.listeners)} up to date</>;
+export function ListenerStatus({ counts }: { counts: WatchedItem }) {
+  if (counts.behind === 0) return <>{formatNumber(counts.listeners)} up to date</>;
   return (
     <Label isCompact status="warning">
-      {whole(line.behind)} of {whole(line.listeners)} outdated
+      {formatNumber(counts.behind)} of {formatNumber(counts.listeners)} outdated
     </Label>
   );
 }
 
-function ListenersOfItem({ listening, name }: { listening: Listening; name: string }) {
-  const line = listening.items.get(name);
-  if (line !== undefined) return <Listeners line={line} />;
-  const others = countByPrefix(listening, name);
-  if (others > 0) return <span className="muster-subtle">{whole(others)} via folder</span>;
-  return listening.complete && <span className="muster-subtle">none</span>;
+function ListenersOfItem({ listenerCounts, name }: { listenerCounts: ListenerCounts; name: string }) {
+  const counts = listenerCounts.items.get(name);
+  if (counts !== undefined) return <ListenerStatus counts={counts} />;
+  const others = countByPrefix(listenerCounts, name);
+  if (others > 0) return <span className="muster-subtle">{formatNumber(others)} via folder</span>;
+  return listenerCounts.complete && <span className="muster-subtle">none</span>;
 }
 
 /** An item's labels. Each links to the list filtered by that label. */
@@ -90,18 +90,18 @@ function Labels({ labels }: { labels: Readonly<Record<string, string>> }) {
 }
 
 /** Returns the columns shared by the list and the folder tree. `entryOf` extracts a row's item. */
-export function aboutColumns<T>(
+export function itemColumns<T>(
   namespace: string,
-  listening: Listening | undefined,
+  listenerCounts: ListenerCounts | undefined,
   entryOf: (row: T) => Entry | undefined,
 ): Column<T>[] {
-  const known = (row: T, children: (about: About, name: string) => ReactNode) => {
+  const withMetadata = (row: T, children: (metadata: ItemMetadata, name: string) => ReactNode) => {
     const entry = entryOf(row);
     return (
       entry && (
-        <Known namespace={namespace} entry={entry}>
-          {(about) => children(about, entry.name)}
-        </Known>
+        <WithMetadata namespace={namespace} entry={entry}>
+          {(metadata) => children(metadata, entry.name)}
+        </WithMetadata>
       )
     );
   };
@@ -111,7 +111,7 @@ export function aboutColumns<T>(
       width: "6rem",
       wideOnly: true,
       cell: (row) =>
-        known(row, ({ contentType }, name) => (
+        withMetadata(row, ({ contentType }, name) => (
           <span title={contentType}>{formatOf(contentType, name)?.name ?? "binary"}</span>
         )),
     },
@@ -120,7 +120,7 @@ export function aboutColumns<T>(
       width: "5rem",
       wideOnly: true,
       cell: (row) =>
-        known(row, ({ size }) => <span title={counted(size, "byte")}>{bytes(size)}</span>),
+        withMetadata(row, ({ size }) => <span title={formatCount(size, "byte")}>{formatBytes(size)}</span>),
     },
     {
       name: "Release",
@@ -139,7 +139,7 @@ export function aboutColumns<T>(
         return entry && <LastChange namespace={namespace} entry={entry} />;
       },
     },
-    ...(listening === undefined
+    ...(listenerCounts === undefined
       ? []
       : [
           {
@@ -148,7 +148,7 @@ export function aboutColumns<T>(
             wideOnly: true,
             cell: (row: T) => {
               const entry = entryOf(row);
-              return entry && <ListenersOfItem listening={listening} name={entry.name} />;
+              return entry && <ListenersOfItem listenerCounts={listenerCounts} name={entry.name} />;
             },
           },
         ]),
@@ -156,13 +156,13 @@ export function aboutColumns<T>(
       name: "Owner",
       width: "6rem",
       wideOnly: true,
-      cell: (row) => known(row, ({ owner }) => <span title={owner}>{owner}</span>),
+      cell: (row) => withMetadata(row, ({ owner }) => <span title={owner}>{owner}</span>),
     },
     {
       name: "Labels",
       width: "minmax(5rem, 1fr)",
       wideOnly: true,
-      cell: (row) => known(row, ({ labels }) => <Labels labels={labels} />),
+      cell: (row) => withMetadata(row, ({ labels }) => <Labels labels={labels} />),
     },
   ];
 }

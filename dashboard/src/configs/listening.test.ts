@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { countByPrefix, prefixesAbove, type Line } from "./listening";
+import { countByPrefix, prefixesAbove, type WatchedItem } from "./listening";
 
 test("lists the prefixes of a folder's ancestors", () => {
   expect(prefixesAbove("")).toEqual([]);
@@ -8,12 +8,12 @@ test("lists the prefixes of a folder's ancestors", () => {
 });
 
 test("counts a folder's listeners for its items", () => {
-  const line = (name: string, listeners: number): [string, Line] => [
+  const entry = (name: string, listeners: number): [string, WatchedItem] => [
     name,
     { name, listeners, behind: 0, prefix: true },
   ];
-  const prefixes = new Map([line("", 1), line("checkout/", 2), line("search/", 4)]);
-  const listening = { items: new Map(), prefixes, complete: true };
-  expect(countByPrefix(listening, "checkout/application.yaml")).toBe(3);
-  expect(countByPrefix(listening, "application.yaml")).toBe(1);
+  const prefixes = new Map([entry("", 1), entry("checkout/", 2), entry("search/", 4)]);
+  const listenerCounts = { items: new Map(), prefixes, complete: true };
+  expect(countByPrefix(listenerCounts, "checkout/application.yaml")).toBe(3);
+  expect(countByPrefix(listenerCounts, "application.yaml")).toBe(1);
 });

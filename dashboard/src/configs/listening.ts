@@ -1,22 +1,22 @@
 import { useQuery } from "@tanstack/react-query";
 import { get, getAll, type Schemas } from "../api/http";
 import { pathIn } from "../api/namespaces";
-import { every } from "../api/queries";
+import { pollEvery } from "../api/queries";
 import { prefixOf } from "./names";
 
-export type Line = Schemas["WatchedItem"];
+export type WatchedItem = Schemas["WatchedItem"];
 
-export interface Listening {
+export interface ListenerCounts {
   /** The listeners of single items, by name. */
-  readonly items: ReadonlyMap<string, Line>;
+  readonly items: ReadonlyMap<string, WatchedItem>;
   /** The listeners of whole prefixes. They are not included in `items`. */
-  readonly prefixes: ReadonlyMap<string, Line>;
+  readonly prefixes: ReadonlyMap<string, WatchedItem>;
   /** Whether the listing is complete, so that a missing entry means no listeners. */
   readonly complete: boolean;
 }
 
-const POLLED_MILLIS = 10_000;
-const LINES_MAX = 5_000;
+const POLL_MILLIS = 10_000;
+const ENTRIES_MAX = 5_000;
 
 /** Returns the prefixes of a folder's ancestors: "" and `a/` for `a/b/`. */
 export function prefixesAbove(prefix: string): readonly string[] {
@@ -25,20 +25,20 @@ export function prefixesAbove(prefix: string): readonly string[] {
 }
 
 /** Counts the listeners that watch an item through a prefix. */
-export function countByPrefix({ prefixes }: Listening, name: string): number {
+export function countByPrefix({ prefixes }: ListenerCounts, name: string): number {
   let count = 0;
   for (const [prefix, { listeners }] of prefixes) if (name.startsWith(prefix)) count += listeners;
   return count;
 }
 
 /** Polls the listener counts under a prefix. Returns undefined while they load. */
-export function useListening(namespace: string, prefix: string): Listening | undefined {
+export function useListenerCounts(namespace: string, prefix: string): ListenerCounts | undefined {
   return useQuery({
     queryKey: ["configs", "listening", namespace, prefix],
-    queryFn: async ({ signal }): Promise<Listening> => {
+    queryFn: async ({ signal }): Promise<ListenerCounts> => {
       const path = pathIn(namespace, "listeners");
       const [found, ...above] = await Promise.all([
-        getAll<Line>(path, "items", { query: { prefix }, signal, max: LINES_MAX }),
+        getAll<WatchedItem>(path, "items", { query: { prefix }, signal, max: ENTRIES_MAX }),
         // Entries are sorted by name, so a prefix's own entry comes first.
         ...prefixesAbove(prefix).map(async (each) => {
           const query = { prefix: each, limit: 1 };
@@ -46,15 +46,15 @@ export function useListening(namespace: string, prefix: string): Listening | und
           return items.filter(({ name }) => name === each);
         }),
       ]);
-      const lines = [...above.flat(), ...found.entries];
-      const mapOf = (some: readonly Line[]) => new Map(some.map((line) => [line.name, line]));
+      const entries = [...above.flat(), ...found.entries];
+      const mapOf = (subset: readonly WatchedItem[]) => new Map(subset.map((entry) => [entry.name, entry]));
       return {
-        items: mapOf(lines.filter((line) => !line.prefix)),
-        prefixes: mapOf(lines.filter((line) => line.prefix)),
+        items: mapOf(entries.filter((entry) => !entry.prefix)),
+        prefixes: mapOf(entries.filter((entry) => entry.prefix)),
         complete: found.complete,
       };
     },
-    refetchInterval: every(POLLED_MILLIS),
+    refetchInterval: pollEvery(POLL_MILLIS),
     staleTime: 0,
   }).data;
 }

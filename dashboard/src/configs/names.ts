@@ -16,7 +16,7 @@ export function splitName(name: string): readonly [string, string] {
 }
 
 /** Joins a folder and a name. The folder "" is the namespace root. */
-export function below(folder: string, name: string): string {
+export function joinPath(folder: string, name: string): string {
   return folder === "" ? name : `${folder}/${name}`;
 }
 
@@ -26,7 +26,7 @@ export function prefixOf(folder: string): string {
 }
 
 /** Returns why an item name is invalid, or "" if it looks valid. The server validates it too. */
-export function faultOf(name: string): string {
+export function validateName(name: string): string {
   if (name === "") return "";
   if (name.startsWith("/") || name.endsWith("/"))
     return "The name must not start or end with a slash.";

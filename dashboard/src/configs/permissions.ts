@@ -12,7 +12,7 @@ export function useCanPublish({ namespace, name }: ItemId): boolean {
 export function useFolderActions(namespace: string, folder: string) {
   const { can, canWithin } = usePermissions();
   const namespaces = useNamespaces().data ?? [];
-  const isReviewed = useApprovals(namespace) > 0;
+  const requiresReview = useApprovals(namespace) > 0;
   // Transfers need permission on all items of a namespace, even for one folder.
   const canRead = (name: string) => can("read", resourceIn(name, "configs"));
   const canWrite = (name: string) => canRead(name) && can("publish", resourceIn(name, "configs"));
@@ -20,7 +20,7 @@ export function useFolderActions(namespace: string, folder: string) {
   return {
     canCreate: canWithin("publish", resourceIn(namespace, "configs", folder)),
     canExport: canRead(namespace),
-    canImport: canWrite(namespace) && !isReviewed,
+    canImport: canWrite(namespace) && !requiresReview,
     canCopy: canRead(namespace) && copyTargets.length > 0,
     copyTargets,
   };

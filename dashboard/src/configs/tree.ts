@@ -1,5 +1,5 @@
 import type { Child, Folder } from "./api";
-import { below } from "./names";
+import { joinPath } from "./names";
 
 export type TreeRow =
   | {
@@ -23,7 +23,7 @@ export function rowsOf(
   const found = folders.get(folder);
   if (found === undefined) return [{ kind: "loading", path: folder, depth }];
   const rows = found.children.flatMap((child): TreeRow[] => {
-    const path = below(folder, child.name);
+    const path = joinPath(folder, child.name);
     const isFolder = child.children > 0;
     const isOpen = isFolder && folders.has(path);
     const isItem = !isFolder || child.bytes > 0;

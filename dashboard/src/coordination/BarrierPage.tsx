@@ -6,21 +6,21 @@ import { resourceIn, useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { Loaded, ProblemAlert } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import { When } from "../ui/time";
-import { useThing } from "./api";
+import { RelativeTime } from "../ui/time";
+import { usePrimitive } from "./api";
 import { resourceOf } from "./kinds";
-import { ThingScreen, type PageOf } from "./ThingScreen";
+import { PrimitiveScreen, type PrimitiveId } from "./ThingScreen";
 
-export function BarrierPage(of: PageOf) {
-  const barrier = useThing<Schemas["BarrierStatus"]>(of.namespace, "barriers", of.name);
-  const resource = resourceOf(of.namespace, "barriers", of.name);
+export function BarrierPage(primitive: PrimitiveId) {
+  const barrier = usePrimitive<Schemas["BarrierStatus"]>(primitive.namespace, "barriers", primitive.name);
+  const resource = resourceOf(primitive.namespace, "barriers", primitive.name);
   const [lifting, setLifting] = useState(false);
   const raising = useMutation({ mutationFn: () => call("PUT", resource) });
-  const canChange = useCan("lock", resourceIn(of.namespace, "barriers", of.name));
+  const canChange = useCan("lock", resourceIn(primitive.namespace, "barriers", primitive.name));
   const raised = barrier.data?.raised;
   return (
-    <ThingScreen
-      of={of}
+    <PrimitiveScreen
+      primitive={primitive}
       kind="barriers"
       labels={
         barrier.data && (
@@ -46,25 +46,25 @@ export function BarrierPage(of: PageOf) {
             <p>Clients pass without waiting.</p>
           ) : (
             <p>
-              Clients wait until the barrier is lifted. It was raised <When at={sinceMillis} />.
+              Clients wait until the barrier is lifted. It was raised <RelativeTime at={sinceMillis} />.
             </p>
           )
         }
       </Loaded>
       {lifting && (
         <ConfirmByName
-          title={`Lift ${of.name}?`}
-          name={of.name}
+          title={`Lift ${primitive.name}?`}
+          name={primitive.name}
           action="Lift"
           onConfirm={async () => {
             await call("DELETE", resource);
-            notify(`Barrier ${of.name} lifted`);
+            notify(`Barrier ${primitive.name} lifted`);
           }}
           onClose={() => setLifting(false)}
         >
           <p>All waiting clients continue immediately.</p>
         </ConfirmByName>
       )}
-    </ThingScreen>
+    </PrimitiveScreen>
   );
 }

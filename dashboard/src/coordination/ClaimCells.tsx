@@ -1,12 +1,12 @@
 import { Button } from "@patternfly/react-core";
 import { Td } from "@patternfly/react-table";
-import { counted } from "../ui/numbers";
+import { formatCount } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
-import { When } from "../ui/time";
+import { RelativeTime } from "../ui/time";
 import type { Claim, ReleaseHandler } from "./sync";
 
 /** The owner of a claim, with a link to its session. */
-export function Who({ claim: { owner, session } }: { claim: Pick<Claim, "owner" | "session"> }) {
+export function ClaimOwner({ claim: { owner, session } }: { claim: Pick<Claim, "owner" | "session"> }) {
   return (
     <>
       {owner !== "" && <div>{owner}</div>}
@@ -16,8 +16,8 @@ export function Who({ claim: { owner, session } }: { claim: Pick<Claim, "owner" 
 }
 
 /** The mode of a claim, or its number of permits. */
-export function How({ claim: { mode, permits } }: { claim: Claim }) {
-  if (permits !== undefined) return counted(permits, "permit");
+export function ClaimMode({ claim: { mode, permits } }: { claim: Claim }) {
+  if (permits !== undefined) return formatCount(permits, "permit");
   return mode === "read" ? "shared" : "exclusive";
 }
 
@@ -37,7 +37,7 @@ export function LastCells({
         {claim.note ?? <span className="muster-subtle">–</span>}
       </Td>
       <Td dataLabel="Since">
-        <When at={claim.sinceMillis} />
+        <RelativeTime at={claim.sinceMillis} />
       </Td>
       <Td isActionCell>
         {onRelease && (

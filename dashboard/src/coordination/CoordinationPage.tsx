@@ -2,19 +2,19 @@ import { Badge, Button, Tab, Tabs, TabTitleText } from "@patternfly/react-core";
 import { useMemo, useState } from "react";
 import { Link, useHref, useParams } from "react-router";
 import { resourceIn, usePermissions } from "../api/permissions";
-import { Find } from "../ui/Find";
-import { inSight } from "../ui/inSight";
+import { SearchField } from "../ui/Find";
+import { scrollTabIntoView } from "../ui/inSight";
 import { Loaded } from "../ui/Loaded";
-import { whole } from "../ui/numbers";
+import { formatNumber } from "../ui/numbers";
 import { Screen } from "../ui/Page";
-import { Teach } from "../ui/Teach";
+import { EmptyHelp } from "../ui/Teach";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useListing } from "./api";
 import { columnsOf, type Named } from "./columns";
-import { CreateThing, isCreatable } from "./CreateThing";
-import { addressOf, ALL_KINDS, isKind, KINDS, namespaceResource, type Kind } from "./kinds";
-import { TEACHING } from "./teaching";
+import { CreatePrimitive, isCreatable } from "./CreateThing";
+import { primitiveAddress, ALL_KINDS, isKind, KINDS, namespaceResource, type PrimitiveKind } from "./kinds";
+import { EXAMPLES } from "./teaching";
 import "./coordination.css";
 
 /** The ID of the panel that the tabs control. */
@@ -22,12 +22,12 @@ const LISTING = "coordination-listing";
 
 /** Lists the coordination primitives of a namespace, with a tab for each kind. */
 export function CoordinationPage() {
-  const { namespace = "", kind: named } = useParams();
+  const { namespace = "", kind: kindParam } = useParams();
   const { can, canWithin } = usePermissions();
   const readable = ALL_KINDS.filter((each) => can("read", resourceIn(namespace, each)));
-  const kind = isKind(named) ? named : (readable[0] ?? "locks");
+  const kind = isKind(kindParam) ? kindParam : (readable[0] ?? "locks");
   const [creating, setCreating] = useState(false);
-  const { one } = KINDS[kind];
+  const { singular: one } = KINDS[kind];
   return (
     <Screen
       title="Coordination"
@@ -45,14 +45,14 @@ export function CoordinationPage() {
         className="coordination-tabs"
       >
         {readable.map((each) => (
-          <KindTab key={each} eventKey={each} namespace={namespace} isChosen={each === kind} />
+          <KindTab key={each} eventKey={each} namespace={namespace} isActive={each === kind} />
         ))}
       </Tabs>
       <div id={LISTING} className="coordination-listing">
         <Listing key={`${namespace} ${kind}`} namespace={namespace} kind={kind} />
       </div>
       {creating && isCreatable(kind) && (
-        <CreateThing namespace={namespace} kind={kind} onClose={() => setCreating(false)} />
+        <CreatePrimitive namespace={namespace} kind={kind} onClose={() => setCreating(false)} />
       )}
     </Screen>
   );
@@ -61,64 +61,64 @@ export function CoordinationPage() {
 function KindTab({
   eventKey: kind,
   namespace,
-  isChosen,
+  isActive,
 }: {
-  eventKey: Kind;
+  eventKey: PrimitiveKind;
   namespace: string;
-  isChosen: boolean;
+  isActive: boolean;
 }) {
   const listing = useListing(namespace, kind);
-  const href = useHref(addressOf(namespace, kind));
+  const href = useHref(primitiveAddress(namespace, kind));
   const count = listing.data?.entries.length ?? 0;
   return (
     <Tab
-      ref={isChosen ? inSight : undefined}
+      ref={isActive ? scrollTabIntoView : undefined}
       eventKey={kind}
       tabContentId={LISTING}
       href={href}
       title={
         <TabTitleText>
-          {KINDS[kind].name} {count > 0 && <Badge isRead>{whole(count)}</Badge>}
+          {KINDS[kind].name} {count > 0 && <Badge isRead>{formatNumber(count)}</Badge>}
         </TabTitleText>
       }
     />
   );
 }
 
-function Listing({ namespace, kind }: { namespace: string; kind: Kind }) {
+function Listing({ namespace, kind }: { namespace: string; kind: PrimitiveKind }) {
   const listing = useListing(namespace, kind);
-  const [words, setWords] = useUrlState("search");
+  const [search, setSearch] = useUrlState("search");
   const { name } = KINDS[kind];
   const entries = listing.data?.entries;
   const found = useMemo(() => {
-    const wanted = words.trim().toLowerCase();
-    return (entries ?? []).filter((each) => each.name.toLowerCase().includes(wanted));
-  }, [entries, words]);
+    const needle = search.trim().toLowerCase();
+    return (entries ?? []).filter((each) => each.name.toLowerCase().includes(needle));
+  }, [entries, search]);
   const columns: readonly Column<Named>[] = [
     {
       name: "Name",
       width: "minmax(8rem, 1fr)",
-      cell: (each) => <Link to={addressOf(namespace, kind, each.name)}>{each.name}</Link>,
+      cell: (each) => <Link to={primitiveAddress(namespace, kind, each.name)}>{each.name}</Link>,
     },
     ...columnsOf(kind),
   ];
-  const { what, curl } = TEACHING[kind];
+  const { description, curl } = EXAMPLES[kind];
   return (
     <Loaded query={listing}>
       {({ entries, complete }) =>
         entries.length === 0 ? (
-          <Teach
+          <EmptyHelp
             title={`No ${name.toLowerCase()} in use`}
             curl={curl.replaceAll("$ns", `$api/${namespaceResource(namespace)}`)}
           >
-            {what}
-          </Teach>
+            {description}
+          </EmptyHelp>
         ) : (
           <>
             <div className="coordination-bar">
-              <Find label={`Filter ${name.toLowerCase()}`} value={words} onChange={setWords} />
+              <SearchField label={`Filter ${name.toLowerCase()}`} value={search} onChange={setSearch} />
               {!complete && (
-                <span className="muster-subtle">Showing the first {whole(entries.length)}.</span>
+                <span className="muster-subtle">Showing the first {formatNumber(entries.length)}.</span>
               )}
             </div>
             <VirtualTable label={name} rows={found} columns={columns} keyOf={(each) => each.name} />

@@ -14,21 +14,21 @@ import { resourceIn, useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { Loaded, ProblemAlert } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import { whole } from "../ui/numbers";
+import { formatNumber } from "../ui/numbers";
 import { call } from "../api/http";
-import { addToCounter, grouped, setCounter, useCounter, type Counter } from "./counters";
+import { addToCounter, groupDigits, setCounter, useCounter, type Counter } from "./counters";
 import { resourceOf } from "./kinds";
-import { ThingScreen, type PageOf } from "./ThingScreen";
+import { PrimitiveScreen, type PrimitiveId } from "./ThingScreen";
 
-export function CounterPage(of: PageOf) {
-  const counter = useCounter(of.namespace, of.name);
+export function CounterPage(primitive: PrimitiveId) {
+  const counter = useCounter(primitive.namespace, primitive.name);
   const [deleting, setDeleting] = useState(false);
-  const resource = resourceOf(of.namespace, "counters", of.name);
-  const canChange = useCan("lock", resourceIn(of.namespace, "counters", of.name));
+  const resource = resourceOf(primitive.namespace, "counters", primitive.name);
+  const canChange = useCan("lock", resourceIn(primitive.namespace, "counters", primitive.name));
   const revision = counter.data?.revision ?? 0;
   return (
-    <ThingScreen
-      of={of}
+    <PrimitiveScreen
+      primitive={primitive}
       kind="counters"
       actions={
         canChange &&
@@ -43,38 +43,38 @@ export function CounterPage(of: PageOf) {
         {(shown) => (
           <Card isCompact className="coordination-counter">
             <CardTitle component="h2">
-              {shown.revision === 0 ? "Not set" : `Value at revision ${whole(shown.revision)}`}
+              {shown.revision === 0 ? "Not set" : `Value at revision ${formatNumber(shown.revision)}`}
             </CardTitle>
             <CardBody>
-              <p className="coordination-value">{grouped(shown.value)}</p>
-              {canChange && <Change counter={shown} resource={resource} />}
+              <p className="coordination-value">{groupDigits(shown.value)}</p>
+              {canChange && <CounterForm counter={shown} resource={resource} />}
             </CardBody>
           </Card>
         )}
       </Loaded>
       {deleting && counter.data && (
         <ConfirmByName
-          title={`Delete ${of.name}?`}
-          name={of.name}
+          title={`Delete ${primitive.name}?`}
+          name={primitive.name}
           action="Delete"
           revision={revision}
-          meanwhile={() => `The value is now ${grouped(counter.data.value)}.`}
+          changesSince={() => `The value is now ${groupDigits(counter.data.value)}.`}
           onConfirm={(ifRevision) => call("DELETE", resource, { ifRevision })}
           onClose={() => setDeleting(false)}
         >
           <p>The counter restarts at 0, so earlier values may be issued again.</p>
         </ConfirmByName>
       )}
-    </ThingScreen>
+    </PrimitiveScreen>
   );
 }
 
 /** Sets the counter if it is still at the displayed revision, or adds to it unconditionally. */
-function Change({ counter, resource }: { counter: Counter; resource: string }) {
+function CounterForm({ counter, resource }: { counter: Counter; resource: string }) {
   const [number, setNumber] = useState("");
   const changing = useMutation({
-    mutationFn: (how: "set" | "add") =>
-      how === "set"
+    mutationFn: (operation: "set" | "add") =>
+      operation === "set"
         ? setCounter(resource, number, counter.revision)
         : addToCounter(resource, number),
     onSuccess: () => {

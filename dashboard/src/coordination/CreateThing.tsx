@@ -7,18 +7,18 @@ import { FormDialog } from "../ui/FormDialog";
 import { Hint } from "../ui/Hint";
 import { useListing } from "./api";
 import { setCounter } from "./counters";
-import { addressOf, KINDS, resourceOf, type Kind } from "./kinds";
+import { primitiveAddress, KINDS, resourceOf, type PrimitiveKind } from "./kinds";
 
 /** The kinds that an operator can create. The others are created on first use. */
 type Creatable = "semaphores" | "counters" | "barriers";
 
-const NUMBERS = { semaphores: "Permits", counters: "Value", barriers: undefined } as const;
+const NUMBER_LABELS = { semaphores: "Permits", counters: "Value", barriers: undefined } as const;
 
-export function isCreatable(kind: Kind): kind is Creatable {
-  return Object.hasOwn(NUMBERS, kind);
+export function isCreatable(kind: PrimitiveKind): kind is Creatable {
+  return Object.hasOwn(NUMBER_LABELS, kind);
 }
 
-export function CreateThing({
+export function CreatePrimitive({
   namespace,
   kind,
   onClose,
@@ -45,18 +45,18 @@ export function CreateThing({
     creating.mutate(undefined, {
       onSuccess: () => {
         onClose();
-        void navigate(addressOf(namespace, kind, name));
+        void navigate(primitiveAddress(namespace, kind, name));
       },
     });
-  const label = NUMBERS[kind];
+  const label = NUMBER_LABELS[kind];
   const isBarrier = kind === "barriers";
   return (
     <FormDialog
-      title={`New ${KINDS[kind].one}`}
+      title={`New ${KINDS[kind].singular}`}
       description={isBarrier && "Clients wait until the barrier is lifted."}
       action={isBarrier ? "Raise" : "Create"}
       isReady={name !== "" && !isTaken && /^-?\d+$/.test(number)}
-      doing={creating}
+      mutation={creating}
       onSubmit={create}
       onClose={onClose}
     >

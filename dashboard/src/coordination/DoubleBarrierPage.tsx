@@ -2,30 +2,30 @@ import { Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import type { Schemas } from "../api/http";
 import { Loaded } from "../ui/Loaded";
-import { whole } from "../ui/numbers";
+import { formatNumber } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
-import { When } from "../ui/time";
-import { useThing } from "./api";
-import { Nothing } from "./Section";
-import { ThingScreen, type PageOf } from "./ThingScreen";
+import { RelativeTime } from "../ui/time";
+import { usePrimitive } from "./api";
+import { Note } from "./Section";
+import { PrimitiveScreen, type PrimitiveId } from "./ThingScreen";
 
 /** Shows which members have entered a double barrier and which are waiting. */
-export function DoubleBarrierPage(of: PageOf) {
-  const barrier = useThing<Schemas["DoubleBarrierDetail"]>(
-    of.namespace,
+export function DoubleBarrierPage(primitive: PrimitiveId) {
+  const barrier = usePrimitive<Schemas["DoubleBarrierDetail"]>(
+    primitive.namespace,
     "double-barriers",
-    of.name,
+    primitive.name,
   );
   return (
-    <ThingScreen
-      of={of}
+    <PrimitiveScreen
+      primitive={primitive}
       kind="double-barriers"
       labels={
         barrier.data && (
           <Label color={barrier.data.open ? "blue" : "grey"}>
             {barrier.data.open
               ? "open"
-              : `${whole(barrier.data.members.length)} of ${whole(barrier.data.needed)} arrived`}
+              : `${formatNumber(barrier.data.members.length)} of ${formatNumber(barrier.data.needed)} arrived`}
           </Label>
         )
       }
@@ -33,7 +33,7 @@ export function DoubleBarrierPage(of: PageOf) {
       <Loaded query={barrier}>
         {({ members }) =>
           members.length === 0 ? (
-            <Nothing>No members.</Nothing>
+            <Note>No members.</Note>
           ) : (
             <Table aria-label="Members" variant="compact">
               <Thead>
@@ -55,7 +55,7 @@ export function DoubleBarrierPage(of: PageOf) {
                       </Label>
                     </Td>
                     <Td dataLabel="Arrived">
-                      <When at={enteredMillis} />
+                      <RelativeTime at={enteredMillis} />
                     </Td>
                   </Tr>
                 ))}
@@ -64,6 +64,6 @@ export function DoubleBarrierPage(of: PageOf) {
           )
         }
       </Loaded>
-    </ThingScreen>
+    </PrimitiveScreen>
   );
 }

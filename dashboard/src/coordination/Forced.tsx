@@ -1,11 +1,11 @@
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import type { Schemas } from "../api/http";
 import { SessionLink } from "../ui/SessionLink";
-import { When } from "../ui/time";
+import { RelativeTime } from "../ui/time";
 import { Section } from "./Section";
 
 /** Lists a primitive's forced releases from the audit log. */
-export function Forced({ records }: { records: readonly Schemas["AuditEvent"][] }) {
+export function ForcedReleases({ records }: { records: readonly Schemas["AuditEvent"][] }) {
   if (records.length === 0) return null;
   return (
     <Section title="Forced releases">
@@ -22,7 +22,7 @@ export function Forced({ records }: { records: readonly Schemas["AuditEvent"][] 
           {records.map(({ id, atMillis, author, message, from, facts }) => (
             <Tr key={id}>
               <Td dataLabel="Time">
-                <When at={atMillis} />
+                <RelativeTime at={atMillis} />
               </Td>
               <Td dataLabel="User" title={`from ${from}`}>
                 {author || from}

@@ -2,29 +2,29 @@ import { Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import type { Schemas } from "../api/http";
 import { Loaded } from "../ui/Loaded";
-import { counted, whole } from "../ui/numbers";
+import { formatCount, formatNumber } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
-import { When } from "../ui/time";
-import { useThing } from "./api";
+import { RelativeTime } from "../ui/time";
+import { usePrimitive } from "./api";
 import { Json } from "./Json";
-import { Nothing } from "./Section";
-import { ThingScreen, type PageOf } from "./ThingScreen";
+import { Note } from "./Section";
+import { PrimitiveScreen, type PrimitiveId } from "./ThingScreen";
 
 const LISTED_MAX = 200;
 
 /** Lists a group's members and their data. */
-export function GroupPage(of: PageOf) {
-  const group = useThing<Schemas["GroupDetail"]>(of.namespace, "groups", of.name, LISTED_MAX);
+export function GroupPage(primitive: PrimitiveId) {
+  const group = usePrimitive<Schemas["GroupDetail"]>(primitive.namespace, "groups", primitive.name, LISTED_MAX);
   return (
-    <ThingScreen
-      of={of}
+    <PrimitiveScreen
+      primitive={primitive}
       kind="groups"
-      labels={group.data && <Label>{counted(group.data.total, "member")}</Label>}
+      labels={group.data && <Label>{formatCount(group.data.total, "member")}</Label>}
     >
       <Loaded query={group}>
         {({ members, total }) =>
           members.length === 0 ? (
-            <Nothing>No members.</Nothing>
+            <Note>No members.</Note>
           ) : (
             <>
               <Table aria-label="Members" variant="compact">
@@ -44,7 +44,7 @@ export function GroupPage(of: PageOf) {
                         <SessionLink id={session} />
                       </Td>
                       <Td dataLabel="Joined">
-                        <When at={joinedMillis} />
+                        <RelativeTime at={joinedMillis} />
                       </Td>
                       <Td dataLabel="Data">
                         {data == null ? (
@@ -58,12 +58,12 @@ export function GroupPage(of: PageOf) {
                 </Tbody>
               </Table>
               {members.length < total && (
-                <Nothing>Showing the first {whole(members.length)}.</Nothing>
+                <Note>Showing the first {formatNumber(members.length)}.</Note>
               )}
             </>
           )
         }
       </Loaded>
-    </ThingScreen>
+    </PrimitiveScreen>
   );
 }

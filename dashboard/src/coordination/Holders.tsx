@@ -1,15 +1,15 @@
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
-import { whole } from "../ui/numbers";
-import { How, LastCells, Who } from "./ClaimCells";
-import { Nothing, Section } from "./Section";
+import { formatNumber } from "../ui/numbers";
+import { ClaimMode, LastCells, ClaimOwner } from "./ClaimCells";
+import { Note, Section } from "./Section";
 import type { ReleaseHandler, Sync } from "./sync";
 
 export function Holders({ sync, onRelease }: { sync: Sync; onRelease: ReleaseHandler }) {
   const { holders, holdersTotal } = sync;
   return (
-    <Section title={holdersTotal > 1 ? `Holders (${whole(holdersTotal)})` : "Holder"}>
+    <Section title={holdersTotal > 1 ? `Holders (${formatNumber(holdersTotal)})` : "Holder"}>
       {holders.length === 0 ? (
-        <Nothing>No holders.</Nothing>
+        <Note>No holders.</Note>
       ) : (
         <Table aria-label="Holders" variant="compact">
           <Thead>
@@ -28,10 +28,10 @@ export function Holders({ sync, onRelease }: { sync: Sync; onRelease: ReleaseHan
             {holders.map((claim) => (
               <Tr key={claim.session}>
                 <Td dataLabel="Owner" modifier="breakWord">
-                  <Who claim={claim} />
+                  <ClaimOwner claim={claim} />
                 </Td>
                 <Td dataLabel="Mode">
-                  <How claim={claim} />
+                  <ClaimMode claim={claim} />
                 </Td>
                 <Td dataLabel="Fencing token">{claim.token}</Td>
                 <LastCells claim={claim} action="Force release" onRelease={onRelease} />
@@ -41,7 +41,7 @@ export function Holders({ sync, onRelease }: { sync: Sync; onRelease: ReleaseHan
         </Table>
       )}
       {holders.length < holdersTotal && (
-        <Nothing>Showing the first {whole(holders.length)}.</Nothing>
+        <Note>Showing the first {formatNumber(holders.length)}.</Note>
       )}
     </Section>
   );

@@ -10,10 +10,10 @@ import {
   DescriptionListTerm,
 } from "@patternfly/react-core";
 import type { ReactNode } from "react";
-import { When } from "../ui/time";
-import { Who } from "./ClaimCells";
+import { RelativeTime } from "../ui/time";
+import { ClaimOwner } from "./ClaimCells";
 import { Json } from "./Json";
-import { Nothing, Section } from "./Section";
+import { Note, Section } from "./Section";
 import type { Claim, ReleaseHandler } from "./sync";
 
 /** Shows an election's leader, its term and its proclaimed data. */
@@ -27,15 +27,15 @@ export function Leader({
   if (leader === undefined) {
     return (
       <Section title="Leader">
-        <Nothing>No leader.</Nothing>
+        <Note>No leader.</Note>
       </Section>
     );
   }
   const { proclamation } = leader;
-  const facts: readonly (readonly [string, ReactNode])[] = [
-    ["Session", <Who claim={{ ...leader, owner: "" }} />],
+  const fields: readonly (readonly [string, ReactNode])[] = [
+    ["Session", <ClaimOwner claim={{ ...leader, owner: "" }} />],
     ["Term", leader.token],
-    ["Since", <When at={leader.sinceMillis} />],
+    ["Since", <RelativeTime at={leader.sinceMillis} />],
     ["Address", proclamation?.address ?? "–"],
     ...(leader.note === undefined ? [] : [["Note", leader.note] as const]),
     ...(proclamation?.data == null ? [] : [["Data", <Json value={proclamation.data} />] as const]),
@@ -56,7 +56,7 @@ export function Leader({
       </CardHeader>
       <CardBody>
         <DescriptionList isCompact isAutoFit autoFitMinModifier={{ default: "10rem" }}>
-          {facts.map(([name, value]) => (
+          {fields.map(([name, value]) => (
             <DescriptionListGroup key={name}>
               <DescriptionListTerm>{name}</DescriptionListTerm>
               <DescriptionListDescription>{value}</DescriptionListDescription>

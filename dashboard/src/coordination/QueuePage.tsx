@@ -3,21 +3,21 @@ import { Link } from "react-router";
 import type { Schemas } from "../api/http";
 import { Allowed } from "../ui/Allowed";
 import { Loaded } from "../ui/Loaded";
-import { bytes, counted, whole } from "../ui/numbers";
+import { formatBytes, formatCount, formatNumber } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
-import { When } from "../ui/time";
+import { RelativeTime } from "../ui/time";
 import { treeAddress } from "../ui/treeScreens";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
-import { useThing } from "./api";
-import { nodeOf } from "./kinds";
-import { Nothing } from "./Section";
-import { ThingScreen, type PageOf } from "./ThingScreen";
+import { usePrimitive } from "./api";
+import { treePathOf } from "./kinds";
+import { Note } from "./Section";
+import { PrimitiveScreen, type PrimitiveId } from "./ThingScreen";
 
-type ItemLine = Schemas["QueueDetail"]["items"][number];
+type QueueItem = Schemas["QueueDetail"]["items"][number];
 
 const LISTED_MAX = 1_000;
 
-const COLUMNS: readonly Column<ItemLine>[] = [
+const COLUMNS: readonly Column<QueueItem>[] = [
   { name: "Item", width: "7rem", cell: ({ id }) => id },
   {
     name: "Held by",
@@ -32,36 +32,36 @@ const COLUMNS: readonly Column<ItemLine>[] = [
   {
     name: "Held since",
     width: "10rem",
-    cell: ({ holder }) => holder && <When at={holder.sinceMillis} />,
+    cell: ({ holder }) => holder && <RelativeTime at={holder.sinceMillis} />,
     wideOnly: true,
   },
   { name: "Token", width: "8rem", cell: ({ holder }) => holder?.token, wideOnly: true },
   { name: "Type", width: "12rem", cell: ({ contentType }) => contentType, wideOnly: true },
-  { name: "Size", width: "6rem", cell: ({ size }) => bytes(size), wideOnly: true },
+  { name: "Size", width: "6rem", cell: ({ size }) => formatBytes(size), wideOnly: true },
   {
     name: "Added",
     width: "10rem",
-    cell: ({ addedMillis }) => <When at={addedMillis} />,
+    cell: ({ addedMillis }) => <RelativeTime at={addedMillis} />,
     wideOnly: true,
   },
 ];
 
 /** Lists a queue's items, oldest first, with the sessions that claimed them. */
-export function QueuePage(of: PageOf) {
-  const queue = useThing<Schemas["QueueDetail"]>(of.namespace, "queues", of.name, LISTED_MAX);
+export function QueuePage(primitive: PrimitiveId) {
+  const queue = usePrimitive<Schemas["QueueDetail"]>(primitive.namespace, "queues", primitive.name, LISTED_MAX);
   return (
-    <ThingScreen
-      of={of}
+    <PrimitiveScreen
+      primitive={primitive}
       kind="queues"
       actions={
         <Allowed verb="admin" on="/">
-          <Link to={treeAddress(`${nodeOf(of.namespace, "queues")}/${of.name}`)}>View in tree</Link>
+          <Link to={treeAddress(`${treePathOf(primitive.namespace, "queues")}/${primitive.name}`)}>View in tree</Link>
         </Allowed>
       }
       labels={
         queue.data && (
           <Label color={queue.data.length > 0 ? "blue" : "grey"}>
-            {counted(queue.data.length, "item")}, {whole(queue.data.held)} held
+            {formatCount(queue.data.length, "item")}, {formatNumber(queue.data.held)} held
           </Label>
         )
       }
@@ -69,7 +69,7 @@ export function QueuePage(of: PageOf) {
       <Loaded query={queue}>
         {({ items, length }) =>
           items.length === 0 ? (
-            <Nothing>The queue is empty.</Nothing>
+            <Note>The queue is empty.</Note>
           ) : (
             <>
               <VirtualTable
@@ -79,12 +79,12 @@ export function QueuePage(of: PageOf) {
                 keyOf={({ id }) => String(id)}
               />
               {items.length < length && (
-                <Nothing>Showing the oldest {whole(items.length)}.</Nothing>
+                <Note>Showing the oldest {formatNumber(items.length)}.</Note>
               )}
             </>
           )
         }
       </Loaded>
-    </ThingScreen>
+    </PrimitiveScreen>
   );
 }

@@ -14,6 +14,6 @@ export function Section({ title, children }: { title: string; children: ReactNod
 }
 
 /** A muted note, such as for an empty or truncated list. */
-export function Nothing({ children }: { children: ReactNode }) {
+export function Note({ children }: { children: ReactNode }) {
   return <p className="muster-subtle">{children}</p>;
 }

@@ -5,44 +5,44 @@ import { call, type Schemas } from "../api/http";
 import { resourceIn, useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { Loaded } from "../ui/Loaded";
-import { counted, whole } from "../ui/numbers";
+import { formatCount, formatNumber } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
-import { duration } from "../ui/time";
-import { useForced, useThing } from "./api";
-import { Forced } from "./Forced";
+import { formatDuration } from "../ui/time";
+import { useForcedReleases, usePrimitive } from "./api";
+import { ForcedReleases } from "./Forced";
 import { Holders } from "./Holders";
-import { addressOf, KINDS, resourceOf } from "./kinds";
+import { primitiveAddress, KINDS, resourceOf } from "./kinds";
 import { Leader } from "./Leader";
 import { SyncSettings } from "./SyncSettings";
 import { syncOf, type Claim, type Sync, type SyncKind } from "./sync";
 import { ForceRelease } from "./ForceRelease";
-import { ThingScreen, type PageOf } from "./ThingScreen";
+import { PrimitiveScreen, type PrimitiveId } from "./ThingScreen";
 import { Waiters } from "./Waiters";
 
-type Shown = Schemas["Lock"] | Schemas["Election"] | Schemas["Semaphore"];
+type SyncResponse = Schemas["Lock"] | Schemas["Election"] | Schemas["Semaphore"];
 
 /** Shows the holders and waiters of a lock, election or semaphore. */
-export function SyncPage({ kind, ...of }: PageOf & { kind: SyncKind }) {
-  const thing = useThing<Shown>(of.namespace, kind, of.name);
-  const forced = useForced(of.namespace, kind, of.name);
-  const [taken, setTaken] = useState<Claim>();
-  const [setting, setSetting] = useState(false);
+export function SyncPage({ kind, ...primitive }: PrimitiveId & { kind: SyncKind }) {
+  const query = usePrimitive<SyncResponse>(primitive.namespace, kind, primitive.name);
+  const forced = useForcedReleases(primitive.namespace, kind, primitive.name);
+  const [releasing, setReleasing] = useState<Claim>();
+  const [isEditing, setEditing] = useState(false);
   const [deleting, setDeleting] = useState(false);
   const navigate = useNavigate();
-  const resource = resourceOf(of.namespace, kind, of.name);
-  const address = resourceIn(of.namespace, kind, of.name);
+  const resource = resourceOf(primitive.namespace, kind, primitive.name);
+  const address = resourceIn(primitive.namespace, kind, primitive.name);
   const canChange = useCan("lock", address);
-  const onRelease = useCan("admin", address) ? setTaken : undefined;
-  const sync = thing.data && syncOf(thing.data);
+  const onRelease = useCan("admin", address) ? setReleasing : undefined;
+  const sync = query.data && syncOf(query.data);
   return (
-    <ThingScreen
-      of={of}
+    <PrimitiveScreen
+      primitive={primitive}
       kind={kind}
       labels={sync && <State sync={sync} kind={kind} />}
       actions={
         canChange && (
           <Flex gap={{ default: "gapSm" }}>
-            <Button variant="secondary" isDisabled={!sync} onClick={() => setSetting(true)}>
+            <Button variant="secondary" isDisabled={!sync} onClick={() => setEditing(true)}>
               Settings
             </Button>
             {sync?.permits !== undefined && sync.holdersTotal + sync.waitersTotal === 0 && (
@@ -54,12 +54,12 @@ export function SyncPage({ kind, ...of }: PageOf & { kind: SyncKind }) {
         )
       }
     >
-      <Loaded query={thing}>
+      <Loaded query={query}>
         {(data) => {
           const shown = syncOf(data);
           return (
             <>
-              <KeptBack sync={shown} />
+              <LockDelays sync={shown} />
               {kind === "elections" ? (
                 <Leader leader={shown.holders[0]} onRelease={onRelease} />
               ) : (
@@ -70,37 +70,37 @@ export function SyncPage({ kind, ...of }: PageOf & { kind: SyncKind }) {
           );
         }}
       </Loaded>
-      <Forced records={forced.data ?? []} />
-      {taken && (
+      <ForcedReleases records={forced.data ?? []} />
+      {releasing && (
         <ForceRelease
-          name={of.name}
+          name={primitive.name}
           resource={resource}
           kind={kind}
-          claim={taken}
-          onClose={() => setTaken(undefined)}
+          claim={releasing}
+          onClose={() => setReleasing(undefined)}
         />
       )}
-      {setting && sync && (
+      {isEditing && sync && (
         <SyncSettings
-          name={of.name}
+          name={primitive.name}
           resource={resource}
           sync={sync}
-          onClose={() => setSetting(false)}
+          onClose={() => setEditing(false)}
         />
       )}
       {deleting && (
         <ConfirmByName
-          title={`Delete ${of.name}?`}
-          name={of.name}
+          title={`Delete ${primitive.name}?`}
+          name={primitive.name}
           action="Delete"
           onConfirm={() => call("DELETE", resource)}
-          onDone={() => navigate(addressOf(of.namespace, kind))}
+          onDone={() => navigate(primitiveAddress(primitive.namespace, kind))}
           onClose={() => setDeleting(false)}
         >
           <p>Requests for permits fail until the semaphore is created again.</p>
         </ConfirmByName>
       )}
-    </ThingScreen>
+    </PrimitiveScreen>
   );
 }
 
@@ -110,7 +110,7 @@ function State({ sync, kind }: { sync: Sync; kind: SyncKind }) {
     <Flex gap={{ default: "gapSm" }}>
       {sync.permits !== undefined ? (
         <Label color={sync.free === 0 ? "blue" : "grey"}>
-          {whole(sync.free ?? 0)} of {counted(sync.permits, "permit")} free
+          {formatNumber(sync.free ?? 0)} of {formatCount(sync.permits, "permit")} free
         </Label>
       ) : kind === "elections" ? (
         <Label color={held ? "blue" : "grey"}>{held ? "has a leader" : "no leader"}</Label>
@@ -118,29 +118,29 @@ function State({ sync, kind }: { sync: Sync; kind: SyncKind }) {
         <Label color={held ? "blue" : "grey"}>{held ? "held" : "free"}</Label>
       )}
       {kind !== "elections" && sync.waitersTotal > 0 && (
-        <Label color="orange">{whole(sync.waitersTotal)} waiting</Label>
+        <Label color="orange">{formatNumber(sync.waitersTotal)} waiting</Label>
       )}
       {sync.lockDelaySeconds > 0 && (
         <Label
-          title={`How long the ${KINDS[kind].one} stays unavailable after a holder's session expires`}
+          title={`How long the ${KINDS[kind].singular} stays unavailable after a holder's session expires`}
         >
-          lock delay {duration(sync.lockDelaySeconds * 1000)}
+          lock delay {formatDuration(sync.lockDelaySeconds * 1000)}
         </Label>
       )}
     </Flex>
   );
 }
 
-function KeptBack({ sync }: { sync: Sync }) {
+function LockDelays({ sync }: { sync: Sync }) {
   return sync.keptBack.map(({ session, token, lockDelaySeconds }) => (
     <Alert
       key={token}
       isInline
       component="p"
       variant="warning"
-      title={`Lock delay of ${duration(lockDelaySeconds * 1000)} in effect: the holder's session expired`}
+      title={`Lock delay of ${formatDuration(lockDelaySeconds * 1000)} in effect: the holder's session expired`}
     >
-      Session <SessionLink id={session} /> held fencing token {whole(token)} and may not have
+      Session <SessionLink id={session} /> held fencing token {formatNumber(token)} and may not have
       noticed the expiry yet.
     </Alert>
   ));

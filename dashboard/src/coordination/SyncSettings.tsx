@@ -38,7 +38,7 @@ export function SyncSettings({
     <FormDialog
       title={`Settings for ${name}`}
       action="Save"
-      doing={saving}
+      mutation={saving}
       onSubmit={saving.mutate}
       onClose={onClose}
     >

@@ -1,17 +1,17 @@
 import type { ComponentType } from "react";
 import { useParams } from "react-router";
-import { Lost } from "../shell/Lost";
+import { ErrorPage } from "../shell/Lost";
 import { BarrierPage } from "./BarrierPage";
 import { CounterPage } from "./CounterPage";
 import { DoubleBarrierPage } from "./DoubleBarrierPage";
 import { GroupPage } from "./GroupPage";
-import { isKind, type Kind } from "./kinds";
+import { isKind, type PrimitiveKind } from "./kinds";
 import { QueuePage } from "./QueuePage";
 import { SyncPage } from "./SyncPage";
-import type { PageOf } from "./ThingScreen";
+import type { PrimitiveId } from "./ThingScreen";
 import "./coordination.css";
 
-const PAGES: Readonly<Record<Kind, ComponentType<PageOf>>> = {
+const PAGES: Readonly<Record<PrimitiveKind, ComponentType<PrimitiveId>>> = {
   locks: (page) => <SyncPage {...page} kind="locks" />,
   elections: (page) => <SyncPage {...page} kind="elections" />,
   semaphores: (page) => <SyncPage {...page} kind="semaphores" />,
@@ -23,9 +23,9 @@ const PAGES: Readonly<Record<Kind, ComponentType<PageOf>>> = {
 };
 
 /** Renders the page for the kind of primitive in the URL. */
-export function ThingPage() {
+export function PrimitivePage() {
   const { namespace = "", kind, name = "" } = useParams();
-  if (!isKind(kind)) return <Lost />;
+  if (!isKind(kind)) return <ErrorPage />;
   const Page = PAGES[kind];
   return <Page key={`${namespace} ${kind} ${name}`} namespace={namespace} name={name} />;
 }

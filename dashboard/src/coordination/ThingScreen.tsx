@@ -1,23 +1,23 @@
 import type { ReactNode } from "react";
 import { Screen } from "../ui/Page";
-import { addressOf, KINDS, type Kind } from "./kinds";
+import { primitiveAddress, KINDS, type PrimitiveKind } from "./kinds";
 
 /** Identifies a primitive of a given kind. */
-export interface PageOf {
+export interface PrimitiveId {
   readonly namespace: string;
   readonly name: string;
 }
 
 /** The layout that the pages of all primitives share. */
-export function ThingScreen({
-  of: { namespace, name },
+export function PrimitiveScreen({
+  primitive: { namespace, name },
   kind,
   labels,
   actions,
   children,
 }: {
-  of: PageOf;
-  kind: Kind;
+  primitive: PrimitiveId;
+  kind: PrimitiveKind;
   labels?: ReactNode;
   actions?: ReactNode;
   children: ReactNode;
@@ -25,7 +25,7 @@ export function ThingScreen({
   return (
     <Screen
       title={name}
-      trail={[[KINDS[kind].name, addressOf(namespace, kind)]]}
+      breadcrumbs={[[KINDS[kind].name, primitiveAddress(namespace, kind)]]}
       labels={labels}
       actions={actions}
     >

@@ -1,8 +1,8 @@
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
-import { whole } from "../ui/numbers";
+import { formatNumber } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
-import { How, LastCells, Who } from "./ClaimCells";
-import { Nothing, Section } from "./Section";
+import { ClaimMode, LastCells, ClaimOwner } from "./ClaimCells";
+import { Note, Section } from "./Section";
 import type { Claim, ReleaseHandler, Sync, SyncKind } from "./sync";
 
 /** Lists the waiters in queue order. */
@@ -17,14 +17,14 @@ export function Waiters({
 }) {
   const { waiters, waitersTotal } = sync;
   const election = kind === "elections";
-  const count = waitersTotal > 0 ? ` (${whole(waitersTotal)})` : "";
+  const count = waitersTotal > 0 ? ` (${formatNumber(waitersTotal)})` : "";
   const owners = new Map(
     [...sync.holders, ...waiters].map(({ session, owner }) => [session, owner]),
   );
   return (
     <Section title={(election ? "Candidates" : "Queue") + count}>
       {waiters.length === 0 ? (
-        <Nothing>{election ? "No other candidates." : "No waiting clients."}</Nothing>
+        <Note>{election ? "No other candidates." : "No waiting clients."}</Note>
       ) : (
         <Table aria-label={election ? "Candidates" : "Queue"} variant="compact">
           <Thead>
@@ -45,10 +45,10 @@ export function Waiters({
               <Tr key={claim.session}>
                 <Td dataLabel="#">{claim.position}</Td>
                 <Td dataLabel="Owner" modifier="breakWord">
-                  <Who claim={claim} />
+                  <ClaimOwner claim={claim} />
                 </Td>
                 <Td dataLabel={election ? "Address" : "Mode"}>
-                  {election ? (claim.proclamation?.address ?? "–") : <How claim={claim} />}
+                  {election ? (claim.proclamation?.address ?? "–") : <ClaimMode claim={claim} />}
                 </Td>
                 <Td dataLabel="Blocked by" modifier="breakWord">
                   <WaitsFor claim={claim} owners={owners} />
@@ -60,7 +60,7 @@ export function Waiters({
         </Table>
       )}
       {waiters.length < waitersTotal && (
-        <Nothing>Showing the first {whole(waiters.length)}.</Nothing>
+        <Note>Showing the first {formatNumber(waiters.length)}.</Note>
       )}
     </Section>
   );

@@ -3,13 +3,13 @@ import { call, get, getAll, type Schemas } from "../api/http";
 import { useCan } from "../api/permissions";
 import type { Named } from "./columns";
 import { listCounters } from "./counters";
-import { namespaceResource, nodeOf, resourceOf, type Kind } from "./kinds";
+import { namespaceResource, treePathOf, resourceOf, type PrimitiveKind } from "./kinds";
 
 /** The maximum number of primitives listed per kind. */
 export const LISTED_MAX = 5_000;
 
 /** Lists the primitives of one kind in a namespace. */
-export function useListing(namespace: string, kind: Kind) {
+export function useListing(namespace: string, kind: PrimitiveKind) {
   return useQuery({
     queryKey: ["coordination", namespace, kind],
     queryFn: async ({ signal }) => {
@@ -20,23 +20,23 @@ export function useListing(namespace: string, kind: Kind) {
         ? listCounters(path, options)
         : getAll<Named>(path, entries, options);
     },
-    meta: { watches: [nodeOf(namespace, kind)] },
+    meta: { watches: [treePathOf(namespace, kind)] },
   });
 }
 
-export function useThing<T>(namespace: string, kind: Kind, name: string, limit?: number) {
+export function usePrimitive<T>(namespace: string, kind: PrimitiveKind, name: string, limit?: number) {
   return useQuery({
     queryKey: ["coordination", namespace, kind, name],
     queryFn: ({ signal }) =>
       get<T>(resourceOf(namespace, kind, name), { signal, query: { limit } }),
-    meta: { watches: [`${nodeOf(namespace, kind)}/${name}`] },
+    meta: { watches: [`${treePathOf(namespace, kind)}/${name}`] },
   });
 }
 
 const AUDITED_MAX = 1_000;
 
 /** Finds a primitive's forced releases among the newest audit events. */
-export function useForced(namespace: string, kind: Kind, name: string) {
+export function useForcedReleases(namespace: string, kind: PrimitiveKind, name: string) {
   return useQuery({
     queryKey: ["coordination", "audit"],
     enabled: useCan("admin", "/audit"),
@@ -55,14 +55,14 @@ export function useForced(namespace: string, kind: Kind, name: string) {
 
 /** Releases a session's claim, or removes it from the queue, without the session's secret. */
 export function forceRelease(
-  thing: string,
-  kind: Kind,
+  path: string,
+  kind: PrimitiveKind,
   claim: { readonly session: string; readonly token?: number },
   author: string,
   message: string,
 ): Promise<unknown> {
   const claims = kind === "elections" ? "candidates" : "claims";
-  return call("DELETE", `${thing}/${claims}/${claim.session}`, {
+  return call("DELETE", `${path}/${claims}/${claim.session}`, {
     // The fencing token protects a claim that the session has acquired since.
     query: { force: true, author, message, token: claim.token },
   });

@@ -1,18 +1,18 @@
 import { Label } from "@patternfly/react-core";
 import type { Schemas } from "../api/http";
-import { whole } from "../ui/numbers";
-import { When } from "../ui/time";
+import { formatNumber } from "../ui/numbers";
+import { RelativeTime } from "../ui/time";
 import type { Column } from "../ui/VirtualTable";
-import { grouped, type Counter } from "./counters";
-import type { Kind } from "./kinds";
+import { groupDigits, type Counter } from "./counters";
+import type { PrimitiveKind } from "./kinds";
 
 export interface Named {
   readonly name: string;
 }
 
-const COUNT = "minmax(5.5rem, 8rem)";
+const COUNT_WIDTH = "minmax(5.5rem, 8rem)";
 
-function column<T extends Named>(name: string, cell: Column<T>["cell"], width = COUNT): Column<T> {
+function column<T extends Named>(name: string, cell: Column<T>["cell"], width = COUNT_WIDTH): Column<T> {
   return { name, cell, width };
 }
 
@@ -21,7 +21,7 @@ function Waiting({ count }: { count: number }) {
     <span className="muster-subtle">0</span>
   ) : (
     <Label isCompact color="orange">
-      {whole(count)}
+      {formatNumber(count)}
     </Label>
   );
 }
@@ -40,7 +40,7 @@ const COLUMNS = {
       <State yes={held} on="held" off="free" />
     )),
     {
-      ...column<Schemas["SyncSummary"]>("Holders", ({ holders }) => whole(holders)),
+      ...column<Schemas["SyncSummary"]>("Holders", ({ holders }) => formatNumber(holders)),
       wideOnly: true,
     },
     column<Schemas["SyncSummary"]>("Waiting", ({ waiters }) => <Waiting count={waiters} />),
@@ -49,33 +49,33 @@ const COLUMNS = {
     column<Schemas["SyncSummary"]>("State", ({ held }) => (
       <State yes={held} on="has a leader" off="no leader" />
     )),
-    column<Schemas["SyncSummary"]>("Candidates", ({ waiters }) => whole(waiters)),
+    column<Schemas["SyncSummary"]>("Candidates", ({ waiters }) => formatNumber(waiters)),
   ],
   semaphores: [
     column<Schemas["SemaphoreSummary"]>("Free", ({ free, permits }) => (
       <>
-        {whole(free)} <span className="muster-subtle">of {whole(permits)}</span>
+        {formatNumber(free)} <span className="muster-subtle">of {formatNumber(permits)}</span>
       </>
     )),
     {
-      ...column<Schemas["SemaphoreSummary"]>("Holders", ({ holders }) => whole(holders)),
+      ...column<Schemas["SemaphoreSummary"]>("Holders", ({ holders }) => formatNumber(holders)),
       wideOnly: true,
     },
     column<Schemas["SemaphoreSummary"]>("Waiting", ({ waiters }) => <Waiting count={waiters} />),
   ],
   counters: [
-    column<Counter>("Value", ({ value }) => grouped(value), "minmax(6rem, 16rem)"),
-    column<Counter>("Revision", ({ revision }) => whole(revision)),
+    column<Counter>("Value", ({ value }) => groupDigits(value), "minmax(6rem, 16rem)"),
+    column<Counter>("Revision", ({ revision }) => formatNumber(revision)),
   ],
   queues: [
-    column<Schemas["QueueSummary"]>("Items", ({ length }) => whole(length)),
-    column<Schemas["QueueSummary"]>("Held", ({ held }) => whole(held)),
+    column<Schemas["QueueSummary"]>("Items", ({ length }) => formatNumber(length)),
+    column<Schemas["QueueSummary"]>("Held", ({ held }) => formatNumber(held)),
   ],
-  groups: [column<Schemas["GroupSummary"]>("Members", ({ members }) => whole(members))],
+  groups: [column<Schemas["GroupSummary"]>("Members", ({ members }) => formatNumber(members))],
   barriers: [
     column<Schemas["BarrierStatus"]>(
       "Raised",
-      ({ sinceMillis }) => sinceMillis !== undefined && <When at={sinceMillis} />,
+      ({ sinceMillis }) => sinceMillis !== undefined && <RelativeTime at={sinceMillis} />,
       "minmax(6rem, 12rem)",
     ),
   ],
@@ -85,14 +85,14 @@ const COLUMNS = {
     )),
     column<Schemas["DoubleBarrierSummary"]>("Members", ({ members, needed }) => (
       <>
-        {whole(members)} <span className="muster-subtle">of {whole(needed)}</span>
+        {formatNumber(members)} <span className="muster-subtle">of {formatNumber(needed)}</span>
       </>
     )),
   ],
 };
 
 /** Returns the columns of a kind's list, except for the name. */
-export function columnsOf(kind: Kind): readonly Column<Named>[] {
+export function columnsOf(kind: PrimitiveKind): readonly Column<Named>[] {
   // The cast is safe because each kind's listing returns the row type of its columns.
   return COLUMNS[kind] as unknown as readonly Column<Named>[];
 }

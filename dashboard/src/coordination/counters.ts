@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
-import { call, getBytes, type Options, type Schemas } from "../api/http";
-import { nodeOf, resourceOf } from "./kinds";
+import { call, getBytes, type RequestOptions, type Schemas } from "../api/http";
+import { treePathOf, resourceOf } from "./kinds";
 
 export type Counter = Omit<Schemas["CounterValue"], "value"> & {
   /** A 64-bit integer as a string, because JavaScript numbers lose precision beyond 2^53. */
@@ -17,11 +17,11 @@ export function parseCounters(json: string): unknown {
 }
 
 /** Adds thousands separators: "9,007,199,254,740,993". */
-export function grouped(value: string): string {
+export function groupDigits(value: string): string {
   return value.replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
-async function read(path: string, options: Options): Promise<unknown> {
+async function read(path: string, options: RequestOptions): Promise<unknown> {
   const { data } = await getBytes(path, options);
   return parseCounters(new TextDecoder().decode(data));
 }
@@ -47,7 +47,7 @@ export function useCounter(namespace: string, name: string) {
     queryKey: ["coordination", namespace, "counters", name],
     queryFn: async ({ signal }) =>
       (await read(resourceOf(namespace, "counters", name), { signal })) as Counter,
-    meta: { watches: [`${nodeOf(namespace, "counters")}/${name}`] },
+    meta: { watches: [`${treePathOf(namespace, "counters")}/${name}`] },
   });
 }
 

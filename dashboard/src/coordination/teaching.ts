@@ -1,4 +1,4 @@
-import type { Kind } from "./kinds";
+import type { PrimitiveKind } from "./kinds";
 
 /** Returns the curl arguments for a JSON body. */
 function json(body: string): string {
@@ -19,41 +19,41 @@ function asSession(command: string): string {
  * The description and example command for each kind's empty state. `$ns` is the namespace's API
  * URL.
  */
-export const TEACHING: Readonly<Record<Kind, { readonly what: string; readonly curl: string }>> = {
+export const EXAMPLES: Readonly<Record<PrimitiveKind, { readonly description: string; readonly curl: string }>> = {
   locks: {
-    what: "A lock gives one session at a time exclusive access. It is created on first use.",
+    description: "A lock gives one session at a time exclusive access. It is created on first use.",
     curl: asSession("$ns/locks/orders/claims/$session"),
   },
   elections: {
-    what: "An election chooses one leader. The next candidate takes over when the leader resigns or its session ends.",
+    description: "An election chooses one leader. The next candidate takes over when the leader resigns or its session ends.",
     curl: asSession(
       `"$ns/elections/scheduler/candidates/$session?stay=true" ${json('{"address": "10.0.0.7:8080"}')}`,
     ),
   },
   semaphores: {
-    what: "A semaphore limits concurrent access to a fixed number of permits.",
+    description: "A semaphore limits concurrent access to a fixed number of permits.",
     curl: `curl -X PUT $ns/semaphores/pool ${json('{"permits": 3}')}`,
   },
   counters: {
-    what: "A counter is a 64-bit integer that clients update atomically.",
+    description: "A counter is a 64-bit integer that clients update atomically.",
     curl: `curl -X POST $ns/counters/orders ${json('{"add": 5}')}`,
   },
   queues: {
-    what: "A queue delivers each item to one consumer at a time.",
+    description: "A queue delivers each item to one consumer at a time.",
     curl: `curl -X POST $ns/queues/mails/items ${json('{"to": "ann"}')}`,
   },
   groups: {
-    what: "A group tracks its live members and their data.",
+    description: "A group tracks its live members and their data.",
     curl: asSession(
       `$ns/groups/workers/members/w1 ${json(`{"session": "'$session'", "data": {}}`)}`,
     ),
   },
   barriers: {
-    what: "A barrier blocks clients until it is lifted.",
+    description: "A barrier blocks clients until it is lifted.",
     curl: "curl -X PUT $ns/barriers/migration",
   },
   "double-barriers": {
-    what: "A double barrier makes a fixed number of clients start and finish together.",
+    description: "A double barrier makes a fixed number of clients start and finish together.",
     curl: asSession(`$ns/double-barriers/load-test/members/$session ${json('{"members": 2}')}`),
   },
 };

@@ -1,16 +1,16 @@
 import { Alert, AlertActionLink } from "@patternfly/react-core";
 import { useState } from "react";
-import { listed } from "../ui/numbers";
-import type { Asked, Configuration } from "./api";
+import { formatList } from "../ui/numbers";
+import type { ConfigSelection, Configuration } from "./api";
 import { AppNamedLayersDialog } from "./AppNamedLayersDialog";
 
 /** Lists the files that would become layers if the namespace enabled `appNamedLayers`. */
 export function AppNamedLayers({
   configuration,
-  asked,
+  selection,
 }: {
   configuration: Configuration;
-  asked: Asked;
+  selection: ConfigSelection;
 }) {
   const [isOpen, setOpen] = useState(false);
   const items = new Set(configuration.ignored.filter(({ optIn }) => optIn).map(({ item }) => item));
@@ -27,13 +27,13 @@ export function AppNamedLayers({
             <AlertActionLink onClick={() => setOpen(true)}>Preview changes</AlertActionLink>
           }
         >
-          Enabling them adds {listed([...items])} to this configuration.
+          Enabling them adds {formatList([...items])} to this configuration.
         </Alert>
       )}
       {isOpen && (
         <AppNamedLayersDialog
           namespace={configuration.namespace}
-          initial={asked}
+          initial={selection}
           onClose={() => setOpen(false)}
         />
       )}

@@ -8,11 +8,11 @@ import { notify } from "../ui/notices";
 import {
   enableAppNamedLayers,
   useAppNamedLayersPreview,
-  type Asked,
+  type ConfigSelection,
   type Configuration,
   type Property,
 } from "./api";
-import { AskedFields } from "./AskedFields";
+import { SelectionFields } from "./AskedFields";
 import { Value } from "./Value";
 
 const TITLE = "Enable application-named layers";
@@ -24,11 +24,11 @@ export function AppNamedLayersDialog({
   onClose,
 }: {
   namespace: string;
-  initial: Asked;
+  initial: ConfigSelection;
   onClose: () => void;
 }) {
-  const [asked, setAsked] = useState(initial);
-  const preview = useAppNamedLayersPreview(namespace, asked);
+  const [selection, setSelection] = useState(initial);
+  const preview = useAppNamedLayersPreview(namespace, selection);
   const isAdmin = useCan("admin", resourceIn(namespace));
   const enabling = useMutation({
     mutationFn: () => enableAppNamedLayers(namespace),
@@ -44,13 +44,13 @@ export function AppNamedLayersDialog({
         description={`Root files such as {app}.yml and {app}-{profile}.yml become layers for every application in ${namespace}, including running ones. Preview each application and profile you use.`}
       />
       <ModalBody className="effective-preview">
-        <AskedFields
-          of="Preview for"
+        <SelectionFields
+          groupLabel="Preview for"
           namespace={namespace}
-          asked={asked}
-          onChange={(field, value) => setAsked((before) => ({ ...before, [field]: value }))}
+          selection={selection}
+          onChange={(field, value) => setSelection((before) => ({ ...before, [field]: value }))}
         />
-        {asked.app !== "" && (
+        {selection.app !== "" && (
           <Loaded query={preview}>{(after) => <Changes preview={after} />}</Loaded>
         )}
         {enabling.isError && <ProblemAlert problem={enabling.error} />}

@@ -1,20 +1,20 @@
 import { FormGroup } from "@patternfly/react-core";
 import { useId } from "react";
 import { UrlTextInput } from "../ui/UrlTextInput";
-import { useApplications, useVariantLabels, type Asked } from "./api";
+import { useApplications, useVariantLabels, type ConfigSelection } from "./api";
 
 /** Selects an application, profiles and labels, with suggestions from the namespace. */
-export function AskedFields({
-  of,
+export function SelectionFields({
+  groupLabel,
   namespace,
-  asked,
+  selection,
   onChange,
 }: {
   /** The accessible name of the field group. */
-  of: string;
+  groupLabel: string;
   namespace: string;
-  asked: Asked;
-  onChange: (field: keyof Asked, value: string) => void;
+  selection: ConfigSelection;
+  onChange: (field: keyof ConfigSelection, value: string) => void;
 }) {
   const id = useId();
   const applications = useApplications(namespace).data?.applications;
@@ -25,13 +25,13 @@ export function AskedFields({
       "profile",
       "Profiles",
       "prod,eu",
-      applications?.find(({ name }) => name === asked.app)?.profiles,
+      applications?.find(({ name }) => name === selection.app)?.profiles,
     ],
     ["labels", "Labels", "zone=a,tier=gold", labels],
   ] as const;
   return (
-    <div className="effective-asked" role="group" aria-label={of}>
-      {fields.map(([field, label, example, proposed]) => (
+    <div className="effective-asked" role="group" aria-label={groupLabel}>
+      {fields.map(([field, label, example, suggestions]) => (
         <FormGroup key={field} label={label} fieldId={`${id}-${field}`}>
           <UrlTextInput
             id={`${id}-${field}`}
@@ -39,11 +39,11 @@ export function AskedFields({
             autoComplete="off"
             spellCheck={false}
             placeholder={`e.g. ${example}`}
-            value={asked[field]}
+            value={selection[field]}
             onChange={(value) => onChange(field, value)}
           />
           <datalist id={`${id}-${field}-known`}>
-            {(proposed ?? []).map((value) => (
+            {(suggestions ?? []).map((value) => (
               <option key={value} value={value} />
             ))}
           </datalist>

@@ -1,66 +1,66 @@
 import { Button, Switch } from "@patternfly/react-core";
 import { useMemo, useState } from "react";
 import { useParams, useSearchParams } from "react-router";
-import { Find } from "../ui/Find";
+import { SearchField } from "../ui/Find";
 import { Loaded } from "../ui/Loaded";
 import { NamespaceStatus } from "../ui/NamespaceStatus";
-import { counted } from "../ui/numbers";
+import { formatCount } from "../ui/numbers";
 import { Screen } from "../ui/Page";
-import { Teach } from "../ui/Teach";
+import { EmptyHelp } from "../ui/Teach";
 import { useUrlChange, useUrlState } from "../ui/useUrlState";
-import { useApplications, useEffective, type Asked, type Configuration } from "./api";
+import { useApplications, useEffective, type ConfigSelection, type Configuration } from "./api";
 import { AppNamedLayers } from "./AppNamedLayers";
-import { AskedFields } from "./AskedFields";
-import { compared } from "./compared";
+import { SelectionFields } from "./AskedFields";
+import { compareProperties } from "./compared";
 import "./effective.css";
 import { KeyPanel } from "./KeyPanel";
-import { Made } from "./Made";
+import { Layers } from "./Made";
 import { Differences, Properties } from "./Properties";
 import { matches } from "./search";
 
 /** The URL parameters of the two compared configurations. */
-const OTHER = { app: "app2", profile: "profile2", labels: "labels2" } as const;
-const ONE = { app: "app", profile: "profile", labels: "labels" } as const;
+const RIGHT_PARAMS = { app: "app2", profile: "profile2", labels: "labels2" } as const;
+const LEFT_PARAMS = { app: "app", profile: "profile", labels: "labels" } as const;
 
 /** Reads a selection from the URL, and returns it with its setter. */
-function useAsked(names: Readonly<Record<keyof Asked, string>>) {
+function useSelection(names: Readonly<Record<keyof ConfigSelection, string>>) {
   const [parameters] = useSearchParams();
   const changeUrl = useUrlChange();
   const [app, profile, labels] = [names.app, names.profile, names.labels].map(
     (name) => parameters.get(name) ?? "",
   ) as [string, string, string];
-  const change = (field: keyof Asked, value: string) =>
-    changeUrl((address) => {
+  const change = (field: keyof ConfigSelection, value: string) =>
+    changeUrl((params) => {
       // An empty application parameter stays in the URL, because it keeps the comparison open.
-      if (value === "" && field !== "app") address.delete(names[field]);
-      else address.set(names[field], value);
+      if (value === "" && field !== "app") params.delete(names[field]);
+      else params.set(names[field], value);
     });
-  const asked = useMemo(() => ({ app, profile, labels }), [app, profile, labels]);
-  return [asked, change] as const;
+  const selection = useMemo(() => ({ app, profile, labels }), [app, profile, labels]);
+  return [selection, change] as const;
 }
 
-function nameOf({ app, profile, labels }: Asked): string {
+function nameOf({ app, profile, labels }: ConfigSelection): string {
   return [app, profile, labels].filter((part) => part !== "").join(" · ");
 }
 
 /** Shows an application's merged configuration and the source of each value. */
 export function EffectivePage() {
   const { namespace = "" } = useParams();
-  const [one, changeOne] = useAsked(ONE);
-  const [other, changeOther] = useAsked(OTHER);
+  const [leftSelection, changeLeft] = useSelection(LEFT_PARAMS);
+  const [rightSelection, changeRight] = useSelection(RIGHT_PARAMS);
   const [search, setSearch] = useUrlState("search");
   const [key, setKey] = useUrlState("key");
   const [parameters] = useSearchParams();
   const changeUrl = useUrlChange();
-  const isComparing = parameters.has(OTHER.app);
-  const left = useEffective(namespace, one);
-  const right = useEffective(namespace, isComparing ? other : undefined);
+  const isComparing = parameters.has(RIGHT_PARAMS.app);
+  const left = useEffective(namespace, leftSelection);
+  const right = useEffective(namespace, isComparing ? rightSelection : undefined);
 
   const compare = () =>
-    changeUrl((address) => {
+    changeUrl((params) => {
       for (const field of ["app", "profile", "labels"] as const) {
-        if (isComparing || one[field] === "") address.delete(OTHER[field]);
-        else address.set(OTHER[field], one[field]);
+        if (isComparing || leftSelection[field] === "") params.delete(RIGHT_PARAMS[field]);
+        else params.set(RIGHT_PARAMS[field], leftSelection[field]);
       }
     });
 
@@ -69,7 +69,7 @@ export function EffectivePage() {
       title="Effective configuration"
       labels={<NamespaceStatus name={namespace} />}
       actions={
-        one.app !== "" && (
+        leftSelection.app !== "" && (
           <Button variant="secondary" onClick={compare}>
             {isComparing ? "Stop comparing" : "Compare"}
           </Button>
@@ -77,25 +77,25 @@ export function EffectivePage() {
       }
     >
       <div className={isComparing ? "effective-sides" : ""}>
-        <AskedFields
-          of={isComparing ? "Left" : "Selection"}
-          asked={one}
+        <SelectionFields
+          groupLabel={isComparing ? "Left" : "Selection"}
+          selection={leftSelection}
           namespace={namespace}
-          onChange={changeOne}
+          onChange={changeLeft}
         />
         {isComparing && (
-          <AskedFields of="Right" asked={other} namespace={namespace} onChange={changeOther} />
+          <SelectionFields groupLabel="Right" selection={rightSelection} namespace={namespace} onChange={changeRight} />
         )}
       </div>
-      {one.app !== "" && left.data && <AppNamedLayers configuration={left.data} asked={one} />}
+      {leftSelection.app !== "" && left.data && <AppNamedLayers configuration={left.data} selection={leftSelection} />}
       <div className={key === "" ? "" : "effective-beside"}>
-        {one.app === "" ? (
-          <NoApp namespace={namespace} onApp={(app) => changeOne("app", app)} onKey={setKey} />
+        {leftSelection.app === "" ? (
+          <ApplicationPrompt namespace={namespace} onApp={(app) => changeLeft("app", app)} onKey={setKey} />
         ) : (
-          <Shown
+          <Results
             left={left}
-            right={isComparing && other.app !== "" ? right : undefined}
-            names={[nameOf(one), nameOf(other)]}
+            right={isComparing && rightSelection.app !== "" ? right : undefined}
+            names={[nameOf(leftSelection), nameOf(rightSelection)]}
             search={search}
             onSearch={setSearch}
             onKey={setKey}
@@ -107,7 +107,7 @@ export function EffectivePage() {
             namespace={namespace}
             name={key}
             property={
-              one.app === "" ? undefined : left.data?.properties.find((each) => each.key === key)
+              leftSelection.app === "" ? undefined : left.data?.properties.find((each) => each.key === key)
             }
             onClose={() => setKey("")}
           />
@@ -117,9 +117,9 @@ export function EffectivePage() {
   );
 }
 
-type Found = ReturnType<typeof useEffective>;
+type EffectiveQuery = ReturnType<typeof useEffective>;
 
-function Shown({
+function Results({
   left,
   right,
   names,
@@ -127,28 +127,28 @@ function Shown({
   onSearch,
   onKey,
 }: {
-  left: Found;
-  right: Found | undefined;
+  left: EffectiveQuery;
+  right: EffectiveQuery | undefined;
   names: readonly [string, string];
   search: string;
   onSearch: (words: string) => void;
   onKey: (key: string) => void;
 }) {
   // The previous result stays, dimmed, while the new one loads.
-  const isOld = left.isPlaceholderData || right?.isPlaceholderData;
+  const isStale = left.isPlaceholderData || right?.isPlaceholderData;
   return (
-    <div aria-busy={isOld}>
+    <div aria-busy={isStale}>
       <div className="effective-find">
-        <Find label="Search keys and values" value={search} onChange={onSearch} />
+        <SearchField label="Search keys and values" value={search} onChange={onSearch} />
       </div>
       <Loaded query={left}>
         {(configuration) =>
           right === undefined ? (
-            <One configuration={configuration} search={search} onKey={onKey} />
+            <SingleConfiguration configuration={configuration} search={search} onKey={onKey} />
           ) : (
             <Loaded query={right}>
               {(other) => (
-                <Both
+                <ComparedConfigurations
                   left={configuration}
                   right={other}
                   names={names}
@@ -164,7 +164,7 @@ function Shown({
   );
 }
 
-function One({
+function SingleConfiguration({
   configuration,
   search,
   onKey,
@@ -176,26 +176,26 @@ function One({
   const found = configuration.properties.filter((property) => matches(property, search));
   if (configuration.layers.length === 0 && configuration.ignored.length === 0) {
     return (
-      <Teach
+      <EmptyHelp
         title="No configuration for this application"
         curl={`curl -X PUT $api/namespaces/${encodeURIComponent(configuration.namespace)}/configs/${configuration.app}/application.yaml --data-binary 'timeout: 5'`}
       >
         No shared or application-specific item applies. Publish one to get started:
-      </Teach>
+      </EmptyHelp>
     );
   }
   return (
     <>
-      <Made configuration={configuration} />
+      <Layers configuration={configuration} />
       <Properties configuration={configuration} properties={found} onKey={onKey} />
       <p className="effective-count" role="status">
-        {counted(found.length, "property", "properties")}
+        {formatCount(found.length, "property", "properties")}
       </p>
     </>
   );
 }
 
-function Both({
+function ComparedConfigurations({
   left,
   right,
   names,
@@ -209,7 +209,7 @@ function Both({
   onKey: (key: string) => void;
 }) {
   const [only, setOnly] = useUrlState("only");
-  const rows = useMemo(() => compared(left.properties, right.properties), [left, right]);
+  const rows = useMemo(() => compareProperties(left.properties, right.properties), [left, right]);
   const differing = rows.filter(({ kind }) => kind !== "same");
   const found = (only === "" ? rows : differing).filter((row) =>
     [row.left, row.right].some((property) => property && matches(property, search)),
@@ -220,7 +220,7 @@ function Both({
         <span role="status">
           {differing.length === 0
             ? "No differences"
-            : counted(differing.length, "key differs", "keys differ")}
+            : formatCount(differing.length, "key differs", "keys differ")}
         </span>
         <Switch
           label="Differences only"
@@ -233,7 +233,7 @@ function Both({
   );
 }
 
-function NoApp({
+function ApplicationPrompt({
   namespace,
   onApp,
   onKey,
@@ -245,7 +245,7 @@ function NoApp({
   const [typed, setTyped] = useState("");
   const apps = useApplications(namespace).data?.applications.map(({ name }) => name) ?? [];
   return (
-    <Teach
+    <EmptyHelp
       title="Select an application"
       curl={`curl "$api/namespaces/${encodeURIComponent(namespace)}/effective/${apps[0] ?? "checkout"}?profile=prod"`}
     >
@@ -267,11 +267,11 @@ function NoApp({
           onKey(typed.trim());
         }}
       >
-        <Find label="Property key" value={typed} onChange={setTyped} />
+        <SearchField label="Property key" value={typed} onChange={setTyped} />
         <Button type="submit" variant="secondary" isDisabled={typed.trim() === ""}>
           Find usages
         </Button>
       </form>
-    </Teach>
+    </EmptyHelp>
   );
 }

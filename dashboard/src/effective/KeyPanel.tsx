@@ -3,8 +3,8 @@ import TimesIcon from "@patternfly/react-icons/dist/esm/icons/times-icon";
 import type { ReactNode } from "react";
 import { Loaded } from "../ui/Loaded";
 import { useSidePanel } from "../ui/useSidePanel";
-import { useKey, type Property } from "./api";
-import { Place } from "./Place";
+import { useKeyUsage, type Property } from "./api";
+import { SourceLink } from "./Place";
 import { Value } from "./Value";
 
 /** Shows where a key is defined, what references it and which applications use it. */
@@ -20,7 +20,7 @@ export function KeyPanel({
   property: Property | undefined;
   onClose: () => void;
 }) {
-  const found = useKey(namespace, name);
+  const usage = useKeyUsage(namespace, name);
   const panel = useSidePanel<HTMLElement>(onClose);
   return (
     <aside ref={panel} className="effective-panel" aria-label={`Key ${name}`} tabIndex={-1}>
@@ -31,7 +31,7 @@ export function KeyPanel({
         <Button variant="plain" aria-label="Close" icon={<TimesIcon />} onClick={onClose} />
       </header>
       {property && (
-        <Part title="Effective value" hint="">
+        <PanelSection title="Effective value" hint="">
           <li>
             <Value name={name} of={property} />
             {property.raw !== undefined && (
@@ -40,40 +40,40 @@ export function KeyPanel({
               </span>
             )}
           </li>
-        </Part>
+        </PanelSection>
       )}
       {property && (
-        <Part title="Overrides" hint="">
+        <PanelSection title="Overrides" hint="">
           {property.overrides.map((override, index) => (
             <li key={index}>
-              <Place namespace={namespace} item={override.item} line={override.line} />
+              <SourceLink namespace={namespace} item={override.item} line={override.line} />
               <Value name={`${name} in ${override.item}`} of={override} />
             </li>
           ))}
-        </Part>
+        </PanelSection>
       )}
-      <Loaded query={found}>
+      <Loaded query={usage}>
         {({ definitions = [], references = [], affected = [], truncated }) => (
           <>
-            <Part title="Defined in" hint="No definitions found.">
+            <PanelSection title="Defined in" hint="No definitions found.">
               {definitions.map(({ item, line, value }) => (
                 <li key={`${item}:${line}`}>
-                  <Place namespace={namespace} item={item} line={line} />
+                  <SourceLink namespace={namespace} item={item} line={line} />
                   <code>{value || "empty"}</code>
                 </li>
               ))}
-            </Part>
-            <Part title="Referenced by" hint="">
+            </PanelSection>
+            <PanelSection title="Referenced by" hint="">
               {references.map(({ key, item, line, value }) => (
                 <li key={`${key} ${item}:${line}`}>
-                  <Place namespace={namespace} item={item} line={line} />
+                  <SourceLink namespace={namespace} item={item} line={line} />
                   <code>
                     {key}: {value}
                   </code>
                 </li>
               ))}
-            </Part>
-            <Part title="Used by" hint="No applications found.">
+            </PanelSection>
+            <PanelSection title="Used by" hint="No applications found.">
               {affected.map(({ app, profile, value, problem }) => (
                 <li key={`${app} ${profile}`}>
                   <span>
@@ -86,7 +86,7 @@ export function KeyPanel({
                   {problem !== undefined && <span>{problem}</span>}
                 </li>
               ))}
-            </Part>
+            </PanelSection>
             <p className="muster-subtle">Definitions and usages exclude secret items.</p>
             {truncated && (
               <p className="muster-subtle">The search limit was reached. Results are incomplete.</p>
@@ -99,7 +99,7 @@ export function KeyPanel({
 }
 
 /** A titled list. If it is empty, it shows the hint, or nothing without one. */
-function Part({ title, hint, children }: { title: string; hint: string; children: ReactNode }) {
+function PanelSection({ title, hint, children }: { title: string; hint: string; children: ReactNode }) {
   const empty = Array.isArray(children) && children.length === 0;
   if (empty && hint === "") return null;
   return (

@@ -1,14 +1,14 @@
 import { Alert, ExpandableSection, Label } from "@patternfly/react-core";
-import { counted } from "../ui/numbers";
+import { formatCount } from "../ui/numbers";
 import type { Configuration } from "./api";
-import { Place } from "./Place";
+import { SourceLink } from "./Place";
 import { Value } from "./Value";
 
 /**
  * Lists a configuration's layers, lowest precedence first, with its ignored layers and unresolved
  * references.
  */
-export function Made({ configuration }: { configuration: Configuration }) {
+export function Layers({ configuration }: { configuration: Configuration }) {
   const { namespace, layers, ignored, properties, unresolved } = configuration;
   // What looks like a reference in a secret value may be part of a password.
   const secretKeys = new Set(properties.filter(({ secret }) => secret).map(({ key }) => key));
@@ -17,7 +17,7 @@ export function Made({ configuration }: { configuration: Configuration }) {
       <ol className="effective-layers" aria-label="Layers, lowest precedence first">
         {layers.map(({ item, why, secret, rollout }, index) => (
           <li key={`${item} ${index}`}>
-            <Place namespace={namespace} item={item} />{" "}
+            <SourceLink namespace={namespace} item={item} />{" "}
             <Label isCompact variant="outline">
               {why}
             </Label>{" "}
@@ -35,10 +35,10 @@ export function Made({ configuration }: { configuration: Configuration }) {
         ))}
       </ol>
       {ignored.length > 0 && (
-        <ExpandableSection toggleText={counted(ignored.length, "ignored layer")}>
+        <ExpandableSection toggleText={formatCount(ignored.length, "ignored layer")}>
           {ignored.map(({ item, reason }, index) => (
             <div key={index}>
-              <Place namespace={namespace} item={item} />{" "}
+              <SourceLink namespace={namespace} item={item} />{" "}
               <span className="muster-subtle">{reason}</span>
             </div>
           ))}
@@ -51,7 +51,7 @@ export function Made({ configuration }: { configuration: Configuration }) {
           toggleAriaLabel="Show unresolved references"
           variant="warning"
           component="h2"
-          title={counted(unresolved.length, "unresolved reference")}
+          title={formatCount(unresolved.length, "unresolved reference")}
         >
           <p>Clients receive these unchanged and may resolve them from their environment.</p>
           {unresolved.map(({ key, reference, item, line }) => (
@@ -60,7 +60,7 @@ export function Made({ configuration }: { configuration: Configuration }) {
                 name={`reference in ${key}`}
                 of={{ value: `\${${reference}}`, secret: secretKeys.has(key) }}
               />{" "}
-              in <code>{key}</code>, <Place namespace={namespace} item={item} line={line} />
+              in <code>{key}</code>, <SourceLink namespace={namespace} item={item} line={line} />
             </div>
           ))}
         </Alert>

@@ -2,7 +2,7 @@ import { Link } from "react-router";
 import { itemAddress } from "../ui/addresses";
 
 /** Links to the item that defines a value, showing the line if it is known. */
-export function Place({
+export function SourceLink({
   namespace,
   item,
   line,

@@ -2,8 +2,8 @@ import { Button, Label } from "@patternfly/react-core";
 import { useMemo } from "react";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import type { Configuration, Property } from "./api";
-import type { Compared } from "./compared";
-import { Place } from "./Place";
+import type { ComparisonRow } from "./compared";
+import { SourceLink } from "./Place";
 import { MASK } from "./SecretValue";
 import { Value } from "./Value";
 
@@ -58,7 +58,7 @@ export function Properties({
         name: "Source",
         width: "minmax(8rem, 1.2fr)",
         wideOnly: true,
-        cell: ({ item, line }) => <Place namespace={namespace} item={item} line={line} />,
+        cell: ({ item, line }) => <SourceLink namespace={namespace} item={item} line={line} />,
       },
       {
         name: "Overrides",
@@ -97,12 +97,12 @@ export function Differences({
   names,
   onKey,
 }: {
-  rows: readonly Compared[];
+  rows: readonly ComparisonRow[];
   names: readonly [string, string];
   onKey: (key: string) => void;
 }) {
   const [left, right] = names;
-  const columns = useMemo<Column<Compared>[]>(
+  const columns = useMemo<Column<ComparisonRow>[]>(
     () => [
       {
         name: "Key",
@@ -128,7 +128,7 @@ export function Differences({
   return <VirtualTable label="Comparison" rows={rows} columns={columns} keyOf={({ key }) => key} />;
 }
 
-function Side({ row, of }: { row: Compared; of: "left" | "right" }) {
+function Side({ row, of }: { row: ComparisonRow; of: "left" | "right" }) {
   const property = row[of];
   if (property === undefined) return <span className="muster-subtle">–</span>;
   return (

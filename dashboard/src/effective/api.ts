@@ -1,23 +1,23 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { call, encodePath, get, getAll, type Schemas } from "../api/http";
 import { pathIn } from "../api/namespaces";
-import { useLater } from "../ui/useLater";
+import { useDebounced } from "../ui/useLater";
 
 export type Configuration = Schemas["Configuration"];
 export type Property = Schemas["EffectiveProperty"];
 export type Keys = Schemas["Keys"];
 
 /** Selects an effective configuration. */
-export interface Asked {
+export interface ConfigSelection {
   readonly app: string;
   readonly profile: string;
   readonly labels: string;
 }
 
 const ITEMS_MAX = 10_000;
-const TYPING_MILLIS = 350;
+const DEBOUNCE_MILLIS = 350;
 /** An item labelled `for.zone=a` applies to clients labelled `zone=a`. */
-const CONDITION = "for.";
+const CONDITION_PREFIX = "for.";
 
 /** Layers depend on the items and on the namespace's settings. */
 function watchesOf(namespace: string) {
@@ -25,24 +25,24 @@ function watchesOf(namespace: string) {
 }
 
 /** Fetches an application's merged configuration. */
-export function useEffective(namespace: string, typed: Asked | undefined) {
-  const asked = useLater(typed, TYPING_MILLIS);
+export function useEffective(namespace: string, typed: ConfigSelection | undefined) {
+  const selection = useDebounced(typed, DEBOUNCE_MILLIS);
   return useQuery({
-    queryKey: ["effective", namespace, asked],
+    queryKey: ["effective", namespace, selection],
     queryFn: ({ signal }) =>
-      get<Configuration>(pathIn(namespace, `effective/${encodePath(asked?.app ?? "")}`), {
-        query: { profile: asked?.profile, labels: asked?.labels },
+      get<Configuration>(pathIn(namespace, `effective/${encodePath(selection?.app ?? "")}`), {
+        query: { profile: selection?.profile, labels: selection?.labels },
         signal,
       }),
-    enabled: asked !== undefined && asked.app !== "",
+    enabled: selection !== undefined && selection.app !== "",
     placeholderData: keepPreviousData,
     meta: { watches: watchesOf(namespace) },
   });
 }
 
 /** The configuration as it would be with `appNamedLayers` enabled, and the keys that would change. */
-export function useAppNamedLayersPreview(namespace: string, typed: Asked) {
-  const { app, profile, labels } = useLater(typed, TYPING_MILLIS);
+export function useAppNamedLayersPreview(namespace: string, typed: ConfigSelection) {
+  const { app, profile, labels } = useDebounced(typed, DEBOUNCE_MILLIS);
   return useQuery({
     queryKey: ["effective", "preview", namespace, app, profile, labels],
     queryFn: async ({ signal }) => {
@@ -84,8 +84,8 @@ export function useVariantLabels(namespace: string) {
       });
       const labels = items.entries
         .flatMap((item) => Object.entries(item.labels))
-        .filter(([name]) => name.startsWith(CONDITION))
-        .map(([name, value]) => `${name.slice(CONDITION.length)}=${value}`);
+        .filter(([name]) => name.startsWith(CONDITION_PREFIX))
+        .map(([name, value]) => `${name.slice(CONDITION_PREFIX.length)}=${value}`);
       return [...new Set(labels)].sort();
     },
     meta: { watches: watchesOf(namespace) },
@@ -93,7 +93,7 @@ export function useVariantLabels(namespace: string) {
 }
 
 /** Finds a key's definitions, references and the applications that use it. */
-export function useKey(namespace: string, key: string) {
+export function useKeyUsage(namespace: string, key: string) {
   return useQuery({
     queryKey: ["effective", "key", namespace, key],
     queryFn: ({ signal }) => get<Keys>(pathIn(namespace, "keys"), { query: { key }, signal }),

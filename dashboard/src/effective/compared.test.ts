@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { compared } from "./compared";
+import { compareProperties } from "./compared";
 import type { Property } from "./api";
 
 test("two configurations are compared key by key, in their order", () => {
   const property = (key: string, value: string) => ({ key, value }) as Property;
-  const rows = compared(
+  const rows = compareProperties(
     [property("a", "1"), property("b", "1"), property("d", "1")],
     [property("b", "1"), property("c", "1"), property("d", "2")],
   );

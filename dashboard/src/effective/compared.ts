@@ -1,6 +1,6 @@
 import type { Property } from "./api";
 
-export interface Compared {
+export interface ComparisonRow {
   readonly key: string;
   /** `left` and `right` mean that the key exists only on that side. */
   readonly kind: "same" | "differs" | "left" | "right";
@@ -8,14 +8,14 @@ export interface Compared {
   readonly right?: Property | undefined;
 }
 
-function kindOf(left: Property | undefined, right: Property | undefined): Compared["kind"] {
+function kindOf(left: Property | undefined, right: Property | undefined): ComparisonRow["kind"] {
   if (left === undefined) return "right";
   if (right === undefined) return "left";
   return left.value === right.value ? "same" : "differs";
 }
 
 /** Compares two configurations key by key, sorted by key. */
-export function compared(left: readonly Property[], right: readonly Property[]): Compared[] {
+export function compareProperties(left: readonly Property[], right: readonly Property[]): ComparisonRow[] {
   const ofLeft = new Map(left.map((property) => [property.key, property]));
   const ofRight = new Map(right.map((property) => [property.key, property]));
   const keys = [...new Set([...ofLeft.keys(), ...ofRight.keys()])];

@@ -2,29 +2,29 @@ import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { Link } from "react-router";
 import type { Schemas } from "../api/http";
 import { Loaded } from "../ui/Loaded";
-import { Teach } from "../ui/Teach";
-import { When } from "../ui/time";
-import { useActs } from "./api";
-import { lineOf } from "./facts";
-import { More } from "./More";
+import { EmptyHelp } from "../ui/Teach";
+import { RelativeTime } from "../ui/time";
+import { useAdminActions } from "./api";
+import { formatFacts } from "./facts";
+import { LoadOlder } from "./More";
 
-type Act = Schemas["AuditEvent"];
+type AuditEvent = Schemas["AuditEvent"];
 
 /** Lists forced releases and access changes, with their author, reason and source address. */
 export function AdminActions() {
-  const found = useActs();
+  const query = useAdminActions();
   return (
-    <Loaded query={found}>
+    <Loaded query={query}>
       {({ pages }) => {
-        const acts = pages.flatMap((page) => page.records);
-        return acts.length === 0 ? (
-          <Teach title="No admin actions">
+        const events = pages.flatMap((page) => page.records);
+        return events.length === 0 ? (
+          <EmptyHelp title="No admin actions">
             Forced releases and changes to tokens, users, roles and cluster settings appear here.
-          </Teach>
+          </EmptyHelp>
         ) : (
           <>
-            <Acts acts={acts} />
-            <More query={found} />
+            <EventTable events={events} />
+            <LoadOlder query={query} />
           </>
         );
       }}
@@ -32,7 +32,7 @@ export function AdminActions() {
   );
 }
 
-function Acts({ acts }: { acts: readonly Act[] }) {
+function EventTable({ events }: { events: readonly AuditEvent[] }) {
   return (
     <Table aria-label="Admin actions" variant="compact">
       <Thead>
@@ -45,21 +45,21 @@ function Acts({ acts }: { acts: readonly Act[] }) {
         </Tr>
       </Thead>
       <Tbody>
-        {acts.map((act) => (
-          <Tr key={act.id}>
+        {events.map((event) => (
+          <Tr key={event.id}>
             <Td dataLabel="Time" modifier="nowrap">
-              <When at={act.atMillis} />
+              <RelativeTime at={event.atMillis} />
             </Td>
             <Td dataLabel="Event" modifier="breakWord">
               <div>
-                <What act={act} />
+                <EventDescription event={event} />
               </div>
             </Td>
-            <Td dataLabel="User">{act.author}</Td>
+            <Td dataLabel="User">{event.author}</Td>
             <Td dataLabel="Reason" className="muster-message" modifier="breakWord">
-              {act.message}
+              {event.message}
             </Td>
-            <Td dataLabel="Source">{act.from}</Td>
+            <Td dataLabel="Source">{event.from}</Td>
           </Tr>
         ))}
       </Tbody>
@@ -70,14 +70,14 @@ function Acts({ acts }: { acts: readonly Act[] }) {
 const ACTIONS: Readonly<Record<string, string>> = { "force-release": "force-released" };
 
 /** Describes an event. Its subject is an API path such as `namespaces/shop/locks/orders`. */
-function What({ act }: { act: Act }) {
-  const [, namespace, kind, name] = act.subject.split("/").map(decodeURIComponent);
-  const done = ACTIONS[act.action.split(".").at(-1) ?? ""] ?? act.action;
-  const facts = lineOf(act.facts);
+function EventDescription({ event }: { event: AuditEvent }) {
+  const [, namespace, kind, name] = event.subject.split("/").map(decodeURIComponent);
+  const action = ACTIONS[event.action.split(".").at(-1) ?? ""] ?? event.action;
+  const facts = formatFacts(event.facts);
   return (
     <>
       {namespace === undefined || kind === undefined || name === undefined ? (
-        act.subject
+        event.subject
       ) : (
         <Link
           to={`/ns/${encodeURIComponent(namespace)}/coordination/${kind}/${encodeURIComponent(name)}`}
@@ -85,7 +85,7 @@ function What({ act }: { act: Act }) {
           {namespace}/{name}
         </Link>
       )}{" "}
-      {done}
+      {action}
       {facts !== "" && <span className="muster-subtle"> ({facts})</span>}
     </>
   );

@@ -4,19 +4,19 @@ import { Link } from "react-router";
 import { API, type Schemas } from "../api/http";
 import { itemAddress, requestAddress, rolloutAddress, serviceAddress } from "../ui/addresses";
 import { Loaded, ProblemAlert } from "../ui/Loaded";
-import { Teach } from "../ui/Teach";
-import { When } from "../ui/time";
+import { EmptyHelp } from "../ui/Teach";
+import { RelativeTime } from "../ui/time";
 import { UrlTextInput } from "../ui/UrlTextInput";
-import { useLater } from "../ui/useLater";
+import { useDebounced } from "../ui/useLater";
 import { useUrlState } from "../ui/useUrlState";
 import { useAudit, useAuditCheck } from "./api";
 import { KindFilter } from "./KindFilter";
-import { More } from "./More";
+import { LoadOlder } from "./More";
 import { OutcomeFilter } from "./OutcomeFilter";
 
 type Entry = Schemas["AuditRecord"];
 
-const TYPING_MILLIS = 300;
+const DEBOUNCE_MILLIS = 300;
 
 /** Lists and filters the audit log, which includes denied requests. */
 export function Audit() {
@@ -26,9 +26,9 @@ export function Audit() {
   const [outcome, setOutcome] = useUrlState("outcome");
   const [kind, setKind] = useUrlState("kind");
   const audit = useAudit({
-    subject: useLater(subject, TYPING_MILLIS),
-    who: useLater(who, TYPING_MILLIS),
-    action: useLater(action, TYPING_MILLIS),
+    subject: useDebounced(subject, DEBOUNCE_MILLIS),
+    who: useDebounced(who, DEBOUNCE_MILLIS),
+    action: useDebounced(action, DEBOUNCE_MILLIS),
     outcome,
     kind,
   });
@@ -51,28 +51,28 @@ export function Audit() {
         />
         <OutcomeFilter value={outcome} onChange={setOutcome} />
       </div>
-      <Check />
+      <IntegrityCheck />
       <Loaded query={audit}>
         {({ pages }) => {
           const found = pages.flatMap((page) => page.records);
-          const silent = [...new Set(pages.flatMap((page) => page.silentNodes))];
+          const unresponsive = [...new Set(pages.flatMap((page) => page.silentNodes))];
           return (
             <>
-              {silent.length > 0 && (
+              {unresponsive.length > 0 && (
                 <Alert
                   isInline
                   component="p"
                   variant="warning"
-                  title={`Records are incomplete: ${silent.join(", ")} did not respond`}
+                  title={`Records are incomplete: ${unresponsive.join(", ")} did not respond`}
                 />
               )}
               {found.length > 0 && <Records records={found} />}
-              {found.length === 0 && silent.length === 0 && !audit.hasNextPage && (
-                <Teach title="No matching audit records" curl="curl '$api/audit?action=config'">
+              {found.length === 0 && unresponsive.length === 0 && !audit.hasNextPage && (
+                <EmptyHelp title="No matching audit records" curl="curl '$api/audit?action=config'">
                   The audit log records changes and denied requests.
-                </Teach>
+                </EmptyHelp>
               )}
-              <More query={audit} />
+              <LoadOlder query={audit} />
             </>
           );
         }}
@@ -84,7 +84,7 @@ export function Audit() {
 /**
  * Verifies the integrity of the audit log. This reads the whole log, so it runs only on request.
  */
-function Check() {
+function IntegrityCheck() {
   const check = useAuditCheck();
   return (
     <>
@@ -103,23 +103,23 @@ function Check() {
         </a>
       </p>
       {check.isError && <ProblemAlert problem={check.error} />}
-      {check.data !== undefined && <Verdict checked={check.data} />}
+      {check.data !== undefined && <IntegrityResult checked={check.data} />}
     </>
   );
 }
 
-function Verdict({ checked: { nodes, silentNodes } }: { checked: Schemas["CheckedJournals"] }) {
+function IntegrityResult({ checked: { nodes, silentNodes } }: { checked: Schemas["CheckedJournals"] }) {
   const broken = nodes.filter(({ intact }) => !intact);
-  const said = [
-    ...broken.map(({ node, fault }) => `${node}: ${fault}`),
+  const problems = [
+    ...broken.map(({ node, fault: validationError }) => `${node}: ${validationError}`),
     ...silentNodes.map((node) => `${node} did not respond`),
   ];
   return (
     <Alert
       isInline
       component="p"
-      variant={broken.length > 0 ? "danger" : said.length > 0 ? "warning" : "success"}
-      title={said.join("; ") || `Audit log verified on ${nodes.map(({ node }) => node).join(", ")}`}
+      variant={broken.length > 0 ? "danger" : problems.length > 0 ? "warning" : "success"}
+      title={problems.join("; ") || `Audit log verified on ${nodes.map(({ node }) => node).join(", ")}`}
     />
   );
 }
@@ -141,10 +141,10 @@ function Records({ records }: { records: readonly Entry[] }) {
         {records.map((record) => (
           <Tr key={`${record.node}/${record.number}`}>
             <Td dataLabel="Time" modifier="nowrap">
-              <When at={record.at} />
+              <RelativeTime at={record.at} />
             </Td>
             <Td dataLabel="User" modifier="breakWord">
-              <Who record={record} />
+              <Actor record={record} />
             </Td>
             <Td dataLabel="Action">{record.action}</Td>
             <Td dataLabel="Resource" modifier="breakWord">
@@ -179,7 +179,7 @@ function Records({ records }: { records: readonly Entry[] }) {
 const OUTCOMES = { done: "green", refused: "red", failed: "orange", unknown: "grey" } as const;
 
 /** Shows the authenticated identity, and the self-declared author if that differs. */
-function Who({ record: { who, author, from, node, facts } }: { record: Entry }) {
+function Actor({ record: { who, author, from, node, facts } }: { record: Entry }) {
   if (from === undefined) return node; // The node acted on its own.
   // A sign-in attempt has no authenticated identity yet.
   if (who === undefined) {
@@ -197,12 +197,12 @@ function Who({ record: { who, author, from, node, facts } }: { record: Entry }) 
 
 /** Links an audited resource, such as `namespaces/shop/configs/web/app.yaml`, to its page. */
 function Subject({ subject }: { subject: string }) {
-  const to = screenOf(subject);
+  const to = pageOf(subject);
   return to === undefined ? subject : <Link to={to}>{subject}</Link>;
 }
 
 /** Returns the page URL of an audited resource, if it has one. */
-function screenOf(subject: string): string | undefined {
+function pageOf(subject: string): string | undefined {
   const [top, namespace = "", kind, ...name] = subject.split("/");
   if (top !== "namespaces" || name.length === 0) return undefined;
   switch (kind) {

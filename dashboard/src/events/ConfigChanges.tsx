@@ -4,19 +4,19 @@ import { Fragment } from "react";
 import { Link } from "react-router";
 import { describeRelease, type ConfigChange } from "../api/changes";
 import { itemAddress } from "../ui/addresses";
-import { Find } from "../ui/Find";
+import { SearchField } from "../ui/Find";
 import { Loaded } from "../ui/Loaded";
-import { Teach } from "../ui/Teach";
-import { When } from "../ui/time";
+import { EmptyHelp } from "../ui/Teach";
+import { RelativeTime } from "../ui/time";
 import { UrlTextInput } from "../ui/UrlTextInput";
-import { useLater } from "../ui/useLater";
+import { useDebounced } from "../ui/useLater";
 import { useUrlState } from "../ui/useUrlState";
 import { useChanges, useReadableNamespaces } from "./api";
 import { Diff } from "./Diff";
-import { More } from "./More";
+import { LoadOlder } from "./More";
 import { NamespaceFilter } from "./NamespaceFilter";
 
-const TYPING_MILLIS = 300;
+const DEBOUNCE_MILLIS = 300;
 
 /** Lists configuration releases with their authors, messages and diffs. */
 export function ConfigChanges() {
@@ -26,13 +26,13 @@ export function ConfigChanges() {
   const [namespace, setNamespace] = useUrlState("namespace", readable?.[0]);
   const changes = useChanges({
     namespace,
-    author: useLater(author, TYPING_MILLIS),
-    search: useLater(search, TYPING_MILLIS),
+    author: useDebounced(author, DEBOUNCE_MILLIS),
+    search: useDebounced(search, DEBOUNCE_MILLIS),
   });
   return (
     <>
       <div className="events-bar">
-        <Find label="Filter by name or message" value={search} onChange={setSearch} />
+        <SearchField label="Filter by name or message" value={search} onChange={setSearch} />
         <UrlTextInput
           aria-label="Author"
           placeholder="Author (exact match)"
@@ -48,14 +48,14 @@ export function ConfigChanges() {
             <>
               {found.length > 0 && <Changes changes={found} />}
               {found.length === 0 && !changes.hasNextPage && (
-                <Teach
+                <EmptyHelp
                   title="No matching changes"
                   curl="curl -X PUT '$api/namespaces/shop/configs/app.yaml?author=ann&message=first' --data-binary 'a: 1'"
                 >
                   Releases appear here with their author and message.
-                </Teach>
+                </EmptyHelp>
               )}
-              <More query={changes} />
+              <LoadOlder query={changes} />
             </>
           );
         }}
@@ -105,7 +105,7 @@ function Changes({ changes }: { changes: readonly ConfigChange[] }) {
                   {change.author}
                 </Td>
                 <Td modifier="nowrap">
-                  <When at={change.at} />
+                  <RelativeTime at={change.at} />
                 </Td>
                 <Td modifier="fitContent">
                   <Button

@@ -2,7 +2,7 @@ import { Loaded } from "../ui/Loaded";
 import type { ConfigChange } from "../api/changes";
 import { useDiff } from "./api";
 
-const KINDS = {
+const LINE_CLASSES = {
   "+": "events-added",
   "-": "events-removed",
   "@": "muster-subtle",
@@ -22,7 +22,7 @@ export function Diff({ change }: { change: ConfigChange }) {
         ) : (
           <pre className="events-diff" tabIndex={0} aria-label="Diff">
             {linesOf(unified).map((line, index) => (
-              <span key={index} className={KINDS[line.charAt(0) as keyof typeof KINDS]}>
+              <span key={index} className={LINE_CLASSES[line.charAt(0) as keyof typeof LINE_CLASSES]}>
                 {line}
                 {"\n"}
               </span>

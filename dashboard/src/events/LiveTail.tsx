@@ -2,14 +2,14 @@ import { Button, FormSelect, FormSelectOption } from "@patternfly/react-core";
 import PauseIcon from "@patternfly/react-icons/dist/esm/icons/pause-icon";
 import PlayIcon from "@patternfly/react-icons/dist/esm/icons/play-icon";
 import { useCallback, useEffect, useRef } from "react";
-import { Find, isTyping } from "../ui/Find";
-import { whole } from "../ui/numbers";
-import { Teach } from "../ui/Teach";
+import { SearchField, isTyping } from "../ui/Find";
+import { formatNumber } from "../ui/numbers";
+import { EmptyHelp } from "../ui/Teach";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { NamespaceFilter } from "./NamespaceFilter";
-import { BRANCHES, type Branch, type Story } from "./stories";
-import { StoryLine, StoryTime } from "./StoryLine";
+import { BRANCHES, type Branch, type TailEntry } from "./stories";
+import { EntryLine, EntryTime } from "./StoryLine";
 import { useTail } from "./useTail";
 
 const NAMES: Readonly<Record<Branch, string>> = {
@@ -20,16 +20,16 @@ const NAMES: Readonly<Record<Branch, string>> = {
   data: "Tree data",
 };
 
-const COLUMNS: readonly Column<Story>[] = [
-  { name: "Time", width: "8rem", cell: (story) => <StoryTime story={story} /> },
-  { name: "Event", width: "minmax(0, 1fr)", cell: (story) => <StoryLine story={story} /> },
+const COLUMNS: readonly Column<TailEntry>[] = [
+  { name: "Time", width: "8rem", cell: (entry) => <EntryTime entry={entry} /> },
+  { name: "Event", width: "minmax(0, 1fr)", cell: (entry) => <EntryLine entry={entry} /> },
   {
     name: "Namespace",
     width: "10rem",
     wideOnly: true,
     cell: ({ namespace }) => <span title={namespace}>{namespace}</span>,
   },
-  { name: "Revision", width: "7rem", wideOnly: true, cell: ({ revision }) => whole(revision) },
+  { name: "Revision", width: "7rem", wideOnly: true, cell: ({ revision }) => formatNumber(revision) },
 ];
 
 /** Shows changes as they happen, newest first. */
@@ -37,29 +37,29 @@ export function LiveTail() {
   const [text, setText] = useUrlState("find");
   const [branch, setBranch] = useUrlState("branch");
   const [namespace, setNamespace] = useUrlState("namespace");
-  const { tail, shown } = useTail({ branch, namespace, text });
+  const { tail, shown: view } = useTail({ branch, namespace, text });
   const table = useRef<HTMLDivElement>(null);
   const toggle = useCallback(() => {
-    if (tail.shown().paused) {
+    if (tail.snapshot().paused) {
       tail.resume();
       table.current?.querySelector(".muster-viewport")?.scrollTo({ top: 0 });
     } else tail.pause();
   }, [tail]);
 
   useEffect(() => {
-    const listen = (event: KeyboardEvent) => {
+    const onKeyDown = (event: KeyboardEvent) => {
       const plain = !event.ctrlKey && !event.metaKey && !event.altKey;
       if (event.key !== "p" || !plain || isTyping(event.target)) return;
       toggle();
     };
-    document.addEventListener("keydown", listen);
-    return () => document.removeEventListener("keydown", listen);
+    document.addEventListener("keydown", onKeyDown);
+    return () => document.removeEventListener("keydown", onKeyDown);
   }, [toggle]);
 
   return (
     <>
       <div className="events-bar">
-        <Find label="Filter events" value={text} onChange={setText} />
+        <SearchField label="Filter events" value={text} onChange={setText} />
         <FormSelect aria-label="Category" value={branch} onChange={(_, value) => setBranch(value)}>
           <FormSelectOption value="" label="All categories" />
           {BRANCHES.map((each) => (
@@ -68,22 +68,22 @@ export function LiveTail() {
         </FormSelect>
         <NamespaceFilter value={namespace} onChange={setNamespace} />
         <Button
-          variant={shown.paused ? "primary" : "secondary"}
-          icon={shown.paused ? <PlayIcon /> : <PauseIcon />}
+          variant={view.paused ? "primary" : "secondary"}
+          icon={view.paused ? <PlayIcon /> : <PauseIcon />}
           onClick={toggle}
         >
-          {shown.paused ? resumeText(shown.meanwhile) : "Pause"}
+          {view.paused ? resumeText(view.newCount) : "Pause"}
         </Button>
       </div>
-      {shown.stories.length === 0 ? (
-        <Teach
+      {view.entries.length === 0 ? (
+        <EmptyHelp
           title="No recent events"
           curl={`curl -N "$api/tree?recursive=true" -H 'Accept: text/event-stream'`}
         >
           {branch + namespace + text === ""
             ? "Changes appear here as they happen. To watch the same stream from a terminal:"
             : "No events match the filters. To watch all events from a terminal:"}
-        </Teach>
+        </EmptyHelp>
       ) : (
         <div
           ref={table}
@@ -94,7 +94,7 @@ export function LiveTail() {
         >
           <VirtualTable
             label="Live events"
-            rows={shown.stories}
+            rows={view.entries}
             columns={COLUMNS}
             keyOf={({ key }) => key}
           />
@@ -104,6 +104,6 @@ export function LiveTail() {
   );
 }
 
-function resumeText(meanwhile: number): string {
-  return meanwhile === 0 ? "Resume" : `Resume (${whole(meanwhile)} new)`;
+function resumeText(newCount: number): string {
+  return newCount === 0 ? "Resume" : `Resume (${formatNumber(newCount)} new)`;
 }

@@ -2,7 +2,7 @@ import { Button } from "@patternfly/react-core";
 import type { UseInfiniteQueryResult } from "@tanstack/react-query";
 
 /** Loads the next page, if there is one. */
-export function More({
+export function LoadOlder({
   query,
 }: {
   query: Pick<UseInfiniteQueryResult, "hasNextPage" | "isFetchingNextPage" | "fetchNextPage">;

@@ -2,40 +2,40 @@ import { useEffect, useState } from "react";
 import { Link } from "react-router";
 import { describeAction } from "../api/changes";
 import type { Schemas } from "../api/http";
-import { When } from "../ui/time";
+import { RelativeTime } from "../ui/time";
 import { useInstance, useRelease } from "./api";
-import { addressOf, type Story } from "./stories";
+import { addressOf, type TailEntry } from "./stories";
 
 /** Rows that scroll past within this time fetch no details. */
-const SETTLED_MILLIS = 300;
+const SETTLE_MILLIS = 300;
 
 function useSettled(): boolean {
   const [settled, setSettled] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(true), SETTLED_MILLIS);
+    const timer = setTimeout(() => setSettled(true), SETTLE_MILLIS);
     return () => clearTimeout(timer);
   }, []);
   return settled;
 }
 
 /** Describes a tail entry. Its author and reason are fetched once the row stays visible. */
-export function StoryLine({ story }: { story: Story }) {
+export function EntryLine({ entry }: { entry: TailEntry }) {
   const settled = useSettled();
-  const release = useRelease(story, settled).data;
-  const instance = useInstance(story, settled).data;
-  const told = release ? describeAction(release) : instance ? stateOf(instance, story) : story.deed;
-  const why = release?.message ?? (instance && reasonOf(instance));
+  const release = useRelease(entry, settled).data;
+  const instance = useInstance(entry, settled).data;
+  const action = release ? describeAction(release) : instance ? stateOf(instance, entry) : entry.action;
+  const reason = release?.message ?? (instance && reasonOf(instance));
   return (
     <>
-      <Link to={addressOf(story)}>{story.subject}</Link> {told}
+      <Link to={addressOf(entry)}>{entry.subject}</Link> {action}
       {release && release.author !== "" && ` by ${release.author}`}
-      {why && <span className="muster-subtle">: {why}</span>}
+      {reason && <span className="muster-subtle">: {reason}</span>}
     </>
   );
 }
 
-function stateOf(instance: Schemas["InstanceDetail"], story: Story): string {
-  if (story.deed === "registered") return story.deed;
+function stateOf(instance: Schemas["InstanceDetail"], entry: TailEntry): string {
+  if (entry.action === "registered") return entry.action;
   if (instance.maintenance !== undefined) return "is in maintenance";
   return instance.draining ? "is draining" : `is ${instance.health}`;
 }
@@ -47,15 +47,15 @@ function reasonOf(instance: Schemas["InstanceDetail"]): string | undefined {
 }
 
 /** Shows when an entry happened. Of replayed entries, only releases have a known time. */
-export function StoryTime({ story }: { story: Story }) {
+export function EntryTime({ entry }: { entry: TailEntry }) {
   const settled = useSettled();
-  const at = useRelease(story, settled && story.heardMillis === undefined).data?.at;
-  const known = story.heardMillis ?? at;
-  return known === undefined ? (
+  const at = useRelease(entry, settled && entry.receivedMillis === undefined).data?.at;
+  const time = entry.receivedMillis ?? at;
+  return time === undefined ? (
     <span className="muster-subtle" title="Before this page was opened">
       earlier
     </span>
   ) : (
-    <When at={known} />
+    <RelativeTime at={time} />
   );
 }

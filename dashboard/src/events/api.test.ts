@@ -18,18 +18,18 @@ function render<T>(hook: () => T) {
   return renderHook(hook, { wrapper }).result;
 }
 
-const pass = (millis: number) => act(() => vi.advanceTimersByTimeAsync(millis));
+const advance = (millis: number) => act(() => vi.advanceTimersByTimeAsync(millis));
 
 test("polls the audit log until the user loads older pages", async () => {
   const page = JSON.stringify({ records: [], silentNodes: [], next: "older" });
   const send = vi.fn(() => Promise.resolve(new Response(page)));
   vi.stubGlobal("fetch", send);
   const audit = render(() => useAudit({ who: "", action: "", subject: "", outcome: "", kind: "" }));
-  await pass(15_000);
+  await advance(15_000);
   expect(send).toHaveBeenCalledTimes(2);
   await act(() => audit.current.fetchNextPage());
   expect(send).toHaveBeenCalledTimes(3);
-  await pass(60_000);
+  await advance(60_000);
   expect(send).toHaveBeenCalledTimes(3);
 });
 
@@ -44,7 +44,7 @@ test("the integrity check waits a full minute and is not retried", async () => {
   vi.stubGlobal("fetch", send);
   const check = render(useAuditCheck);
   const checked = check.current.refetch();
-  await pass(120_000);
+  await advance(120_000);
   expect((await checked).error?.status).toBe(503);
   expect(send).toHaveBeenCalledTimes(1);
 });

@@ -3,10 +3,10 @@ import type { ChangePage, ConfigChange } from "../api/changes";
 import { encodePath, get, type Schemas } from "../api/http";
 import { pathIn, useNamespaces } from "../api/namespaces";
 import { resourceIn, usePermissions } from "../api/permissions";
-import { every } from "../api/queries";
-import type { More, Story } from "./stories";
+import { pollEvery } from "../api/queries";
+import type { EntryDetail, TailEntry } from "./stories";
 
-const PAGE = 100;
+const PAGE_SIZE = 100;
 
 /** The namespaces whose changes the user may list, or undefined if there is no restriction. */
 export function useReadableNamespaces(): readonly string[] | undefined {
@@ -28,7 +28,7 @@ export function useChanges(filter: ChangeFilter) {
     queryKey: ["events", "changes", filter],
     queryFn: ({ signal, pageParam }) =>
       get<ChangePage>("changes", {
-        query: { ...filter, limit: PAGE, cursor: pageParam },
+        query: { ...filter, limit: PAGE_SIZE, cursor: pageParam },
         signal,
       }),
     initialPageParam: undefined as string | undefined,
@@ -38,12 +38,12 @@ export function useChanges(filter: ChangeFilter) {
 }
 
 /** Lists forced releases and access changes, newest first. */
-export function useActs() {
+export function useAdminActions() {
   return useInfiniteQuery({
     queryKey: ["events", "acts"],
     queryFn: ({ signal, pageParam }) =>
       get<Schemas["AuditEventPage"]>("audit/acts", {
-        query: { limit: PAGE, cursor: pageParam },
+        query: { limit: PAGE_SIZE, cursor: pageParam },
         signal,
       }),
     initialPageParam: undefined as string | undefined,
@@ -72,18 +72,18 @@ export function useAudit(filter: AuditFilter) {
     queryKey: ["events", "audit", filter],
     queryFn: ({ signal, pageParam }) =>
       get<Schemas["AuditPage"]>("audit", {
-        query: { ...filter, limit: PAGE, cursor: pageParam },
+        query: { ...filter, limit: PAGE_SIZE, cursor: pageParam },
         signal,
       }),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: (page) => page.next,
     refetchInterval: (query) =>
-      (query.state.data?.pages.length ?? 0) > 1 ? false : every(AUDIT_REFRESH_MILLIS)(query),
+      (query.state.data?.pages.length ?? 0) > 1 ? false : pollEvery(AUDIT_REFRESH_MILLIS)(query),
   });
 }
 
 /** Longer than the server waits for a node to read its whole log. */
-const CHECK_PATIENCE_MILLIS = 70_000;
+const CHECK_TIMEOUT_MILLIS = 70_000;
 
 /** Verifies the audit log. It runs only on `refetch`. */
 export function useAuditCheck() {
@@ -92,7 +92,7 @@ export function useAuditCheck() {
     queryFn: ({ signal }) =>
       get<Schemas["CheckedJournals"]>("audit/check", {
         signal,
-        patienceMillis: CHECK_PATIENCE_MILLIS,
+        timeoutMillis: CHECK_TIMEOUT_MILLIS,
       }),
     enabled: false,
     retry: false,
@@ -114,15 +114,15 @@ export function useDiff({ namespace, name, release }: ConfigChange) {
 }
 
 /** Fetches the metadata of the release that an entry describes. */
-export function useRelease(story: Story, enabled: boolean) {
-  const more = story.more?.of === "release" ? story.more : undefined;
+export function useRelease(entry: TailEntry, enabled: boolean) {
+  const detail = entry.detail?.of === "release" ? entry.detail : undefined;
   return useQuery({
-    queryKey: ["events", "release", story.namespace, more?.item, more?.release],
-    enabled: enabled && more !== undefined,
+    queryKey: ["events", "release", entry.namespace, detail?.item, detail?.release],
+    enabled: enabled && detail !== undefined,
     queryFn: async ({ signal }) => {
-      const { item, release } = more as Extract<More, { of: "release" }>;
+      const { item, release } = detail as Extract<EntryDetail, { of: "release" }>;
       const page = await get<Schemas["ReleasePage"]>(
-        pathIn(story.namespace, `history/${encodePath(item)}`),
+        pathIn(entry.namespace, `history/${encodePath(item)}`),
         { query: { limit: 1, before: release + 1 }, signal },
       );
       return page.releases.find((each) => each.release === release) ?? null;
@@ -133,19 +133,19 @@ export function useRelease(story: Story, enabled: boolean) {
 }
 
 /** Fetches the instance that an entry describes, or null if it has changed again since. */
-export function useInstance(story: Story, enabled: boolean) {
-  const more = story.more?.of === "instance" ? story.more : undefined;
+export function useInstance(entry: TailEntry, enabled: boolean) {
+  const detail = entry.detail?.of === "instance" ? entry.detail : undefined;
   return useQuery({
-    queryKey: ["events", "instance", story.namespace, more?.service, more?.id, story.revision],
-    enabled: enabled && more !== undefined,
+    queryKey: ["events", "instance", entry.namespace, detail?.service, detail?.id, entry.revision],
+    enabled: enabled && detail !== undefined,
     queryFn: async ({ signal }) => {
-      const { service, id } = more as Extract<More, { of: "instance" }>;
-      const at = [story.namespace, "services", service, "instances", id];
+      const { service, id } = detail as Extract<EntryDetail, { of: "instance" }>;
+      const segments = [entry.namespace, "services", service, "instances", id];
       const instance = await get<Schemas["InstanceDetail"]>(
-        `namespaces/${at.map(encodeURIComponent).join("/")}`,
+        `namespaces/${segments.map(encodeURIComponent).join("/")}`,
         { signal },
       );
-      return instance.revision === story.revision ? instance : null;
+      return instance.revision === entry.revision ? instance : null;
     },
     staleTime: Infinity,
     retry: false,

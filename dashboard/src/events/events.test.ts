@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
 import type { TreeEvent } from "../api/live";
-import { lineOf } from "./facts";
-import { addressOf, tell } from "./stories";
+import { formatFacts } from "./facts";
+import { addressOf, toEntries } from "./stories";
 import { Tail } from "./tail";
 
-function events(revision: number, ...told: readonly (readonly [TreeEvent["kind"], string])[]) {
-  return told.map(([kind, path]): TreeEvent => ({ kind, path, revision }));
+function events(revision: number, ...changes: readonly (readonly [TreeEvent["kind"], string])[]) {
+  return changes.map(([kind, path]): TreeEvent => ({ kind, path, revision }));
 }
 
-const said = (all: readonly TreeEvent[]) =>
-  tell(all).map(({ subject, deed }) => `${subject} ${deed}`);
+const describeAll = (all: readonly TreeEvent[]) =>
+  toEntries(all).map(({ subject, action }) => `${subject} ${action}`);
 
 test("the tree events of a release become one entry", () => {
-  const [story] = tell(
+  const [entry] = toEntries(
     events(
       4,
       ["created", "/history/shop/a%2Fb.yaml"],
@@ -21,28 +21,28 @@ test("the tree events of a release become one entry", () => {
       ["created", "/config/shop/a/b.yaml"],
     ),
   );
-  expect(story).toMatchObject({
+  expect(entry).toMatchObject({
     subject: "a/b.yaml",
     deed: "created",
     namespace: "shop",
     more: { release: 1 },
   });
-  expect(story && addressOf(story)).toBe("/ns/shop/configs/a/b.yaml");
+  expect(entry && addressOf(entry)).toBe("/ns/shop/configs/a/b.yaml");
   const release = ["created", "/history/shop/a%2Fb.yaml/r0000000007"] as const;
-  expect(said(events(5, release, ["changed", "/config/shop/a/b.yaml"]))).toEqual([
+  expect(describeAll(events(5, release, ["changed", "/config/shop/a/b.yaml"]))).toEqual([
     "a/b.yaml published",
   ]);
-  expect(said(events(6, release, ["attributes", "/config/shop/a/b.yaml"]))).toEqual([
+  expect(describeAll(events(6, release, ["attributes", "/config/shop/a/b.yaml"]))).toEqual([
     "a/b.yaml metadata updated",
   ]);
-  expect(said(events(7, release, ["deleted", "/config/shop/a/b.yaml"]))).toEqual([
+  expect(describeAll(events(7, release, ["deleted", "/config/shop/a/b.yaml"]))).toEqual([
     "a/b.yaml deleted",
   ]);
 });
 
 test("describes service, coordination and cluster events", () => {
   expect(
-    said([
+    describeAll([
       ...events(1, ["created", "/services/shop/cart"], ["created", "/services/shop/cart/cart-1"]),
       ...events(2, ["deleted", "/services/shop/cart/cart-1"]),
       ...events(3, ["created", "/muster/coordination/shop/locks/orders/holder-1f"]),
@@ -63,7 +63,7 @@ test("describes service, coordination and cluster events", () => {
 
 test("deleting a namespace produces one entry", () => {
   expect(
-    said(
+    describeAll(
       events(
         9,
         ["deleted", "/services/shop/cart/cart-1"],
@@ -77,39 +77,39 @@ test("deleting a namespace produces one entry", () => {
 
 test("the tail is newest first and has no duplicates", () => {
   const tail = new Tail();
-  tail.add(tell([...events(5, ["created", "/e"]), ...events(6, ["created", "/f"])]));
-  tail.precede(tell([...events(4, ["created", "/d"]), ...events(5, ["created", "/e"])]));
-  tail.add(tell([...events(6, ["created", "/f"]), ...events(7, ["created", "/g"])]));
-  expect(tail.shown().stories.map(({ subject }) => subject)).toEqual(["/g", "/f", "/e", "/d"]);
+  tail.add(toEntries([...events(5, ["created", "/e"]), ...events(6, ["created", "/f"])]));
+  tail.prepend(toEntries([...events(4, ["created", "/d"]), ...events(5, ["created", "/e"])]));
+  tail.add(toEntries([...events(6, ["created", "/f"]), ...events(7, ["created", "/g"])]));
+  expect(tail.snapshot().entries.map(({ subject }) => subject)).toEqual(["/g", "/f", "/e", "/d"]);
 });
 
 test("pausing freezes the view and counts new entries", () => {
   const tail = new Tail();
-  tail.add(tell(events(1, ["created", "/a"])));
+  tail.add(toEntries(events(1, ["created", "/a"])));
   tail.pause();
-  tail.narrow({ branch: "data", namespace: "", text: "" });
-  tail.add(tell(events(2, ["created", "/b"], ["created", "/muster/hosts/h"])));
-  expect(tail.shown()).toMatchObject({ paused: true, meanwhile: 1 });
-  expect(tail.shown().stories).toHaveLength(1);
+  tail.setFilter({ branch: "data", namespace: "", text: "" });
+  tail.add(toEntries(events(2, ["created", "/b"], ["created", "/muster/hosts/h"])));
+  expect(tail.snapshot()).toMatchObject({ paused: true, meanwhile: 1 });
+  expect(tail.snapshot().entries).toHaveLength(1);
   tail.resume();
-  expect(tail.shown()).toMatchObject({ paused: false, meanwhile: 0 });
-  expect(tail.shown().stories).toHaveLength(2);
+  expect(tail.snapshot()).toMatchObject({ paused: false, meanwhile: 0 });
+  expect(tail.snapshot().entries).toHaveLength(2);
 });
 
 test("matching entries outlast unrelated traffic, within a memory limit", () => {
   const tail = new Tail();
-  tail.narrow({ branch: "", namespace: "", text: "Rare" });
-  tail.add(tell(events(1, ["created", "/rare"])));
+  tail.setFilter({ branch: "", namespace: "", text: "Rare" });
+  tail.add(toEntries(events(1, ["created", "/rare"])));
   const noise = Array.from({ length: 1_000 }, (_, index) => ["created", `/n${index}`] as const);
-  for (let revision = 2; revision < 14; revision++) tail.add(tell(events(revision, ...noise)));
-  expect(tail.shown().stories.map(({ subject }) => subject)).toEqual(["/rare"]);
-  tail.narrow({ branch: "", namespace: "", text: "" });
-  expect(tail.shown().stories).toHaveLength(2_000);
+  for (let revision = 2; revision < 14; revision++) tail.add(toEntries(events(revision, ...noise)));
+  expect(tail.snapshot().entries.map(({ subject }) => subject)).toEqual(["/rare"]);
+  tail.setFilter({ branch: "", namespace: "", text: "" });
+  expect(tail.snapshot().entries).toHaveLength(2_000);
 });
 
 test("an empty fact is formatted with the word no", () => {
-  expect(lineOf({ grants: "read /namespaces/shop", holders: "" })).toBe(
+  expect(formatFacts({ grants: "read /namespaces/shop", holders: "" })).toBe(
     "grants read /namespaces/shop, no holders",
   );
-  expect(lineOf({})).toBe("");
+  expect(formatFacts({})).toBe("");
 });

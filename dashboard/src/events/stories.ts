@@ -6,7 +6,7 @@ export const BRANCHES = ["configs", "services", "coordination", "cluster", "data
 export type Branch = (typeof BRANCHES)[number];
 
 /** A readable event in the live tail: a subject and the action that happened to it. */
-export interface Story {
+export interface TailEntry {
   readonly key: string;
   readonly revision: number;
   readonly branch: Branch;
@@ -16,52 +16,52 @@ export interface Story {
   readonly path: string;
   /** The link target, if it cannot be derived from the path. */
   readonly to?: string;
-  readonly deed: string;
+  readonly action: string;
   /** When the page received the event. Absent for replayed events. */
-  readonly heardMillis?: number;
+  readonly receivedMillis?: number;
   /** The resource that has further details. */
-  readonly more?: More;
+  readonly detail?: EntryDetail;
 }
 
-export type More =
+export type EntryDetail =
   | { readonly of: "release"; readonly item: string; readonly release: number }
   | { readonly of: "instance"; readonly service: string; readonly id: string };
 
 /** Returns the URL of the page that shows an entry's subject. */
-export function addressOf({ path, to }: Pick<Story, "path" | "to">): string {
+export function addressOf({ path, to }: Pick<TailEntry, "path" | "to">): string {
   return to ?? screenOf(path)?.to ?? treeAddress(path);
 }
 
-type Told = Pick<Story, "branch" | "namespace" | "subject" | "deed"> &
-  Partial<Pick<Story, "to" | "more">>;
+type Description = Pick<TailEntry, "branch" | "namespace" | "subject" | "deed"> &
+  Partial<Pick<TailEntry, "to" | "more">>;
 
 /**
  * Converts tree events to tail entries, in order. One action changes several nodes, so internal
  * events and those implied by another event of the same revision are skipped.
  */
-export function tell(events: readonly TreeEvent[], heardMillis?: number): Story[] {
-  const stories: Story[] = [];
+export function toEntries(events: readonly TreeEvent[], receivedMillis?: number): TailEntry[] {
+  const entries: TailEntry[] = [];
   for (let begin = 0, end = 0; begin < events.length; begin = end) {
     const revision = events[begin]?.revision ?? 0;
     while (events[end]?.revision === revision) end++;
-    const together = new Together(events.slice(begin, end));
-    for (const event of together.events) {
-      const told = tellOne(event, together);
-      if (told === undefined) continue;
-      stories.push({
+    const batch = new RevisionEvents(events.slice(begin, end));
+    for (const event of batch.events) {
+      const description = describeEvent(event, batch);
+      if (description === undefined) continue;
+      entries.push({
         key: `${revision} ${event.path}`,
         revision,
         path: event.path,
-        ...(heardMillis !== undefined && { heardMillis }),
-        ...told,
+        ...(receivedMillis !== undefined && { receivedMillis }),
+        ...description,
       });
     }
   }
-  return stories;
+  return entries;
 }
 
 /** The events of one revision. */
-class Together {
+class RevisionEvents {
   private kinds: ReadonlyMap<string, TreeEvent["kind"]> | undefined;
 
   constructor(readonly events: readonly TreeEvent[]) {}
@@ -72,33 +72,33 @@ class Together {
   }
 }
 
-function tellOne(event: TreeEvent, together: Together): Told | undefined {
+function describeEvent(event: TreeEvent, batch: RevisionEvents): Description | undefined {
   const [branch, ...path] = event.path.split("/").slice(1);
   switch (branch) {
     case "config":
       // Items are reported through their history events, and namespaces through their own node.
       return undefined;
     case "history":
-      return ofItem(event, together, path);
+      return describeItem(event, batch, path);
     case "services":
-      return ofService(event, together, path);
+      return describeService(event, batch, path);
     case "muster":
-      return ofMuster(event, together, path);
+      return describeInternal(event, batch, path);
     default:
       return {
         branch: "data",
         namespace: "",
         subject: event.path,
-        deed: event.kind === "attributes" ? "attributes updated" : event.kind,
+        action: event.kind === "attributes" ? "attributes updated" : event.kind,
       };
   }
 }
 
-function ofItem(
+function describeItem(
   event: TreeEvent,
-  together: Together,
+  batch: RevisionEvents,
   [namespace = "", item, release]: readonly string[],
-): Told | undefined {
+): Description | undefined {
   if (item === undefined || release === undefined || event.kind !== "created") return undefined;
   const name = decodeURIComponent(item);
   const path = `/config/${namespace}/${name}`;
@@ -107,55 +107,55 @@ function ofItem(
     branch: "configs",
     namespace,
     subject: name,
-    deed: together.has("deleted", path)
+    action: batch.has("deleted", path)
       ? "deleted"
-      : together.has("attributes", path)
+      : batch.has("attributes", path)
         ? "metadata updated"
         : number === 1
           ? "created"
           : "published",
-    more: { of: "release", item: name, release: number },
+    detail: { of: "release", item: name, release: number },
   };
 }
 
-const OF_INSTANCES = {
+const INSTANCE_ACTIONS = {
   created: "registered",
   changed: "updated",
   attributes: "status changed",
   deleted: "deregistered",
 } as const;
 
-function ofService(
+function describeService(
   event: TreeEvent,
-  together: Together,
+  batch: RevisionEvents,
   [namespace = "", service, id]: readonly string[],
-): Told | undefined {
-  if (service === undefined || together.has("deleted", `/services/${namespace}`)) return undefined;
-  const at = { branch: "services", namespace } as const;
+): Description | undefined {
+  if (service === undefined || batch.has("deleted", `/services/${namespace}`)) return undefined;
+  const base = { branch: "services", namespace } as const;
   if (id === undefined) {
     // The service node is created with its first instance, which has its own entry.
     return event.kind === "deleted"
-      ? { ...at, subject: service, deed: "has no instances" }
+      ? { ...base, subject: service, action: "has no instances" }
       : undefined;
   }
-  if (id === ".service") return { ...at, subject: service, deed: "settings updated" };
+  if (id === ".service") return { ...base, subject: service, action: "settings updated" };
   return {
-    ...at,
+    ...base,
     subject: `${service}/${id}`,
-    deed: OF_INSTANCES[event.kind],
-    ...(event.kind !== "deleted" && { more: { of: "instance", service, id } }),
+    action: INSTANCE_ACTIONS[event.kind],
+    ...(event.kind !== "deleted" && { detail: { of: "instance", service, id } }),
   };
 }
 
-function ofMuster(
+function describeInternal(
   event: TreeEvent,
-  together: Together,
+  batch: RevisionEvents,
   [part, ...path]: readonly string[],
-): Told | undefined {
+): Description | undefined {
   const [first, second] = path;
-  const gone = event.kind === "deleted";
-  const at = { branch: "cluster", namespace: "" } as const;
-  if (part === "leader") return { ...at, subject: "Cluster", deed: "leader changed" };
+  const isDeleted = event.kind === "deleted";
+  const base = { branch: "cluster", namespace: "" } as const;
+  if (part === "leader") return { ...base, subject: "Cluster", action: "leader changed" };
   if (first === undefined) return undefined;
   switch (part) {
     case "namespaces":
@@ -163,46 +163,46 @@ function ofMuster(
         branch: "configs",
         namespace: first,
         subject: `Namespace ${first}`,
-        deed: event.kind === "created" || gone ? event.kind : "settings updated",
+        action: event.kind === "created" || isDeleted ? event.kind : "settings updated",
         to: `/ns/${encodeURIComponent(first)}/configs`,
       };
     case "rollouts":
-      return second === undefined || path.length > 2 || together.has("deleted", `/config/${first}`)
+      return second === undefined || path.length > 2 || batch.has("deleted", `/config/${first}`)
         ? undefined
         : {
             branch: "configs",
             namespace: first,
             subject: `Rollout of ${decodeURIComponent(second)}`,
-            deed: event.kind === "created" ? "started" : gone ? "ended" : "updated",
-            to: `${itemAddress(first, decodeURIComponent(second))}${gone ? "" : "?tab=rollout"}`,
+            action: event.kind === "created" ? "started" : isDeleted ? "ended" : "updated",
+            to: `${itemAddress(first, decodeURIComponent(second))}${isDeleted ? "" : "?tab=rollout"}`,
           };
     case "schemas":
-      return second === undefined || together.has("deleted", `/config/${first}`)
+      return second === undefined || batch.has("deleted", `/config/${first}`)
         ? undefined
         : {
             branch: "configs",
             namespace: first,
             subject: `Schema of ${decodeURIComponent(second)}`,
-            deed: gone ? "deleted" : "set",
+            action: isDeleted ? "deleted" : "set",
           };
     case "hosts":
       return {
-        ...at,
+        ...base,
         subject: `Host ${first}`,
-        deed: gone ? "left maintenance" : "is in maintenance",
+        action: isDeleted ? "left maintenance" : "is in maintenance",
       };
     case "zones":
       return {
-        ...at,
+        ...base,
         subject: `Zone ${first}`,
-        deed: gone ? "protection ended" : "stopped sending heartbeats",
+        action: isDeleted ? "protection ended" : "stopped sending heartbeats",
       };
     case "audit":
       return event.kind === "created" && first === "records" && second !== undefined
-        ? { ...at, subject: "Admin actions", deed: "record added", to: "/events?tab=force" }
+        ? { ...base, subject: "Admin actions", action: "record added", to: "/events?tab=force" }
         : undefined;
     case "coordination":
-      return ofCoordination(event, together, path);
+      return describeCoordination(event, batch, path);
     default:
       return undefined;
   }
@@ -212,7 +212,7 @@ function ofMuster(
  * For each kind: the prefix of a child node's name, then the action for its creation, deletion and
  * update.
  */
-const OF_COORDINATION: Readonly<
+const COORDINATION_ACTIONS: Readonly<
   Record<string, readonly (readonly [string, string?, string?, string?])[]>
 > = {
   locks: [
@@ -237,19 +237,19 @@ const OF_COORDINATION: Readonly<
   groups: [["", "member joined", "member left", "member updated"]],
 };
 
-function ofCoordination(
+function describeCoordination(
   event: TreeEvent,
-  together: Together,
+  batch: RevisionEvents,
   [namespace = "", kind = "", name, part]: readonly string[],
-): Told | undefined {
+): Description | undefined {
   if (name === undefined || part === undefined) return undefined;
-  if (together.has("deleted", `/muster/coordination/${namespace}`)) return undefined;
-  const known = OF_COORDINATION[kind]?.find(([beginning]) => part.startsWith(beginning));
-  const deed =
-    event.kind === "created" ? known?.[1] : event.kind === "deleted" ? known?.[2] : known?.[3];
-  return deed === undefined
+  if (batch.has("deleted", `/muster/coordination/${namespace}`)) return undefined;
+  const actions = COORDINATION_ACTIONS[kind]?.find(([prefix]) => part.startsWith(prefix));
+  const action =
+    event.kind === "created" ? actions?.[1] : event.kind === "deleted" ? actions?.[2] : actions?.[3];
+  return action === undefined
     ? undefined
-    : { branch: "coordination", namespace, subject: `${singular(kind)} ${name}`, deed };
+    : { branch: "coordination", namespace, subject: `${singular(kind)} ${name}`, action };
 }
 
 function singular(kind: string): string {

@@ -1,4 +1,4 @@
-import type { Story } from "./stories";
+import type { TailEntry } from "./stories";
 
 export interface Filter {
   readonly branch: string;
@@ -7,34 +7,34 @@ export interface Filter {
 }
 
 /** The displayed entries, newest first. */
-export interface Shown {
-  readonly stories: readonly Story[];
+export interface TailView {
+  readonly entries: readonly TailEntry[];
   readonly paused: boolean;
   /** The number of matching entries received since the pause. */
-  readonly meanwhile: number;
+  readonly newCount: number;
 }
 
 /** How many entries are retained for refiltering. */
-const KEPT_MAX = 10_000;
+const RETAINED_MAX = 10_000;
 /**
  * Matching entries are retained separately, so that a flood of other events does not evict them.
  */
-const FOUND_MAX = 2_000;
+const MATCHING_MAX = 2_000;
 
-export function matches(story: Story, { branch, namespace, text }: Filter): boolean {
+export function matches(entry: TailEntry, { branch, namespace, text }: Filter): boolean {
   return (
-    (branch === "" || story.branch === branch) &&
-    (namespace === "" || story.namespace === namespace) &&
-    (text === "" || `${story.subject} ${story.deed}`.toLowerCase().includes(text.toLowerCase()))
+    (branch === "" || entry.branch === branch) &&
+    (namespace === "" || entry.namespace === namespace) &&
+    (text === "" || `${entry.subject} ${entry.action}`.toLowerCase().includes(text.toLowerCase()))
   );
 }
 
 /** A bounded, filtered buffer of recent entries, for `useSyncExternalStore`. */
 export class Tail {
-  private kept: readonly Story[] = [];
-  private found: readonly Story[] = [];
+  private retained: readonly TailEntry[] = [];
+  private matching: readonly TailEntry[] = [];
   private filter: Filter = { branch: "", namespace: "", text: "" };
-  private current: Shown = { stories: [], paused: false, meanwhile: 0 };
+  private current: TailView = { entries: [], paused: false, newCount: 0 };
   private readonly listeners = new Set<() => void>();
 
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -42,54 +42,54 @@ export class Tail {
     return () => this.listeners.delete(listener);
   };
 
-  readonly shown = (): Shown => this.current;
+  readonly snapshot = (): TailView => this.current;
 
   /** Appends entries in order, skipping revisions that the tail already has. */
-  add(stories: readonly Story[]): void {
-    const newest = this.kept.at(-1)?.revision ?? 0;
-    const more = stories.filter(({ revision }) => revision > newest);
-    if (more.length === 0) return;
-    this.kept = [...this.kept, ...more].slice(-KEPT_MAX);
-    const found = more.filter((story) => matches(story, this.filter));
-    this.found = [...this.found, ...found].slice(-FOUND_MAX);
+  add(entries: readonly TailEntry[]): void {
+    const newest = this.retained.at(-1)?.revision ?? 0;
+    const added = entries.filter(({ revision }) => revision > newest);
+    if (added.length === 0) return;
+    this.retained = [...this.retained, ...added].slice(-RETAINED_MAX);
+    const matching = added.filter((entry) => matches(entry, this.filter));
+    this.matching = [...this.matching, ...matching].slice(-MATCHING_MAX);
     if (this.current.paused) {
-      if (found.length === 0) return;
-      this.become({ ...this.current, meanwhile: this.current.meanwhile + found.length });
+      if (matching.length === 0) return;
+      this.setState({ ...this.current, newCount: this.current.newCount + matching.length });
     } else this.show();
   }
 
   /** Prepends entries that are older than all retained ones. */
-  precede(stories: readonly Story[]): void {
-    const oldest = this.kept[0]?.revision ?? Infinity;
-    const before = stories.filter(({ revision }) => revision < oldest);
-    this.kept = [...before, ...this.kept].slice(-KEPT_MAX);
-    this.narrow(this.filter);
+  prepend(entries: readonly TailEntry[]): void {
+    const oldest = this.retained[0]?.revision ?? Infinity;
+    const before = entries.filter(({ revision }) => revision < oldest);
+    this.retained = [...before, ...this.retained].slice(-RETAINED_MAX);
+    this.setFilter(this.filter);
   }
 
-  narrow(filter: Filter): void {
+  setFilter(filter: Filter): void {
     this.filter = filter;
-    this.found = this.kept.filter((story) => matches(story, filter)).slice(-FOUND_MAX);
+    this.matching = this.retained.filter((entry) => matches(entry, filter)).slice(-MATCHING_MAX);
     this.show(this.current.paused);
   }
 
   pause(): void {
-    if (!this.current.paused) this.become({ ...this.current, paused: true, meanwhile: 0 });
+    if (!this.current.paused) this.setState({ ...this.current, paused: true, newCount: 0 });
   }
 
   resume(): void {
     if (this.current.paused) this.show();
   }
 
-  forget(): void {
-    this.kept = [];
-    this.found = [];
+  clear(): void {
+    this.retained = [];
+    this.matching = [];
   }
 
   private show(paused = false): void {
-    this.become({ stories: this.found.toReversed(), paused, meanwhile: 0 });
+    this.setState({ entries: this.matching.toReversed(), paused, newCount: 0 });
   }
 
-  private become(next: Shown): void {
+  private setState(next: TailView): void {
     this.current = next;
     for (const listener of this.listeners) listener();
   }

@@ -2,24 +2,24 @@ import { useEffect, useState, useSyncExternalStore } from "react";
 import { get } from "../api/http";
 import { replay } from "../api/replay";
 import { useLiveStream } from "../ui/live";
-import { tell } from "./stories";
+import { toEntries } from "./stories";
 import { Tail, type Filter } from "./tail";
 
 /**
  * How many past revisions to replay. The second value is the fallback for a restarted node with
  * less history.
  */
-const REPLAYED = [1_000, 50] as const;
+const REPLAY_REVISIONS = [1_000, 50] as const;
 const REPLAYED_EVENTS_MAX = 10_000;
 
-async function fill(tail: Tail, signal: AbortSignal): Promise<void> {
+async function backfill(tail: Tail, signal: AbortSignal): Promise<void> {
   const { revision } = await get<{ revision: number }>("cluster", { signal });
-  for (const count of REPLAYED) {
+  for (const count of REPLAY_REVISIONS) {
     const from = Math.max(0, revision - count);
     const events = await replay(from, revision, REPLAYED_EVENTS_MAX, signal);
     if (signal.aborted) return;
     if (events !== undefined) {
-      tail.precede(tell(events));
+      tail.prepend(toEntries(events));
       return;
     }
   }
@@ -31,28 +31,28 @@ export function useTail({ branch, namespace, text }: Filter) {
   const stream = useLiveStream();
 
   useEffect(() => {
-    let filling = new AbortController();
-    const begin = () => {
-      filling.abort();
-      filling = new AbortController();
+    let backfilling = new AbortController();
+    const startBackfill = () => {
+      backfilling.abort();
+      backfilling = new AbortController();
       // Live events are still shown if the replay fails.
-      fill(tail, filling.signal).catch(() => undefined);
+      backfill(tail, backfilling.signal).catch(() => undefined);
     };
     const unsubscribe = stream.subscribe({
-      changes: (events) => tail.add(tell(events, Date.now())),
+      changes: (events) => tail.add(toEntries(events, Date.now())),
       reset() {
-        tail.forget();
-        begin();
+        tail.clear();
+        startBackfill();
       },
     });
-    begin();
+    startBackfill();
     return () => {
       unsubscribe();
-      filling.abort();
+      backfilling.abort();
     };
   }, [tail, stream]);
 
-  useEffect(() => tail.narrow({ branch, namespace, text }), [tail, branch, namespace, text]);
+  useEffect(() => tail.setFilter({ branch, namespace, text }), [tail, branch, namespace, text]);
 
-  return { tail, shown: useSyncExternalStore(tail.subscribe, tail.shown) };
+  return { tail, shown: useSyncExternalStore(tail.subscribe, tail.snapshot) };
 }

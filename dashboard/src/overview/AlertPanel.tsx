@@ -4,11 +4,11 @@ import WarningIcon from "@patternfly/react-icons/dist/esm/icons/exclamation-tria
 import InfoIcon from "@patternfly/react-icons/dist/esm/icons/info-circle-icon";
 import { Link } from "react-router";
 import { bySeverity, headline, type Alert } from "./alerts";
-import { awaitedOf, ofUnread, type Asked } from "./unread";
+import { loadingSources, failedSourceAlerts, type AlertSources } from "./unread";
 
 const ICONS = { danger: DangerIcon, warning: WarningIcon, info: InfoIcon, success: CheckIcon };
 
-function Sign({ of }: { of: keyof typeof ICONS }) {
+function SeverityIcon({ of }: { of: keyof typeof ICONS }) {
   const Icon = ICONS[of];
   return <Icon className={`overview-sign overview-${of}`} aria-hidden />;
 }
@@ -25,21 +25,21 @@ export function AlertPanel({
   note?: string;
   found: readonly Alert[];
   /** The queries behind the alerts. A failed query is an alert too. */
-  sources?: Asked;
+  sources?: AlertSources;
   hideIfEmpty?: boolean;
 }) {
-  const alerts = bySeverity([...found, ...ofUnread(sources)]);
+  const alerts = bySeverity([...found, ...failedSourceAlerts(sources)]);
   if (hideIfEmpty && alerts.length === 0) return null;
-  const awaited = awaitedOf(sources);
+  const loading = loadingSources(sources);
   const worst = alerts[0]?.severity ?? "info";
-  const state = worst === "info" && awaited.length === 0 ? "success" : worst;
+  const state = worst === "info" && loading.length === 0 ? "success" : worst;
   return (
     <section className={`overview-state overview-state-${state}`}>
       <div className="overview-headline" role="status">
-        <Sign of={state} />
+        <SeverityIcon of={state} />
         <div>
           <h2>
-            {title}: {headline(alerts, awaited)}
+            {title}: {headline(alerts, loading)}
           </h2>
           {note && <p className="muster-subtle">{note}</p>}
         </div>
@@ -48,7 +48,7 @@ export function AlertPanel({
         <ul className="overview-alerts" aria-label={`${title} alerts`}>
           {alerts.map((alert) => (
             <li key={alert.title}>
-              <Sign of={alert.severity} />
+              <SeverityIcon of={alert.severity} />
               <div>
                 <strong>{alert.title}</strong>
                 <span>{alert.next}</span>

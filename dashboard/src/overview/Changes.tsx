@@ -3,7 +3,7 @@ import { Link } from "react-router";
 import { describeRelease, type ConfigChange } from "../api/changes";
 import { itemAddress } from "../ui/addresses";
 import { Loaded } from "../ui/Loaded";
-import { When } from "../ui/time";
+import { RelativeTime } from "../ui/time";
 import { useLastChanges } from "./api";
 
 /** Lists the most recent releases. */
@@ -51,7 +51,7 @@ function Change(change: ConfigChange) {
         {change.message !== "" && <p className="muster-message muster-subtle">{change.message}</p>}
       </div>
       <span className="muster-subtle">
-        <When at={change.at} />
+        <RelativeTime at={change.at} />
       </span>
     </li>
   );

@@ -1,7 +1,7 @@
 import { LAG_MAX, lagOf, quorumOf, type ClusterStatus } from "../api/cluster";
 import { rates, total, useMetrics, type Metrics } from "../api/metrics";
-import { Figure } from "../ui/Figure";
-import { counted, listed, whole } from "../ui/numbers";
+import { Stat } from "../ui/Figure";
+import { formatCount, formatList, formatNumber } from "../ui/numbers";
 import { Sparkline } from "../ui/Sparkline";
 
 const revision = (metrics: Metrics) => total(metrics, "muster_revision");
@@ -9,7 +9,7 @@ const commands = (metrics: Metrics) => total(metrics, "muster_commands_seconds_c
 const seconds = (metrics: Metrics) => total(metrics, "muster_commands_seconds_sum");
 
 /** Shows the leader, the replication lag and the serving node's load. */
-export function Figures({ status }: { status: ClusterStatus }) {
+export function OverviewStats({ status }: { status: ClusterStatus }) {
   const metrics = useMetrics().data ?? [];
   const writes = rates(metrics, revision);
   const counts = rates(metrics, commands);
@@ -17,31 +17,31 @@ export function Figures({ status }: { status: ClusterStatus }) {
     const count = counts[index] ?? 0;
     return count === 0 ? 0 : (1000 * spent) / count;
   });
-  const waiting = metrics.map((each) => total(each, "muster_watchers_parked"));
+  const watches = metrics.map((each) => total(each, "muster_watchers_parked"));
   const quorum = quorumOf(status);
   // Without a leader, this node cannot tell whether other members are writing.
-  const cutOff = status.leader === null;
-  const isIdle = !cutOff && (writes.at(-1) ?? 0) === 0;
+  const isLeaderless = status.leader === null;
+  const isIdle = !isLeaderless && (writes.at(-1) ?? 0) === 0;
   return (
     <div className="muster-figures">
-      <Figure
+      <Stat
         name="Members"
         value={`${quorum.reachable} of ${quorum.members}`}
         note={`${quorum.needed} needed for quorum`}
       />
-      <Figure name="Leader" value={status.leader ?? "none"} note={`term ${whole(status.term)}`} />
-      <Figure name="Replication lag" {...describeLag(status)} />
+      <Stat name="Leader" value={status.leader ?? "none"} note={`term ${formatNumber(status.term)}`} />
+      <Stat name="Replication lag" {...describeLag(status)} />
       <Plot
         name="Writes"
         values={writes}
-        say={(value) => (cutOff ? "unknown" : `${rounded(value)} /s`)}
+        format={(value) => (isLeaderless ? "unknown" : `${rounded(value)} /s`)}
       />
       <Plot
         name="Commit latency"
         values={latencies}
-        say={(value) => (value > 0 ? `${rounded(value)} ms` : isIdle ? "idle" : "unknown")}
+        format={(value) => (value > 0 ? `${rounded(value)} ms` : isIdle ? "idle" : "unknown")}
       />
-      <Plot name="Active watches" values={waiting} say={whole} />
+      <Plot name="Active watches" values={watches} format={formatNumber} />
     </div>
   );
 }
@@ -49,17 +49,17 @@ export function Figures({ status }: { status: ClusterStatus }) {
 function Plot({
   name,
   values,
-  say,
+  format,
 }: {
   name: string;
   values: readonly number[];
-  say: (value: number) => string;
+  format: (value: number) => string;
 }) {
   const now = values.at(-1);
   return (
-    <Figure
+    <Stat
       name={name}
-      value={now === undefined ? "…" : say(now)}
+      value={now === undefined ? "…" : format(now)}
       note={<Sparkline values={values} label={`${name} over the last few minutes`} />}
     />
   );
@@ -68,21 +68,21 @@ function Plot({
 function describeLag(status: ClusterStatus): { value: string; note: string } {
   const lag = lagOf(status);
   if (lag === undefined) return { value: "…", note: "loading" };
-  const { most, unknown } = lag;
-  if (most === undefined) {
+  const { max, unknown } = lag;
+  if (max === undefined) {
     return {
       value: "unknown",
       note: status.leader === null ? "no leader" : "leader not responding",
     };
   }
-  const value = most <= LAG_MAX ? "none" : whole(most);
-  if (unknown.length > 0) return { value, note: `no data from ${listed(unknown)}` };
+  const value = max <= LAG_MAX ? "none" : formatNumber(max);
+  if (unknown.length > 0) return { value, note: `no data from ${formatList(unknown)}` };
   return {
     value,
-    note: most === 0 ? "all members in sync" : `${counted(most, "entry", "entries")} at most`,
+    note: max === 0 ? "all members in sync" : `${formatCount(max, "entry", "entries")} at most`,
   };
 }
 
 function rounded(value: number): string {
-  return value < 10 ? String(Math.round(value * 10) / 10) : whole(Math.round(value));
+  return value < 10 ? String(Math.round(value * 10) / 10) : formatNumber(Math.round(value));
 }

@@ -4,14 +4,14 @@ import { useNamespaces } from "../api/namespaces";
 import { useCan, usePermissions } from "../api/permissions";
 import { Allowed } from "../ui/Allowed";
 import { Loaded } from "../ui/Loaded";
-import { counted } from "../ui/numbers";
+import { formatCount } from "../ui/numbers";
 import { Screen } from "../ui/Page";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { AlertPanel } from "./AlertPanel";
 import { clusterAlerts, configAlerts, serviceAlerts } from "./alerts";
-import { useFailingServices, useHosts, useMissedRequests, useStillRollouts, useZones } from "./api";
+import { useFailingServices, useHosts, useMissedRequests, useStalledRollouts, useZones } from "./api";
 import { Changes } from "./Changes";
-import { Figures } from "./Figures";
+import { OverviewStats } from "./Figures";
 import "./overview.css";
 import { Unhealthy } from "./Unhealthy";
 import { Welcome } from "./Welcome";
@@ -36,7 +36,7 @@ function Overview() {
                 found={clusterAlerts(status)}
               />
             )}
-            <Figures status={status} />
+            <OverviewStats status={status} />
             <Allowed verb="read" on="/namespaces">
               <AllNamespaces isStale={cluster.isError} />
             </Allowed>
@@ -51,7 +51,7 @@ function AllNamespaces({ isStale }: { isStale: boolean }) {
   const services = useFailingServices();
   const zones = useZones();
   const hosts = useHosts();
-  const rollouts = useStillRollouts();
+  const rollouts = useStalledRollouts();
   const requests = useMissedRequests();
   const namespace = useDefaultNamespace();
   const isEmpty = useNamespaces().data?.length === 0;
@@ -83,9 +83,9 @@ function AllNamespaces({ isStale }: { isStale: boolean }) {
 }
 
 function faultTolerance(status: ClusterStatus): string {
-  const { members, reachable, needed, spare } = quorumOf(status);
+  const { members, reachable, needed, failuresTolerated } = quorumOf(status);
   if (members === 1) return `Single node (${status.node}), no fault tolerance.`;
   const summary = `${reachable} of ${members} members reachable.`;
   if (reachable < needed) return `${summary} Quorum requires ${needed}.`;
-  return `${summary} Tolerates ${spare === 0 ? "no further failures" : counted(spare, "failure")}.`;
+  return `${summary} Tolerates ${failuresTolerated === 0 ? "no further failures" : formatCount(failuresTolerated, "failure")}.`;
 }

@@ -4,8 +4,8 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import { Link } from "react-router";
 import { serviceAddress } from "../ui/addresses";
 import { Loaded } from "../ui/Loaded";
-import { counted, whole } from "../ui/numbers";
-import { When } from "../ui/time";
+import { formatCount, formatNumber } from "../ui/numbers";
+import { RelativeTime } from "../ui/time";
 import { isDrained } from "./alerts";
 import type { FailingService, FailingServices } from "./api";
 
@@ -22,13 +22,13 @@ export function Unhealthy({ query }: { query: UseQueryResult<FailingServices> })
             <p className="muster-subtle">
               {total === 0
                 ? "No services registered yet."
-                : `${counted(total, "service")}, none unhealthy.`}
+                : `${formatCount(total, "service")}, none unhealthy.`}
             </p>
           ) : (
             <>
               <Services services={services} />
               {!complete && (
-                <p className="muster-subtle">Showing the first {whole(services.length)}.</p>
+                <p className="muster-subtle">Showing the first {formatNumber(services.length)}.</p>
               )}
             </>
           )
@@ -64,7 +64,7 @@ function Services({ services }: { services: readonly FailingService[] }) {
                 <Passing service={service} />{" "}
                 {service.protected && (
                   <span className="muster-subtle">
-                    protection started <When at={service.protected.sinceMillis} />
+                    protection started <RelativeTime at={service.protected.sinceMillis} />
                   </span>
                 )}
               </Td>
@@ -81,15 +81,15 @@ function Passing({ service }: { service: FailingService }) {
   if (isDrained(service))
     return (
       <Label isCompact color="blue">
-        {whole(drained)} drained
+        {formatNumber(drained)} drained
       </Label>
     );
   return (
     <>
       <Label isCompact color={passing === 0 ? "red" : "orange"}>
-        {whole(passing)} of {whole(instances)}
+        {formatNumber(passing)} of {formatNumber(instances)}
       </Label>{" "}
-      {drained > 0 && <span className="muster-subtle">{whole(drained)} drained</span>}
+      {drained > 0 && <span className="muster-subtle">{formatNumber(drained)} drained</span>}
     </>
   );
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { lagOf, type ClusterStatus, type NodeFigures } from "../api/cluster";
+import { lagOf, type ClusterStatus, type NodeStatus } from "../api/cluster";
 import { clusterAlerts, configAlerts, headline, serviceAlerts } from "./alerts";
 
-function cluster(away: readonly string[] = [], changes: Partial<ClusterStatus> = {}) {
+function cluster(unreachable: readonly string[] = [], changes: Partial<ClusterStatus> = {}) {
   return {
     node: "n1",
     version: "1.0.0",
@@ -21,19 +21,19 @@ function cluster(away: readonly string[] = [], changes: Partial<ClusterStatus> =
     dataBudgetBytes: 100,
     dataCapacityBytes: 100,
     quorum: 3,
-    failuresTolerated: Math.max(0, 2 - away.length),
+    failuresTolerated: Math.max(0, 2 - unreachable.length),
     members: ["n1", "n2", "n3", "n4", "n5"].map((name) => ({
       name,
       role: "voter" as const,
       leader: name === "n1",
-      reachable: !away.includes(name),
+      reachable: !unreachable.includes(name),
       lag: 0,
     })),
     ...changes,
   } satisfies ClusterStatus;
 }
 
-function node(name: string, changes: Partial<NodeFigures> = {}) {
+function node(name: string, changes: Partial<NodeStatus> = {}) {
   return {
     name,
     version: "1.0.0",
@@ -44,7 +44,7 @@ function node(name: string, changes: Partial<NodeFigures> = {}) {
     logBytes: 1,
     snapshotBytes: 0,
     ...changes,
-  } satisfies NodeFigures;
+  } satisfies NodeStatus;
 }
 
 function service(name: string, passing: number, drained?: number) {
@@ -88,14 +88,14 @@ test("reports lagging members, including the serving node", () => {
     reachable: true,
   }));
   const all = { nodes: [node("n1"), node("n2"), node("n3", { lag: 2_000 })], silentNodes: [] };
-  const seen = cluster([], { leader: "n2", appliedPosition: 0, members, all });
-  expect(titles(seen)).toEqual(["n3 lags by 2,000 entries", "n1 (this node) is behind"]);
-  expect(lagOf(seen)).toEqual({ most: 2_000, unknown: [] });
+  const status = cluster([], { leader: "n2", appliedPosition: 0, members, all });
+  expect(titles(status)).toEqual(["n3 lags by 2,000 entries", "n1 (this node) is behind"]);
+  expect(lagOf(status)).toEqual({ most: 2_000, unknown: [] });
 });
 
 test("an unreported lag is unknown", () => {
   expect(lagOf(cluster())).toBeUndefined();
-  const alone: NodeFigures = node("n1");
+  const alone: NodeStatus = node("n1");
   delete alone.lag;
   const all = { nodes: [alone], silentNodes: ["n2", "n3", "n4", "n5"] };
   expect(lagOf(cluster([], { all }))).toEqual({ unknown: ["n1", "n2", "n3", "n4", "n5"] });
@@ -185,7 +185,7 @@ test("links to stalled rollouts and missed change requests", () => {
 
 test("lists the first halted rollouts and counts the rest", () => {
   const rollouts = ["a", "b", "c", "d", "e"].map((name) => rolloutOf(name, "halted"));
-  const told = configAlerts(rollouts).map(({ title }) => title);
-  expect(told).toHaveLength(4);
-  expect(told.at(-1)).toBe("2 more halted rollouts");
+  const alertTitles = configAlerts(rollouts).map(({ title }) => title);
+  expect(alertTitles).toHaveLength(4);
+  expect(alertTitles.at(-1)).toBe("2 more halted rollouts");
 });

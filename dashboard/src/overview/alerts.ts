@@ -1,8 +1,8 @@
 import { LAG_MAX, quorumOf, type ClusterStatus } from "../api/cluster";
 import type { Schemas } from "../api/http";
 import { requestAddress, rolloutAddress, serviceAddress } from "../ui/addresses";
-import { bytes, counted, listed, whole } from "../ui/numbers";
-import type { FailingService, StillRollout, MissedRequest } from "./api";
+import { formatBytes, formatCount, formatList, formatNumber } from "../ui/numbers";
+import type { FailingService, StalledRollout, MissedRequest } from "./api";
 
 export interface Alert {
   readonly severity: "danger" | "warning" | "info";
@@ -28,10 +28,10 @@ const MEMBERS = { name: "Members", to: "/cluster" };
 /** Alerts about Muster itself: quorum, replication and storage. */
 export function clusterAlerts(cluster: ClusterStatus): Alert[] {
   return bySeverity([
-    ...ofMembers(cluster),
-    ...ofLag(cluster),
-    ...ofSpace(cluster),
-    ...(cluster.all?.nodes ?? [{ ...cluster, name: cluster.node }]).flatMap(ofDisk),
+    ...memberAlerts(cluster),
+    ...lagAlerts(cluster),
+    ...budgetAlerts(cluster),
+    ...(cluster.all?.nodes ?? [{ ...cluster, name: cluster.node }]).flatMap(diskAlerts),
   ]);
 }
 
@@ -53,23 +53,23 @@ export function serviceAlerts(
   return bySeverity([
     ...zones
       .filter((zone) => zone.protected)
-      .map((zone) => ({ ...ofZone(zone), ...tab("Zones", "zones") })),
-    ...ofServices(services),
-    ...hosts.map((host) => ({ ...ofHost(host), ...tab("Hosts", "hosts") })),
+      .map((zone) => ({ ...zoneAlert(zone), ...tab("Zones", "zones") })),
+    ...healthAlerts(services),
+    ...hosts.map((host) => ({ ...hostAlert(host), ...tab("Hosts", "hosts") })),
   ]);
 }
 
 /** Alerts about halted or paused rollouts, and change requests that missed their schedule. */
 export function configAlerts(
-  rollouts: readonly StillRollout[] = [],
+  rollouts: readonly StalledRollout[] = [],
   requests: readonly MissedRequest[] = [],
 ): Alert[] {
-  const halted = rollouts.filter(isHalted).map(ofHalted);
-  const paused = rollouts.filter((rollout) => !isHalted(rollout)).map(ofPaused);
+  const halted = rollouts.filter(isHalted).map(haltedAlert);
+  const paused = rollouts.filter((rollout) => !isHalted(rollout)).map(pausedAlert);
   return [
-    ...few(halted, "more halted rollout"),
-    ...few(requests.map(ofRequest), "more overdue change request"),
-    ...few(paused, "more paused rollout"),
+    ...truncate(halted, "more halted rollout"),
+    ...truncate(requests.map(requestAlert), "more overdue change request"),
+    ...truncate(paused, "more paused rollout"),
   ];
 }
 
@@ -85,23 +85,23 @@ export function bySeverity(alerts: readonly Alert[]): Alert[] {
  */
 export function headline(alerts: readonly Alert[], loading: readonly string[]): string {
   const count = alerts.filter(({ severity }) => severity !== "info").length;
-  if (count === 0 && loading.length > 0) return `checking ${listed(loading)}…`;
-  const summary = count === 0 ? "no alerts" : counted(count, "alert");
+  if (count === 0 && loading.length > 0) return `checking ${formatList(loading)}…`;
+  const summary = count === 0 ? "no alerts" : formatCount(count, "alert");
   const notices = alerts.length - count;
-  return notices === 0 ? summary : `${summary}, ${counted(notices, "notice")}`;
+  return notices === 0 ? summary : `${summary}, ${formatCount(notices, "notice")}`;
 }
 
-function ofMembers(cluster: ClusterStatus): Alert[] {
+function memberAlerts(cluster: ClusterStatus): Alert[] {
   const quorum = quorumOf(cluster);
-  const away = cluster.members.filter((member) => !member.reachable).map(({ name }) => name);
-  const are = `${listed(away)} ${away.length === 1 ? "is" : "are"} unreachable`;
-  const start = `Start ${listed(away)}, or check network connectivity from ${cluster.node}.`;
+  const unreachable = cluster.members.filter((member) => !member.reachable).map(({ name }) => name);
+  const unreachableText = `${formatList(unreachable)} ${unreachable.length === 1 ? "is" : "are"} unreachable`;
+  const advice = `Start ${formatList(unreachable)}, or check network connectivity from ${cluster.node}.`;
   if (quorum.reachable < quorum.needed) {
     return [
       {
         severity: "danger",
         title: "Quorum lost: writes are unavailable",
-        next: `${are}; ${quorum.needed} of ${quorum.members} members are needed. ${start}`,
+        next: `${unreachableText}; ${quorum.needed} of ${quorum.members} members are needed. ${advice}`,
         link: MEMBERS,
       },
     ];
@@ -115,27 +115,27 @@ function ofMembers(cluster: ClusterStatus): Alert[] {
       link: MEMBERS,
     });
   }
-  if (away.length > 0) {
+  if (unreachable.length > 0) {
     alerts.push({
-      severity: quorum.spare === 0 ? "danger" : "warning",
-      title: are,
+      severity: quorum.failuresTolerated === 0 ? "danger" : "warning",
+      title: unreachableText,
       next:
-        quorum.spare === 0
-          ? `One more failure stops all writes. ${start}`
-          : `The cluster can tolerate ${counted(quorum.spare, "more failure")}. ${start}`,
+        quorum.failuresTolerated === 0
+          ? `One more failure stops all writes. ${advice}`
+          : `The cluster can tolerate ${formatCount(quorum.failuresTolerated, "more failure")}. ${advice}`,
       link: MEMBERS,
     });
   }
   return alerts;
 }
 
-function ofLag(cluster: ClusterStatus): Alert[] {
+function lagAlerts(cluster: ClusterStatus): Alert[] {
   const alerts: Alert[] = (cluster.all?.nodes ?? [])
     .filter(({ name }) => name !== cluster.node)
     .filter(({ lag }) => (lag ?? 0) > LAG_MAX)
     .map(({ name, lag = 0 }) => ({
       severity: "warning",
-      title: `${name} lags by ${whole(lag)} entries`,
+      title: `${name} lags by ${formatNumber(lag)} entries`,
       next: `Check disk latency and load on ${name}. It catches up automatically.`,
       link: MEMBERS,
     }));
@@ -151,7 +151,7 @@ function ofLag(cluster: ClusterStatus): Alert[] {
   return alerts;
 }
 
-function ofSpace(cluster: ClusterStatus): Alert[] {
+function budgetAlerts(cluster: ClusterStatus): Alert[] {
   const alerts: Alert[] = [];
   const used = cluster.dataBytes / cluster.dataCapacityBytes;
   if (used > BUDGET_HIGH) {
@@ -165,37 +165,37 @@ function ofSpace(cluster: ClusterStatus): Alert[] {
   return alerts;
 }
 
-function ofDisk({ name, diskBytes, diskFreeBytes }: Disk): Alert[] {
+function diskAlerts({ name, diskBytes, diskFreeBytes }: Disk): Alert[] {
   if (diskBytes === undefined || diskFreeBytes === undefined) return [];
   const stopped = diskFreeBytes < DISK_STOPPED_BYTES;
   if (!stopped && diskFreeBytes >= diskBytes * DISK_LOW) return [];
   return [
     {
       severity: stopped ? "danger" : "warning",
-      title: `Low disk space on ${name}: ${bytes(diskFreeBytes)} free`,
+      title: `Low disk space on ${name}: ${formatBytes(diskFreeBytes)} free`,
       next: "Below 256 MiB a node cannot lead or accept writes. Free up disk space.",
       link: MEMBERS,
     },
   ];
 }
 
-function ofZone(zone: Schemas["Zone"]): Alert {
+function zoneAlert(zone: Schemas["Zone"]): Alert {
   return {
     severity: "danger",
     title: `Zone ${zone.zone} stopped sending heartbeats`,
-    next: `Discovery still returns ${counted(zone.kept, "instance")} from it. Check for a zone outage or network partition.`,
+    next: `Discovery still returns ${formatCount(zone.kept, "instance")} from it. Check for a zone outage or network partition.`,
   };
 }
 
-function ofServices(services: readonly FailingService[]): Alert[] {
-  const guarded = services.filter((service) => service.protected);
+function healthAlerts(services: readonly FailingService[]): Alert[] {
+  const protectedServices = services.filter((service) => service.protected);
   const others = services.filter((service) => !service.protected);
   const drained = others.filter(isDrained);
   const down = others.filter((service) => service.passing === 0 && !isDrained(service));
   const degraded = others.filter(({ passing }) => passing > 0);
   return [
     ...perService(
-      guarded,
+      protectedServices,
       "danger",
       "protection active",
       "Many instances stopped sending heartbeats at once. Check for an outage or network partition.",
@@ -212,7 +212,7 @@ function ofServices(services: readonly FailingService[]): Alert[] {
       "some instances unhealthy",
       "Traffic goes to the remaining instances.",
       ({ instances, passing, kept = 0, drained = 0 }) =>
-        `${whole(instances - passing + kept - drained)} of ${counted(instances, "instance")} unhealthy`,
+        `${formatNumber(instances - passing + kept - drained)} of ${formatCount(instances, "instance")} unhealthy`,
     ),
     ...perService(
       drained,
@@ -236,7 +236,7 @@ function perService(
   detail: (service: FailingService) => string = () => summary,
 ): Alert[] {
   if (services.length > LISTED_MAX) {
-    const title = `${whole(services.length)} services: ${summary}`;
+    const title = `${formatNumber(services.length)} services: ${summary}`;
     return [{ severity, title, next: "See the unhealthy services below." }];
   }
   return services.map((service) => ({
@@ -254,53 +254,53 @@ function linkTo({ namespace, name }: FailingService) {
   };
 }
 
-function isHalted({ rollout }: StillRollout): boolean {
+function isHalted({ rollout }: StalledRollout): boolean {
   return rollout.state === "halted";
 }
 
 /** A rollout is paused by a user, or because its next step was blocked. */
-function ofPaused({ namespace, rollout: { name, why } }: StillRollout): Alert {
+function pausedAlert({ namespace, rollout: { name, why } }: StalledRollout): Alert {
   return {
     severity: "info",
     title: `${namespace}/${name}: rollout paused`,
-    next: because("Resume or abort it.", why),
+    next: withReason("Resume or abort it.", why),
     link: { name, to: rolloutAddress(namespace, name) },
   };
 }
 
-function ofHalted({ namespace, rollout: { name, why } }: StillRollout): Alert {
+function haltedAlert({ namespace, rollout: { name, why } }: StalledRollout): Alert {
   return {
     severity: "warning",
     title: `${namespace}/${name}: rollout halted`,
-    next: because("Clients are back on the current release. Retry or abort the rollout.", why),
+    next: withReason("Clients are back on the current release. Retry or abort the rollout.", why),
     link: { name, to: rolloutAddress(namespace, name) },
   };
 }
 
-function ofRequest({ namespace, request: { number, missed } }: MissedRequest): Alert {
+function requestAlert({ namespace, request: { number, missed } }: MissedRequest): Alert {
   return {
     severity: "warning",
     title: `Change request ${number} in ${namespace} missed its schedule`,
-    next: because("Reschedule or withdraw it.", missed),
+    next: withReason("Reschedule or withdraw it.", missed),
     link: { name: `Request ${number}`, to: requestAddress(namespace, number) },
   };
 }
 
-function because(next: string, why: string | undefined): string {
+function withReason(next: string, why: string | undefined): string {
   return why === undefined ? next : `${next} Reason: ${why}`;
 }
 
 /** Keeps the first alerts and replaces the rest with a count. */
-function few(alerts: readonly Alert[], noun: string): readonly Alert[] {
+function truncate(alerts: readonly Alert[], noun: string): readonly Alert[] {
   const [first] = alerts;
   const others = alerts.length - LISTED_MAX;
   if (first === undefined || others <= 0) return alerts;
-  const title = counted(others, noun);
+  const title = formatCount(others, noun);
   const next = "Resolve the alerts above to see the rest.";
   return [...alerts.slice(0, LISTED_MAX), { severity: first.severity, title, next }];
 }
 
-function ofHost({ address, reason }: Schemas["Host"]): Alert {
+function hostAlert({ address, reason }: Schemas["Host"]): Alert {
   return {
     severity: "info",
     title: `${address} is in maintenance${reason === "" ? "" : `: ${reason}`}`,

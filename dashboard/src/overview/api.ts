@@ -2,11 +2,11 @@ import { useQuery } from "@tanstack/react-query";
 import type { ChangePage } from "../api/changes";
 import { get, getAll, type Schemas } from "../api/http";
 import { useCan } from "../api/permissions";
-import { every } from "../api/queries";
+import { pollEvery } from "../api/queries";
 
 export type FailingService = Schemas["NamespacedService"];
 
-export type StillRollout = Schemas["NamespacedRollout"];
+export type StalledRollout = Schemas["NamespacedRollout"];
 export type MissedRequest = Schemas["NamespacedRequest"];
 
 export interface FailingServices {
@@ -21,9 +21,9 @@ const CHANGES_MAX = 8;
 const HOSTS_MAX = 1_000;
 const ZONES_MAX = 10_000;
 /** The maximum number of stalled rollouts or missed requests to read. */
-const AWAITED_MAX = 1_000;
+const STALLED_MAX = 1_000;
 /** A failed query raises an alert, so these queries are polled to let it clear. */
-const JUDGED_MILLIS = 15_000;
+const POLL_MILLIS = 15_000;
 
 /** Lists the unhealthy services of all namespaces. */
 export function useFailingServices() {
@@ -46,7 +46,7 @@ export function useFailingServices() {
     },
     meta: { watches: ["/services"] },
     // Protection state is not in the tree.
-    refetchInterval: every(JUDGED_MILLIS),
+    refetchInterval: pollEvery(POLL_MILLIS),
   });
 }
 
@@ -68,7 +68,7 @@ export function useZones() {
     queryFn: async ({ signal }) =>
       (await getAll<Schemas["Zone"]>("zones", "zones", { signal, max: ZONES_MAX })).entries,
     meta: { watches: ["/muster/zones"] },
-    refetchInterval: every(JUDGED_MILLIS),
+    refetchInterval: pollEvery(POLL_MILLIS),
   });
 }
 
@@ -79,23 +79,23 @@ export function useHosts() {
     queryFn: async ({ signal }) =>
       (await getAll<Schemas["Host"]>("hosts", "hosts", { signal, max: HOSTS_MAX })).entries,
     meta: { watches: ["/muster/hosts"] },
-    refetchInterval: every(JUDGED_MILLIS),
+    refetchInterval: pollEvery(POLL_MILLIS),
   });
 }
 
 /** Lists the halted and then the paused rollouts of all namespaces. */
-export function useStillRollouts() {
+export function useStalledRollouts() {
   return useQuery({
     queryKey: ["overview", "rollouts"],
     queryFn: async ({ signal }) => {
       const pages = ["halted", "paused"].map((state) => {
-        const options = { signal, query: { state }, max: AWAITED_MAX };
-        return getAll<StillRollout>("rollouts", "rollouts", options);
+        const options = { signal, query: { state }, max: STALLED_MAX };
+        return getAll<StalledRollout>("rollouts", "rollouts", options);
       });
       return (await Promise.all(pages)).flatMap(({ entries }) => entries);
     },
     meta: { watches: ["/muster/rollouts"] },
-    refetchInterval: every(JUDGED_MILLIS),
+    refetchInterval: pollEvery(POLL_MILLIS),
   });
 }
 
@@ -105,10 +105,10 @@ export function useMissedRequests() {
     queryKey: ["overview", "requests"],
     queryFn: async ({ signal }) => {
       const query = { missed: true };
-      const options = { signal, query, max: AWAITED_MAX };
+      const options = { signal, query, max: STALLED_MAX };
       return (await getAll<MissedRequest>("change-requests", "requests", options)).entries;
     },
     meta: { watches: ["/muster/change-requests"] },
-    refetchInterval: every(JUDGED_MILLIS),
+    refetchInterval: pollEvery(POLL_MILLIS),
   });
 }

@@ -1,21 +1,21 @@
 import type { UseQueryResult } from "@tanstack/react-query";
-import { listed } from "../ui/numbers";
+import { formatList } from "../ui/numbers";
 import type { Alert } from "./alerts";
 
 /** The queries behind a panel's alerts, keyed by a plural noun such as "zones". */
-export type Asked = Readonly<Record<string, Pick<UseQueryResult, "isLoading" | "error">>>;
+export type AlertSources = Readonly<Record<string, Pick<UseQueryResult, "isLoading" | "error">>>;
 
 /** Returns the names of the sources that are still loading. */
-export function awaitedOf(asked: Asked): string[] {
-  return Object.keys(asked).filter((name) => asked[name]?.isLoading);
+export function loadingSources(sources: AlertSources): string[] {
+  return Object.keys(sources).filter((name) => sources[name]?.isLoading);
 }
 
 /** Returns an alert if any source failed to load or refresh, since its alerts would be missing. */
-export function ofUnread(asked: Asked): Alert[] {
-  const unread = Object.entries(asked).filter(([, { error }]) => error !== null);
-  const [first] = unread;
+export function failedSourceAlerts(sources: AlertSources): Alert[] {
+  const failed = Object.entries(sources).filter(([, { error }]) => error !== null);
+  const [first] = failed;
   if (first === undefined) return [];
-  const names = listed(unread.map(([name]) => name));
+  const names = formatList(failed.map(([name]) => name));
   return [
     {
       severity: "warning",

@@ -3,23 +3,23 @@ import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { FormDialog } from "../ui/FormDialog";
 import { notify } from "../ui/notices";
-import { counted } from "../ui/numbers";
+import { formatCount } from "../ui/numbers";
 import { beginMaintenance } from "./api";
 
 /** Starts maintenance on a host, which stops traffic to its instances. */
 export function BeginMaintenance({
-  address: given = "",
+  address: initialAddress = "",
   onClose,
 }: {
   address?: string;
   onClose: () => void;
 }) {
-  const [address, setAddress] = useState(given);
+  const [address, setAddress] = useState(initialAddress);
   const [reason, setReason] = useState("");
-  const beginning = useMutation({
+  const starting = useMutation({
     mutationFn: () => beginMaintenance(address.trim(), reason.trim()),
     onSuccess: ({ instances }) => {
-      notify(`Maintenance started on ${address.trim()} (${counted(instances, "instance")})`);
+      notify(`Maintenance started on ${address.trim()} (${formatCount(instances, "instance")})`);
       onClose();
     },
   });
@@ -28,8 +28,8 @@ export function BeginMaintenance({
       title="Start maintenance"
       action="Start"
       isReady={address.trim() !== "" && reason.trim() !== ""}
-      doing={beginning}
-      onSubmit={beginning.mutate}
+      mutation={starting}
+      onSubmit={starting.mutate}
       onClose={onClose}
     >
       <Content component="p">
@@ -43,7 +43,7 @@ export function BeginMaintenance({
           onChange={(_, value) => setAddress(value)}
           placeholder="10.0.0.1"
           autoComplete="off"
-          autoFocus={given === ""}
+          autoFocus={initialAddress === ""}
         />
       </FormGroup>
       <FormGroup label="Reason" fieldId="maintenance-reason" isRequired>
@@ -53,7 +53,7 @@ export function BeginMaintenance({
           onChange={(_, value) => setReason(value)}
           placeholder="new disk, until 14:00"
           autoComplete="off"
-          autoFocus={given !== ""}
+          autoFocus={initialAddress !== ""}
         />
       </FormGroup>
     </FormDialog>

@@ -1,6 +1,6 @@
 import { Alert, Progress } from "@patternfly/react-core";
 import { Loaded } from "../ui/Loaded";
-import { counted, whole } from "../ui/numbers";
+import { formatCount, formatNumber } from "../ui/numbers";
 import { useDrain, type Drain, type ServiceName, type Subscribers } from "./api";
 import { SubscriberName } from "./SubscriberName";
 import { subscriberKey } from "./traffic";
@@ -8,16 +8,16 @@ import { subscriberKey } from "./traffic";
 const SHOWN_MAX = 20;
 
 /** Shows which subscribers have confirmed a drain. The instance can stop once all have. */
-export function DrainProof({ name, id }: { name: ServiceName; id: string }) {
+export function DrainProgress({ name, id }: { name: ServiceName; id: string }) {
   const query = useDrain(name, id);
   return (
     <Loaded query={query}>
-      {({ drain, all }) => (drain.draining ? <Proof drain={drain} all={all} /> : null)}
+      {({ drain, all }) => (drain.draining ? <Confirmations drain={drain} all={all} /> : null)}
     </Loaded>
   );
 }
 
-function Proof({ drain, all }: { drain: Drain; all: Subscribers }) {
+function Confirmations({ drain, all }: { drain: Drain; all: Subscribers }) {
   const missing = drain.unconfirmedTotal ?? 0;
   const total = Math.max(all.total, missing);
   if (drain.drained) {
@@ -25,7 +25,7 @@ function Proof({ drain, all }: { drain: Drain; all: Subscribers }) {
       <Alert component="p" isInline variant="success" title="Drained: safe to stop">
         {total === 0
           ? "This service has no subscribers."
-          : `${total === 1 ? "The only subscriber has" : `All ${whole(total)} subscribers have`} confirmed the drain.`}
+          : `${total === 1 ? "The only subscriber has" : `All ${formatNumber(total)} subscribers have`} confirmed the drain.`}
       </Alert>
     );
   }
@@ -39,8 +39,8 @@ function Proof({ drain, all }: { drain: Drain; all: Subscribers }) {
         title="Draining: subscribers may still send traffic to this instance"
         value={total - missing}
         max={Math.max(1, total)}
-        label={`${whole(total - missing)} of ${whole(total)}`}
-        valueText={`${whole(total - missing)} of ${counted(total, "subscriber")} confirmed`}
+        label={`${formatNumber(total - missing)} of ${formatNumber(total)}`}
+        valueText={`${formatNumber(total - missing)} of ${formatCount(total, "subscriber")} confirmed`}
       />
       <ul>
         {unconfirmed.slice(0, SHOWN_MAX).map((each) => (
@@ -49,7 +49,7 @@ function Proof({ drain, all }: { drain: Drain; all: Subscribers }) {
             <SubscriberName subscriber={each} />
           </li>
         ))}
-        {missing > SHOWN_MAX && <li>and {whole(missing - SHOWN_MAX)} more</li>}
+        {missing > SHOWN_MAX && <li>and {formatNumber(missing - SHOWN_MAX)} more</li>}
         {confirmed.slice(0, SHOWN_MAX).map((each) => (
           <li key={subscriberKey(each)}>
             <span className="services-confirmed">confirmed</span>{" "}
@@ -57,13 +57,13 @@ function Proof({ drain, all }: { drain: Drain; all: Subscribers }) {
           </li>
         ))}
       </ul>
-      <Unknown silentNodes={drain.silentNodes ?? []} notKept={drain.notKept ?? 0} />
+      <MissingSubscribers silentNodes={drain.silentNodes ?? []} notKept={drain.notKept ?? 0} />
     </div>
   );
 }
 
 /** Warns that the subscriber list may be incomplete, which keeps a drain from completing. */
-export function Unknown({
+export function MissingSubscribers({
   silentNodes,
   notKept,
 }: {
@@ -87,7 +87,7 @@ export function Unknown({
           isInline
           isPlain
           variant="warning"
-          title={`${counted(notKept, "subscriber")} not tracked: the tracking limit was reached`}
+          title={`${formatCount(notKept, "subscriber")} not tracked: the tracking limit was reached`}
         />
       )}
     </>

@@ -6,12 +6,12 @@ import {
   ToggleGroupItem,
 } from "@patternfly/react-core";
 import { useMemo } from "react";
-import { Find } from "../ui/Find";
-import { counted, whole } from "../ui/numbers";
+import { SearchField } from "../ui/Find";
+import { formatCount, formatNumber } from "../ui/numbers";
 import { useUrlState } from "../ui/useUrlState";
 import type { Instance } from "./api";
 import { SelectorField } from "./SelectorField";
-import { distinct, standingOf, STANDINGS, type Standing } from "./traffic";
+import { distinct, statusOf, STATUSES, type InstanceStatus } from "./traffic";
 
 /** Filters instances by text, status, zone, tag and selector. */
 export function Filters({
@@ -23,7 +23,7 @@ export function Filters({
   shown: number;
 }) {
   const [where, setWhere] = useUrlState("where");
-  const [words, setWords] = useUrlState("search");
+  const [search, setSearch] = useUrlState("search");
   const [zone, setZone] = useUrlState("zone");
   const [tag, setTag] = useUrlState("tag");
   const zones = useMemo(() => distinct(instances, (each) => each.zone ?? []), [instances]);
@@ -31,7 +31,7 @@ export function Filters({
   return (
     <>
       <div className="muster-bar services-filters">
-        <Find label="Filter instances" value={words} onChange={setWords} />
+        <SearchField label="Filter instances" value={search} onChange={setSearch} />
         <Choice label="Zone" all="All zones" value={zone} options={zones} onChange={setZone} />
         <Choice label="Tag" all="All tags" value={tag} options={tags} onChange={setTag} />
         <SelectorField label="Selector" value={where} onChange={setWhere} />
@@ -42,25 +42,25 @@ export function Filters({
         )}
       </div>
       <div className="muster-bar services-filters">
-        <Standings instances={instances} />
+        <StatusFilter instances={instances} />
         <span className="muster-spring" />
         <span className="muster-subtle" role="status">
           {shown === instances.length
-            ? counted(shown, "instance")
-            : `${whole(shown)} of ${counted(instances.length, "instance")}`}
+            ? formatCount(shown, "instance")
+            : `${formatNumber(shown)} of ${formatCount(instances.length, "instance")}`}
         </span>
       </div>
     </>
   );
 }
 
-function Standings({ instances }: { instances: readonly Instance[] }) {
-  const [standing, setStanding] = useUrlState("health");
+function StatusFilter({ instances }: { instances: readonly Instance[] }) {
+  const [status, setStatus] = useUrlState("health");
   const counts = useMemo(() => {
-    const found = new Map<Standing, number>();
+    const found = new Map<InstanceStatus, number>();
     for (const each of instances) {
-      const of = standingOf(each);
-      found.set(of, (found.get(of) ?? 0) + 1);
+      const status = statusOf(each);
+      found.set(status, (found.get(status) ?? 0) + 1);
     }
     return found;
   }, [instances]);
@@ -68,17 +68,17 @@ function Standings({ instances }: { instances: readonly Instance[] }) {
     <ToggleGroup aria-label="Health" isCompact>
       <ToggleGroupItem
         text="all"
-        isSelected={standing === ""}
-        onChange={() => setStanding("")}
+        isSelected={status === ""}
+        onChange={() => setStatus("")}
         buttonId="health-all"
       />
-      {STANDINGS.filter((each) => counts.has(each) || each === standing).map((each) => (
+      {STATUSES.filter((each) => counts.has(each) || each === status).map((each) => (
         <ToggleGroupItem
           key={each}
           buttonId={`health-${each}`}
-          text={`${each} ${whole(counts.get(each) ?? 0)}`}
-          isSelected={each === standing}
-          onChange={(_, on) => setStanding(on ? each : "")}
+          text={`${each} ${formatNumber(counts.get(each) ?? 0)}`}
+          isSelected={each === status}
+          onChange={(_, on) => setStatus(on ? each : "")}
         />
       ))}
     </ToggleGroup>

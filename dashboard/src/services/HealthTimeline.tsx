@@ -1,8 +1,8 @@
 import { Title } from "@patternfly/react-core";
-import { duration, useNow, When } from "../ui/time";
+import { formatDuration, useNow, RelativeTime } from "../ui/time";
 import type { InstanceDetail } from "./api";
-import { lookedAt } from "./checks";
-import { StandingLabel } from "./Parts";
+import { componentName } from "./checks";
+import { StatusLabel } from "./Parts";
 
 /** Shows an instance's recent health changes, with their durations and reasons. */
 export function HealthTimeline({ history }: { history: InstanceDetail["history"] }) {
@@ -23,18 +23,18 @@ export function HealthTimeline({ history }: { history: InstanceDetail["history"]
             key={span.atMillis}
             className={`services-${span.health}`}
             style={{ flexGrow: Math.max(1, span.lasted) }}
-            title={`${span.health} for ${duration(span.lasted)}: ${span.reason}`}
+            title={`${span.health} for ${formatDuration(span.lasted)}: ${span.reason}`}
           />
         ))}
       </div>
       <ol className="services-history" reversed aria-label="Health history">
         {spans.toReversed().map((span) => (
           <li key={span.atMillis}>
-            <StandingLabel standing={span.health} />
+            <StatusLabel status={span.health} />
             <span>
               {span.reason}{" "}
               <span className="muster-subtle">
-                <When at={span.atMillis} />, {lookedAt(span.component)}
+                <RelativeTime at={span.atMillis} />, {componentName(span.component)}
               </span>
             </span>
           </li>

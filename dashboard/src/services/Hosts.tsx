@@ -4,19 +4,19 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import { useState } from "react";
 import { useCan } from "../api/permissions";
 import { Loaded } from "../ui/Loaded";
-import { counted } from "../ui/numbers";
-import { Teach } from "../ui/Teach";
-import { When } from "../ui/time";
+import { formatCount } from "../ui/numbers";
+import { EmptyHelp } from "../ui/Teach";
+import { RelativeTime } from "../ui/time";
 import { endMaintenance, type Host } from "./api";
 import { BeginMaintenance } from "./BeginMaintenance";
-import { useAct } from "./Parts";
+import { useAction } from "./Parts";
 
 /** Lists the hosts in maintenance. Maintenance applies to all namespaces. */
 export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
   const [beginning, setBeginning] = useState(false);
-  const ending = useAct(async (address: string) => {
+  const ending = useAction(async (address: string) => {
     const { instances } = await endMaintenance(address);
-    return `Maintenance ended on ${address} (${counted(instances, "instance")})`;
+    return `Maintenance ended on ${address} (${formatCount(instances, "instance")})`;
   });
   const canManage = useCan("admin", "/hosts");
   const begin = canManage && (
@@ -27,9 +27,9 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
   return (
     <>
       <Loaded query={hosts}>
-        {(lines) =>
-          lines.length === 0 ? (
-            <Teach
+        {(rows) =>
+          rows.length === 0 ? (
+            <EmptyHelp
               title="No hosts in maintenance"
               curl={`curl -X PUT $api/hosts/10.0.0.1/maintenance -H 'Content-Type: application/json' -d '{"reason": "new disk, until 14:00"}'`}
             >
@@ -38,7 +38,7 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
                 namespaces, including instances that register later. They stay registered.
               </p>
               <p>{begin}</p>
-            </Teach>
+            </EmptyHelp>
           ) : (
             <>
               <div className="muster-bar services-filters">
@@ -58,14 +58,14 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
                   </Tr>
                 </Thead>
                 <Tbody>
-                  {lines.map((host) => (
+                  {rows.map((host) => (
                     <Tr key={host.address}>
                       <Td dataLabel="Address">
                         <span className="muster-mono">{host.address}</span>
                       </Td>
                       <Td dataLabel="Reason">{host.reason}</Td>
                       <Td dataLabel="Since">
-                        <When at={host.since} />
+                        <RelativeTime at={host.since} />
                       </Td>
                       <Td isActionCell>
                         {canManage && (

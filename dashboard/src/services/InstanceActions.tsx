@@ -4,37 +4,37 @@ import { call } from "../api/http";
 import { useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { notify } from "../ui/notices";
-import { counted } from "../ui/numbers";
+import { formatCount } from "../ui/numbers";
 import {
   endMaintenance,
-  pathOf,
+  servicePath,
   useCanOnService,
   type InstanceDetail,
   type ServiceName,
 } from "./api";
 import { BeginMaintenance } from "./BeginMaintenance";
-import { useAct } from "./Parts";
+import { useAction } from "./Parts";
 
 /** The drain, maintenance and deregister actions of an instance. */
 export function InstanceActions({
   name,
   instance,
-  onGone,
+  onDeregistered,
 }: {
   name: ServiceName;
   instance: InstanceDetail;
-  onGone: () => void;
+  onDeregistered: () => void;
 }) {
   const { id, address, draining, maintenance } = instance;
   const [maintaining, setMaintaining] = useState(false);
   const [removing, setRemoving] = useState(false);
-  const drain = useAct(async () => {
-    await call(draining ? "DELETE" : "PUT", pathOf(name, "instances", id, "drain"));
+  const drain = useAction(async () => {
+    await call(draining ? "DELETE" : "PUT", servicePath(name, "instances", id, "drain"));
     return draining ? `${id} is back in service` : `Draining ${id}`;
   });
-  const returning = useAct(async () => {
+  const endingMaintenance = useAction(async () => {
     const { instances } = await endMaintenance(address);
-    return `Maintenance ended on ${address} (${counted(instances, "instance")})`;
+    return `Maintenance ended on ${address} (${formatCount(instances, "instance")})`;
   });
   const canRegister = useCanOnService("register", name);
   const canMaintain = useCan("admin", "/hosts");
@@ -61,8 +61,8 @@ export function InstanceActions({
           <Button
             size="sm"
             variant="secondary"
-            isDisabled={returning.isPending}
-            onClick={() => returning.mutate()}
+            isDisabled={endingMaintenance.isPending}
+            onClick={() => endingMaintenance.mutate()}
           >
             End maintenance
           </Button>
@@ -79,11 +79,11 @@ export function InstanceActions({
           name={id}
           action="Deregister"
           revision={instance.revision}
-          meanwhile={() => `The instance is now ${instance.health} at ${address}.`}
+          changesSince={() => `The instance is now ${instance.health} at ${address}.`}
           onConfirm={async (ifRevision) => {
-            await call("DELETE", pathOf(name, "instances", id), { ifRevision });
+            await call("DELETE", servicePath(name, "instances", id), { ifRevision });
             notify(`${id} deregistered`);
-            onGone();
+            onDeregistered();
           }}
           onClose={() => setRemoving(false)}
         >

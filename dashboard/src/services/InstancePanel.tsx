@@ -3,11 +3,11 @@ import TimesIcon from "@patternfly/react-icons/dist/esm/icons/times-icon";
 import { Loaded } from "../ui/Loaded";
 import { useSidePanel } from "../ui/useSidePanel";
 import { useInstance, type InstanceDetail, type ServiceName } from "./api";
-import { DrainProof } from "./DrainProof";
+import { DrainProgress } from "./DrainProof";
 import { HealthTimeline } from "./HealthTimeline";
 import { InstanceActions } from "./InstanceActions";
 import { HealthChecks } from "./HealthChecks";
-import { InstanceStanding } from "./Parts";
+import { InstanceStatusLabel } from "./Parts";
 import { Registration } from "./Registration";
 
 /** The side panel with an instance's details and actions. */
@@ -37,7 +37,7 @@ export function InstancePanel({
           <Title headingLevel="h2" size="lg" className="muster-title">
             {id}
           </Title>
-          {!gone && instance.data && <InstanceStanding instance={instance.data} />}
+          {!gone && instance.data && <InstanceStatusLabel instance={instance.data} />}
           {!gone && instance.data?.flapping && (
             <Label isCompact color="orange">
               flapping
@@ -69,13 +69,13 @@ function Detail({
 }) {
   return (
     <div className="services-detail">
-      <InstanceActions name={name} instance={instance} onGone={onClose} />
+      <InstanceActions name={name} instance={instance} onDeregistered={onClose} />
       {instance.maintenance !== undefined && (
         <p>
           The host {instance.address} is in maintenance: {instance.maintenance}
         </p>
       )}
-      {instance.draining && <DrainProof name={name} id={instance.id} />}
+      {instance.draining && <DrainProgress name={name} id={instance.id} />}
       <HealthChecks instance={instance} />
       <HealthTimeline history={instance.history} />
       <Registration instance={instance} />

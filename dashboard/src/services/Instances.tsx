@@ -1,47 +1,47 @@
 import { Alert } from "@patternfly/react-core";
 import { useMemo } from "react";
 import { Loaded } from "../ui/Loaded";
-import { whole } from "../ui/numbers";
-import { Teach } from "../ui/Teach";
+import { formatNumber } from "../ui/numbers";
+import { EmptyHelp } from "../ui/Teach";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable } from "../ui/VirtualTable";
 import { useInstances, type Instance, type ServiceName } from "./api";
 import { columnsOf } from "./columns";
 import { Filters } from "./Filters";
 import { InstancePanel } from "./InstancePanel";
-import { fits, inOrder } from "./traffic";
+import { matchesFilter, sortById } from "./traffic";
 
 const NONE: readonly Instance[] = [];
 
 /** Lists a service's instances, with the selected one in a side panel. */
 export function Instances({ name }: { name: ServiceName }) {
-  const [chosen, choose] = useUrlState("instance");
+  const [selected, select] = useUrlState("instance");
   return (
-    <div className={chosen === "" ? "services-split" : "services-split services-chosen"}>
+    <div className={selected === "" ? "services-split" : "services-split services-chosen"}>
       <div className="services-list">
-        <List name={name} chosen={chosen} />
+        <List name={name} selected={selected} />
       </div>
-      {chosen !== "" && (
-        <InstancePanel key={chosen} name={name} id={chosen} onClose={() => choose("")} />
+      {selected !== "" && (
+        <InstancePanel key={selected} name={name} id={selected} onClose={() => select("")} />
       )}
     </div>
   );
 }
 
-function List({ name, chosen }: { name: ServiceName; chosen: string }) {
+function List({ name, selected }: { name: ServiceName; selected: string }) {
   const [where] = useUrlState("where");
-  const [words] = useUrlState("search");
-  const [standing] = useUrlState("health");
+  const [search] = useUrlState("search");
+  const [status] = useUrlState("health");
   const [zone] = useUrlState("zone");
   const [tag] = useUrlState("tag");
   const query = useInstances(name, where);
   const found = query.data?.instances ?? NONE;
-  const all = useMemo(() => inOrder(found), [found]);
+  const all = useMemo(() => sortById(found), [found]);
   const shown = useMemo(
-    () => all.filter((each) => fits(each, { words, standing, zone, tag })),
-    [all, words, standing, zone, tag],
+    () => all.filter((each) => matchesFilter(each, { search, status, zone, tag })),
+    [all, search, status, zone, tag],
   );
-  const columns = useMemo(() => columnsOf(chosen), [chosen]);
+  const columns = useMemo(() => columnsOf(selected), [selected]);
   if (query.isSuccess && all.length === 0 && where === "") {
     return <NoInstance name={name} />;
   }
@@ -57,7 +57,7 @@ function List({ name, chosen }: { name: ServiceName; chosen: string }) {
                 isInline
                 isPlain
                 variant="info"
-                title={`Showing the first ${whole(all.length)} instances. Use a selector to narrow the list.`}
+                title={`Showing the first ${formatNumber(all.length)} instances. Use a selector to narrow the list.`}
               />
             )}
             {shown.length > 0 ? (
@@ -81,11 +81,11 @@ function NoInstance({ name: { namespace, service } }: { name: ServiceName }) {
   const name = encodeURIComponent(service);
   const at = `$api/namespaces/${namespace}/services/${name}/instances/${name}-1`;
   return (
-    <Teach
+    <EmptyHelp
       title="No instances"
       curl={`curl -X PUT ${at} -H 'Content-Type: application/json' -d '{"address": "10.0.0.1", "port": 8080}'`}
     >
       Register an instance with this request, and repeat it every few seconds to renew the lease.
-    </Teach>
+    </EmptyHelp>
   );
 }

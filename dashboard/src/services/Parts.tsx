@@ -2,11 +2,11 @@ import { Label } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import type { ApiProblem } from "../api/http";
 import { notify } from "../ui/notices";
-import { whole } from "../ui/numbers";
+import { formatNumber } from "../ui/numbers";
 import type { Instance } from "./api";
-import { standingOf, type Standing } from "./traffic";
+import { statusOf, type InstanceStatus } from "./traffic";
 
-const COLORS: Readonly<Record<Standing, "green" | "orange" | "red" | "blue" | "purple">> = {
+const COLORS: Readonly<Record<InstanceStatus, "green" | "orange" | "red" | "blue" | "purple">> = {
   passing: "green",
   warning: "orange",
   critical: "red",
@@ -14,19 +14,19 @@ const COLORS: Readonly<Record<Standing, "green" | "orange" | "red" | "blue" | "p
   maintenance: "purple",
 };
 
-export function StandingLabel({ standing }: { standing: Standing }) {
+export function StatusLabel({ status }: { status: InstanceStatus }) {
   return (
-    <Label isCompact color={COLORS[standing]}>
-      {standing}
+    <Label isCompact color={COLORS[status]}>
+      {status}
     </Label>
   );
 }
 
 /** Shows an instance's status, and whether protection keeps it in traffic. */
-export function InstanceStanding({ instance }: { instance: Instance }) {
+export function InstanceStatusLabel({ instance }: { instance: Instance }) {
   return (
     <>
-      <StandingLabel standing={standingOf(instance)} />
+      <StatusLabel status={statusOf(instance)} />
       {instance.kept && (
         <span className="muster-subtle" title={`The ${instance.keptBy ?? "service"} is protected`}>
           {" "}
@@ -55,18 +55,18 @@ export function HealthBar({
         <span className="services-out" style={part(drained)} />
       </span>
       <span className="services-number">
-        {whole(passing)}/{whole(total)}
+        {formatNumber(passing)}/{formatNumber(total)}
       </span>
-      {drained > 0 && <span className="muster-subtle">{whole(drained)} drained</span>}
+      {drained > 0 && <span className="muster-subtle">{formatNumber(drained)} drained</span>}
     </span>
   );
 }
 
 /** Returns a mutation that shows its result message or its error as a toast. */
-export function useAct<V = void>(act: (what: V) => Promise<string>) {
+export function useAction<V = void>(action: (variables: V) => Promise<string>) {
   return useMutation<string, ApiProblem, V>({
-    mutationFn: act,
-    onSuccess: (said) => notify(said),
+    mutationFn: action,
+    onSuccess: (message) => notify(message),
     onError: (problem) => notify(problem.message, "danger"),
   });
 }

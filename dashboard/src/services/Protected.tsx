@@ -3,8 +3,8 @@ import { useState } from "react";
 import { call } from "../api/http";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { notify } from "../ui/notices";
-import { whole } from "../ui/numbers";
-import { When } from "../ui/time";
+import { formatNumber } from "../ui/numbers";
+import { RelativeTime } from "../ui/time";
 import type { Protection } from "./api";
 
 /**
@@ -61,7 +61,7 @@ export function ProtectedAlert({
         component="p"
         isInline
         variant="warning"
-        title={`Protected: ${whole(protection.lost)} of ${whole(protection.of)} instances stopped sending heartbeats`}
+        title={`Protected: ${formatNumber(protection.lost)} of ${formatNumber(protection.of)} instances stopped sending heartbeats`}
         actionLinks={
           canEnd && (
             <Button variant="link" isInline onClick={() => setEnding(true)}>
@@ -71,7 +71,7 @@ export function ProtectedAlert({
         }
       >
         This may be a network partition, so discovery keeps returning the last healthy instances
-        until heartbeats resume. Protection ends <When at={protection.untilMillis} /> at the latest.
+        until heartbeats resume. Protection ends <RelativeTime at={protection.untilMillis} /> at the latest.
       </Alert>
       {ending && (
         <EndProtection kind="service" name={name} path={path} onClose={() => setEnding(false)} />

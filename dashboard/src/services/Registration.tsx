@@ -7,14 +7,14 @@ import {
   Title,
 } from "@patternfly/react-core";
 import type { ReactNode } from "react";
-import { whole } from "../ui/numbers";
+import { formatNumber } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
 import type { InstanceDetail } from "./api";
 
 /** Shows the data that an instance registered with. */
 export function Registration({ instance }: { instance: InstanceDetail }) {
   const { address, port, ports = [], zone, region, version, weight, tags, metadata } = instance;
-  const facts: readonly (readonly [string, ReactNode])[] = [
+  const fields: readonly (readonly [string, ReactNode])[] = [
     ["Address", <code key="address">{`${address}:${port}`}</code>],
     ...ports.map(
       (other) =>
@@ -25,7 +25,7 @@ export function Registration({ instance }: { instance: InstanceDetail }) {
     ),
     ["Zone", [zone, region].filter(Boolean).join(", ")],
     ["Version", version],
-    ["Weight", `${whole(weight)} (as registered)`],
+    ["Weight", `${formatNumber(weight)} (as registered)`],
     [
       "Tags",
       tags.length > 0 &&
@@ -37,7 +37,7 @@ export function Registration({ instance }: { instance: InstanceDetail }) {
     ],
     ["Lease", leaseOf(instance)],
     ["Session", instance.session && <SessionLink key="session" id={instance.session} />],
-    ["Revision", whole(instance.revision)],
+    ["Revision", formatNumber(instance.revision)],
     ...Object.entries(metadata),
   ];
   return (
@@ -46,7 +46,7 @@ export function Registration({ instance }: { instance: InstanceDetail }) {
         Registration
       </Title>
       <DescriptionList isCompact isHorizontal termWidth="7rem">
-        {facts
+        {fields
           .filter(([, value]) => Boolean(value))
           .map(([term, value]) => (
             <DescriptionListGroup key={term}>

@@ -3,31 +3,31 @@ import CubesIcon from "@patternfly/react-icons/dist/esm/icons/cubes-icon";
 import { useDeferredValue, useMemo } from "react";
 import { Link } from "react-router";
 import { serviceAddress } from "../ui/addresses";
-import { Find } from "../ui/Find";
+import { SearchField } from "../ui/Find";
 import { Loaded } from "../ui/Loaded";
-import { counted, whole } from "../ui/numbers";
-import { Teach } from "../ui/Teach";
+import { formatCount, formatNumber } from "../ui/numbers";
+import { EmptyHelp } from "../ui/Teach";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
-import { useServices, type ServiceLine } from "./api";
+import { useServices, type ServiceSummary } from "./api";
 import { HealthBar } from "./Parts";
 
 export function ServiceList({ namespace }: { namespace: string }) {
   const services = useServices(namespace);
   return (
     <Loaded query={services}>
-      {(lines) =>
-        lines.length === 0 ? (
-          <Teach
+      {(rows) =>
+        rows.length === 0 ? (
+          <EmptyHelp
             title="No services registered"
             icon={CubesIcon}
             curl={`curl -X PUT $api/namespaces/${namespace}/services/cart/instances/cart-1 -H 'Content-Type: application/json' -d '{"address": "10.0.0.1", "port": 8080}'`}
           >
             Instances register on startup and send a heartbeat every few seconds. They are removed
             when the heartbeats stop.
-          </Teach>
+          </EmptyHelp>
         ) : (
-          <Lines namespace={namespace} lines={lines} />
+          <ServiceTable namespace={namespace} rows={rows} />
         )
       }
     </Loaded>
@@ -35,60 +35,60 @@ export function ServiceList({ namespace }: { namespace: string }) {
 }
 
 /** Mirrors the API's `failing` filter. Drained instances count only if no passing one is left. */
-function isFailing({ instances, passing, kept = 0, drained = 0, ...line }: ServiceLine): boolean {
+function isFailing({ instances, passing, kept = 0, drained = 0, ...service }: ServiceSummary): boolean {
   return (
     passing - kept + drained < instances ||
     (passing === 0 && drained > 0) ||
-    line.protected !== undefined
+    service.protected !== undefined
   );
 }
 
-function Lines({ namespace, lines }: { namespace: string; lines: readonly ServiceLine[] }) {
-  const [words, setWords] = useUrlState("search");
+function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly ServiceSummary[] }) {
+  const [search, setSearch] = useUrlState("search");
   const [failing, setFailing] = useUrlState("failing");
-  const wanted = useDeferredValue(words.trim().toLowerCase());
-  const failures = useMemo(() => lines.filter(isFailing), [lines]);
+  const needle = useDeferredValue(search.trim().toLowerCase());
+  const failures = useMemo(() => rows.filter(isFailing), [rows]);
   const shown = useMemo(
-    () => (failing ? failures : lines).filter(({ name }) => name.toLowerCase().includes(wanted)),
-    [lines, failures, failing, wanted],
+    () => (failing ? failures : rows).filter(({ name }) => name.toLowerCase().includes(needle)),
+    [rows, failures, failing, needle],
   );
   const columns = useMemo(() => columnsOf(namespace), [namespace]);
   return (
     <>
       <div className="muster-bar services-filters">
-        <Find label="Filter services" value={words} onChange={setWords} />
+        <SearchField label="Filter services" value={search} onChange={setSearch} />
         <Switch
-          label={`Unhealthy only (${whole(failures.length)})`}
+          label={`Unhealthy only (${formatNumber(failures.length)})`}
           isChecked={failing !== ""}
           onChange={(_, on) => setFailing(on ? "true" : "")}
         />
         <span className="muster-spring" />
         <span className="muster-subtle" role="status">
-          {shown.length === lines.length
-            ? counted(lines.length, "service")
-            : `${whole(shown.length)} of ${counted(lines.length, "service")}`}
+          {shown.length === rows.length
+            ? formatCount(rows.length, "service")
+            : `${formatNumber(shown.length)} of ${formatCount(rows.length, "service")}`}
         </span>
       </div>
       {shown.length > 0 ? (
-        <VirtualTable label="Services" rows={shown} columns={columns} keyOf={(line) => line.name} />
+        <VirtualTable label="Services" rows={shown} columns={columns} keyOf={(service) => service.name} />
       ) : (
         <p className="services-nothing">
-          {failing && wanted === "" ? "No unhealthy services." : "No matching services."}
+          {failing && needle === "" ? "No unhealthy services." : "No matching services."}
         </p>
       )}
     </>
   );
 }
 
-function columnsOf(namespace: string): readonly Column<ServiceLine>[] {
+function columnsOf(namespace: string): readonly Column<ServiceSummary>[] {
   return [
     {
       name: "Service",
       width: "minmax(8rem, 1.5fr)",
-      cell: (line) => (
+      cell: (service) => (
         <>
-          <Link to={serviceAddress(namespace, line.name)}>{line.name}</Link>{" "}
-          {line.protected && (
+          <Link to={serviceAddress(namespace, service.name)}>{service.name}</Link>{" "}
+          {service.protected && (
             <Label isCompact color="orange">
               protected
             </Label>

@@ -1,7 +1,7 @@
 import { useParams } from "react-router";
 import { Screen } from "../ui/Page";
 import { UrlTabs } from "../ui/UrlTabs";
-import { pathOf, useCanOnService, useInstances, useSettings, type ServiceName } from "./api";
+import { servicePath, useCanOnService, useInstances, useSettings, type ServiceName } from "./api";
 import { Instances } from "./Instances";
 import { ProtectedAlert } from "./Protected";
 import { SettingsTab } from "./SettingsTab";
@@ -12,10 +12,10 @@ import "./services.css";
 /** The page of one service: its instances, weights, subscribers and settings. */
 export function ServicePage() {
   const { namespace = "", service = "" } = useParams();
-  return <Parts key={`${namespace}/${service}`} name={{ namespace, service }} />;
+  return <ServiceTabs key={`${namespace}/${service}`} name={{ namespace, service }} />;
 }
 
-function Parts({ name }: { name: ServiceName }) {
+function ServiceTabs({ name }: { name: ServiceName }) {
   const { namespace, service } = name;
   const settings = useSettings(name);
   const protection = useInstances(name).data?.protected;
@@ -24,13 +24,13 @@ function Parts({ name }: { name: ServiceName }) {
   return (
     <Screen
       title={service}
-      trail={[["Services", `/ns/${encodeURIComponent(namespace)}/services`]]}
+      breadcrumbs={[["Services", `/ns/${encodeURIComponent(namespace)}/services`]]}
       labels={about !== "" && <span className="muster-subtle">{about}</span>}
     >
       {protection && (
         <ProtectedAlert
           name={service}
-          path={pathOf(name, "protection")}
+          path={servicePath(name, "protection")}
           protection={protection}
           canEnd={canWrite}
         />

@@ -13,8 +13,8 @@ export function ServicesPage() {
   const { namespace = "" } = useParams();
   const zones = useZones();
   const hosts = useHosts();
-  const guarded = zones.data?.filter((zone) => zone.protected !== undefined).length ?? 0;
-  const maintained = hosts.data?.length ?? 0;
+  const protectedCount = zones.data?.filter((zone) => zone.protected !== undefined).length ?? 0;
+  const maintenanceCount = hosts.data?.length ?? 0;
   return (
     <Screen title="Services">
       <UrlTabs
@@ -31,9 +31,9 @@ export function ServicesPage() {
             title: (
               <>
                 Zones{" "}
-                {guarded > 0 && (
+                {protectedCount > 0 && (
                   <Label isCompact color="orange">
-                    {guarded} protected
+                    {protectedCount} protected
                   </Label>
                 )}
               </>
@@ -46,9 +46,9 @@ export function ServicesPage() {
             title: (
               <>
                 Maintenance{" "}
-                {maintained > 0 && (
+                {maintenanceCount > 0 && (
                   <Label isCompact color="purple">
-                    {maintained}
+                    {maintenanceCount}
                   </Label>
                 )}
               </>

@@ -6,9 +6,9 @@ import { Hint } from "../ui/Hint";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import {
-  pathOf,
+  servicePath,
   useCanOnService,
-  useSet,
+  useSaveSettings,
   useSettings,
   type ServiceName,
   type Settings,
@@ -44,7 +44,7 @@ function fieldsOf(settings: Settings): Fields {
 
 function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings }) {
   const draft = useDraft(fieldsOf(stored), stored.revision);
-  const saving = useSet(name);
+  const saving = useSaveSettings(name);
   const [resetting, setResetting] = useState(false);
   const canWrite = useCanOnService("write", name);
   const readOnly = !canWrite && { readOnlyVariant: "default" as const };
@@ -144,9 +144,9 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           name={name.service}
           action="Reset"
           revision={stored.revision}
-          meanwhile={() => <Now settings={stored} />}
+          changesSince={() => <CurrentSettings settings={stored} />}
           onConfirm={async (ifRevision) => {
-            await call("DELETE", pathOf(name), { ifRevision });
+            await call("DELETE", servicePath(name), { ifRevision });
             notify(`Settings reset for ${name.service}`);
           }}
           onClose={() => setResetting(false)}
@@ -162,7 +162,7 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
 }
 
 /** Summarizes the stored settings. */
-function Now({ settings }: { settings: Settings }) {
+function CurrentSettings({ settings }: { settings: Settings }) {
   const { owner, description, metadata, percent, minutes } = fieldsOf(settings);
   const set: readonly (readonly [string, string])[] = [
     ["Owner", owner],

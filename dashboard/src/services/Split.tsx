@@ -1,12 +1,12 @@
 import type { Weight } from "./api";
-import { split } from "./traffic";
+import { weightsForPercent } from "./traffic";
 import type { Traffic } from "./Weights";
 
 /**
  * A slider that splits traffic between two selectors by percentage, regardless of their instance
  * counts.
  */
-export function Split({
+export function TrafficSplit({
   weights,
   traffic,
   onChange,
@@ -16,11 +16,11 @@ export function Split({
   onChange: (weights: readonly Weight[]) => void;
 }) {
   const [one, other] = weights;
-  const [ones = 0, others = 0] = traffic.counts;
-  const part = traffic.shares[0];
-  const two = one && other && weights.length === 2;
-  if (!two || traffic.others > 0 || ones === 0 || others === 0 || part === undefined) return null;
-  const percent = Math.round(100 * part);
+  const [oneCount = 0, otherCount = 0] = traffic.counts;
+  const fraction = traffic.shares[0];
+  const isPair = one && other && weights.length === 2;
+  if (!isPair || traffic.others > 0 || oneCount === 0 || otherCount === 0 || fraction === undefined) return null;
+  const percent = Math.round(100 * fraction);
   return (
     <div className="services-split-traffic">
       <strong>
@@ -33,7 +33,7 @@ export function Split({
         aria-label={`Traffic percentage for ${one.where}`}
         value={percent}
         onChange={(event) => {
-          const [first, second] = split(Number(event.target.value), [ones, others]);
+          const [first, second] = weightsForPercent(Number(event.target.value), [oneCount, otherCount]);
           onChange([
             { ...one, weight: first },
             { ...other, weight: second },

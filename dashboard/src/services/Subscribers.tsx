@@ -1,10 +1,10 @@
 import { Label } from "@patternfly/react-core";
 import { Loaded } from "../ui/Loaded";
-import { counted, whole } from "../ui/numbers";
-import { Teach } from "../ui/Teach";
+import { formatCount, formatNumber } from "../ui/numbers";
+import { EmptyHelp } from "../ui/Teach";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useSubscribers, type ServiceName, type Subscriber } from "./api";
-import { Unknown } from "./DrainProof";
+import { MissingSubscribers } from "./DrainProof";
 import { SubscriberName } from "./SubscriberName";
 import { isBehind, subscriberKey } from "./traffic";
 
@@ -19,7 +19,7 @@ const COLUMNS: readonly Column<Subscriber>[] = [
     width: "minmax(10rem, 1fr)",
     cell: (subscriber) => (
       <>
-        {subscriber.confirmed === undefined ? "unconfirmed" : whole(subscriber.confirmed)}{" "}
+        {subscriber.confirmed === undefined ? "unconfirmed" : formatNumber(subscriber.confirmed)}{" "}
         {isBehind(subscriber) && (
           <Label isCompact color="orange">
             behind
@@ -32,19 +32,19 @@ const COLUMNS: readonly Column<Subscriber>[] = [
     name: "Sent revision",
     width: "minmax(8rem, 0.7fr)",
     wideOnly: true,
-    cell: ({ told }) => told !== undefined && whole(told),
+    cell: ({ told: sent }) => sent !== undefined && formatNumber(sent),
   },
   {
     name: "Query",
     width: "minmax(8rem, 2fr)",
     wideOnly: true,
     cell: ({ query }) => {
-      const asked = decodeURIComponent(query.replaceAll("+", " "));
-      return asked === "" ? (
+      const queryText = decodeURIComponent(query.replaceAll("+", " "));
+      return queryText === "" ? (
         <span className="muster-subtle">all instances</span>
       ) : (
-        <span className="muster-mono" title={asked}>
-          {asked}
+        <span className="muster-mono" title={queryText}>
+          {queryText}
         </span>
       );
     },
@@ -60,7 +60,7 @@ const COLUMNS: readonly Column<Subscriber>[] = [
     width: "minmax(6rem, 0.7fr)",
     wideOnly: true,
     cell: ({ connected, heardSecondsAgo }) =>
-      connected ? "connected" : `${whole(heardSecondsAgo)} s ago`,
+      connected ? "connected" : `${formatNumber(heardSecondsAgo)} s ago`,
   },
 ];
 
@@ -72,21 +72,21 @@ export function Subscribers({ name }: { name: ServiceName }) {
     <Loaded query={query}>
       {({ subscribers, total, silentNodes, notKept }) => (
         <>
-          <Unknown silentNodes={silentNodes} notKept={notKept} />
+          <MissingSubscribers silentNodes={silentNodes} notKept={notKept} />
           {total === 0 ? (
-            <Teach
+            <EmptyHelp
               title="No subscribers"
               curl={`curl "${at}?health=passing" -H 'Muster-Client: cart-frontend-1' -H 'If-None-Match: "0"' -H 'Prefer: wait=30'`}
             >
               Clients that watch this service appear here. A drain completes when all of them have
               confirmed it.
-            </Teach>
+            </EmptyHelp>
           ) : (
             <>
               <p className="muster-subtle services-lead">
                 {subscribers.length < total
-                  ? `Showing ${whole(subscribers.length)} of ${whole(total)} subscribers, oldest revision first.`
-                  : `${counted(total, "subscriber")}, oldest revision first.`}
+                  ? `Showing ${formatNumber(subscribers.length)} of ${formatNumber(total)} subscribers, oldest revision first.`
+                  : `${formatCount(total, "subscriber")}, oldest revision first.`}
               </p>
               <VirtualTable
                 label="Subscribers"

@@ -1,7 +1,7 @@
 import { Button, TextInput } from "@patternfly/react-core";
 import TimesIcon from "@patternfly/react-icons/dist/esm/icons/times-icon";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
-import { counted, whole } from "../ui/numbers";
+import { formatCount, formatNumber } from "../ui/numbers";
 import type { Weight } from "./api";
 import { SelectorField } from "./SelectorField";
 import type { Traffic } from "./Weights";
@@ -48,7 +48,7 @@ export function WeightTable({
                   <div className="services-problem">{traffic.problems[index]}</div>
                 )}
               </Td>
-              <Td dataLabel="Serving">{whole(traffic.counts[index] ?? 0)}</Td>
+              <Td dataLabel="Serving">{formatNumber(traffic.counts[index] ?? 0)}</Td>
               <Td dataLabel="Instance weight">
                 {onChange ? (
                   <TextInput
@@ -65,11 +65,11 @@ export function WeightTable({
                     }
                   />
                 ) : (
-                  whole(weight)
+                  formatNumber(weight)
                 )}
               </Td>
               <Td dataLabel="Traffic">
-                <Share part={traffic.shares[index]} />
+                <TrafficBar part={traffic.shares[index]} />
               </Td>
               {onChange && (
                 <Td isActionCell>
@@ -88,13 +88,13 @@ export function WeightTable({
       <p className="muster-subtle">
         The first matching selector applies.{" "}
         {traffic.others > 0 &&
-          `The registered weight applies to ${counted(traffic.others, "unmatched instance")}.`}
+          `The registered weight applies to ${formatCount(traffic.others, "unmatched instance")}.`}
       </p>
     </>
   );
 }
 
-function Share({ part }: { part: number | undefined }) {
+function TrafficBar({ part }: { part: number | undefined }) {
   if (part === undefined) return <span className="muster-subtle">calculated after saving</span>;
   const percent = 100 * part;
   return (

@@ -2,12 +2,12 @@ import { Button } from "@patternfly/react-core";
 import BalanceIcon from "@patternfly/react-icons/dist/esm/icons/balance-scale-icon";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import { Teach } from "../ui/Teach";
+import { EmptyHelp } from "../ui/Teach";
 import {
   useCanOnService,
   useInstances,
-  usePicks,
-  useSet,
+  useSelectorMatches,
+  useSaveSettings,
   useSettings,
   type Instance,
   type ServiceName,
@@ -15,8 +15,8 @@ import {
   type Weight,
 } from "./api";
 import { SaveBar, useDraft } from "./draft";
-import { Split } from "./Split";
-import { decided, distinct, isServing, shares } from "./traffic";
+import { TrafficSplit } from "./Split";
+import { countFirstMatches, distinct, isServing, trafficFractions } from "./traffic";
 import { WeightTable } from "./WeightTable";
 
 const WEIGHTS_MAX = 16;
@@ -46,7 +46,7 @@ function Editor({
   instances: readonly Instance[];
 }) {
   const draft = useDraft<readonly Weight[]>(stored.weights, stored.revision);
-  const saving = useSet(name, "weights");
+  const saving = useSaveSettings(name, "weights");
   const canWrite = useCanOnService("write", name);
   const weights = draft.value;
   const traffic = useTraffic(name, weights, stored.weights, instances);
@@ -54,7 +54,7 @@ function Editor({
 
   if (weights.length === 0 && !draft.edited) {
     return (
-      <Teach
+      <EmptyHelp
         title="No weight overrides"
         icon={BalanceIcon}
         curl={`curl -X PUT $api/namespaces/${name.namespace}/services/${encodeURIComponent(name.service)}/weights -H 'Content-Type: application/json' -d '{"weights": [{"where": "version=2.1", "weight": 10}, {"where": "version=2.0", "weight": 90}]}'`}
@@ -83,13 +83,13 @@ function Editor({
             </Button>
           </div>
         )}
-      </Teach>
+      </EmptyHelp>
     );
   }
   if (!canWrite) return <WeightTable weights={weights} traffic={traffic} />;
   return (
     <div className="services-weights">
-      <Split weights={weights} traffic={traffic} onChange={draft.edit} />
+      <TrafficSplit weights={weights} traffic={traffic} onChange={draft.edit} />
       <WeightTable weights={weights} traffic={traffic} onChange={draft.edit} />
       <Button
         variant="link"
@@ -145,27 +145,27 @@ function useTraffic(
   instances: readonly Instance[],
 ): Traffic {
   const selectors = [...new Set([...weights, ...stored].map(({ where }) => where))].filter(Boolean);
-  const found = usePicks(name, selectors);
-  const picked = (where: string) =>
+  const queries = useSelectorMatches(name, selectors);
+  const matchedIds = (where: string) =>
     new Set(
-      (found[selectors.indexOf(where)]?.data?.instances ?? [])
+      (queries[selectors.indexOf(where)]?.data?.instances ?? [])
         .filter(isServing)
         .map(({ id }) => id),
     );
-  const picks = weights.map(({ where }) => picked(where));
-  const counts = decided(picks);
+  const matches = weights.map(({ where }) => matchedIds(where));
+  const counts = countFirstMatches(matches);
   const others = instances.filter(
-    (each) => isServing(each) && !picks.some((ids) => ids.has(each.id)),
+    (each) => isServing(each) && !matches.some((ids) => ids.has(each.id)),
   );
   // The API does not return an instance's registered weight while a stored selector overrides it.
-  const overruled = stored.map(({ where }) => picked(where));
-  const known = !others.some(({ id }) => overruled.some((ids) => ids.has(id)));
+  const overridden = stored.map(({ where }) => matchedIds(where));
+  const isKnown = !others.some(({ id }) => overridden.some((ids) => ids.has(id)));
   const rest = others.reduce((sum, { weight }) => sum + weight, 0);
-  const parts = shares([...weights, { where: "", weight: rest }], [...counts, 1]);
+  const parts = trafficFractions([...weights, { where: "", weight: rest }], [...counts, 1]);
   return {
     counts,
-    shares: weights.map((_, index) => (known ? parts[index] : undefined)),
-    problems: weights.map(({ where }) => found[selectors.indexOf(where)]?.error?.message),
+    shares: weights.map((_, index) => (isKnown ? parts[index] : undefined)),
+    problems: weights.map(({ where }) => queries[selectors.indexOf(where)]?.error?.message),
     others: others.length,
   };
 }

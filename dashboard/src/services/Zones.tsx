@@ -4,9 +4,9 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import { useState } from "react";
 import { useCan } from "../api/permissions";
 import { Loaded } from "../ui/Loaded";
-import { whole } from "../ui/numbers";
-import { Teach } from "../ui/Teach";
-import { When } from "../ui/time";
+import { formatNumber } from "../ui/numbers";
+import { EmptyHelp } from "../ui/Teach";
+import { RelativeTime } from "../ui/time";
 import type { Zone } from "./api";
 import { EndProtection } from "./Protected";
 
@@ -16,15 +16,15 @@ export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
   const canManage = useCan("admin", "/zones");
   return (
     <Loaded query={zones}>
-      {(lines) =>
-        lines.length === 0 ? (
-          <Teach
+      {(rows) =>
+        rows.length === 0 ? (
+          <EmptyHelp
             title="No zones"
             curl={`curl -X PUT $api/namespaces/shop/services/cart/instances/cart-1 -H 'Content-Type: application/json' -d '{"address": "10.0.0.1", "port": 8080, "zone": "eu-1a"}'`}
           >
             Register instances with a zone so that clients can prefer nearby ones. If a whole zone
             stops sending heartbeats, Muster assumes a network partition and keeps its instances.
-          </Teach>
+          </EmptyHelp>
         ) : (
           <>
             <p className="muster-subtle services-lead">
@@ -42,16 +42,16 @@ export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
                 </Tr>
               </Thead>
               <Tbody>
-                {lines.map((zone) => (
+                {rows.map((zone) => (
                   <Tr key={zone.zone}>
                     <Td dataLabel="Zone">{zone.zone}</Td>
-                    <Td dataLabel="Instances">{whole(zone.instances)}</Td>
+                    <Td dataLabel="Instances">{formatNumber(zone.instances)}</Td>
                     <Td dataLabel="Serving">
-                      {whole(zone.serving)}
+                      {formatNumber(zone.serving)}
                       {zone.kept > 0 && (
                         <span className="muster-subtle">
                           {" "}
-                          ({whole(zone.kept)} without heartbeats)
+                          ({formatNumber(zone.kept)} without heartbeats)
                         </span>
                       )}
                     </Td>
@@ -61,8 +61,8 @@ export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
                           <Label isCompact color="orange">
                             protected
                           </Label>{" "}
-                          started <When at={zone.protected.sinceMillis} />, ends{" "}
-                          <When at={zone.protected.untilMillis} />
+                          started <RelativeTime at={zone.protected.sinceMillis} />, ends{" "}
+                          <RelativeTime at={zone.protected.untilMillis} />
                         </>
                       ) : (
                         <span className="muster-subtle">inactive</span>

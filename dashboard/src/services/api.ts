@@ -9,9 +9,9 @@ import {
 import { call, get, getAll, type ApiProblem, type Schemas } from "../api/http";
 import { pathIn } from "../api/namespaces";
 import { resourceIn, useCan, type Verb } from "../api/permissions";
-import { every } from "../api/queries";
+import { pollEvery } from "../api/queries";
 
-export type ServiceLine = Schemas["ServiceSummary"];
+export type ServiceSummary = Schemas["ServiceSummary"];
 export type Settings = Schemas["Service"];
 export type Weight = Schemas["Weight"];
 export type Instance = Schemas["ServiceInstance"];
@@ -33,11 +33,11 @@ export interface ServiceName {
 const SERVICES_MAX = 100_000;
 const INSTANCES_MAX = 20_000;
 const SUBSCRIBERS_MAX = 1_000;
-const POLLED_MILLIS = 3_000;
-const PROOF_POLLED_MILLIS = 1_000;
+const POLL_MILLIS = 3_000;
+const DRAIN_POLL_MILLIS = 1_000;
 
 /** Returns the API path of a service or one of its subresources. */
-export function pathOf({ namespace, service }: ServiceName, ...below: readonly string[]): string {
+export function servicePath({ namespace, service }: ServiceName, ...below: readonly string[]): string {
   return ["namespaces", namespace, "services", service, ...below].map(encodeURIComponent).join("/");
 }
 
@@ -46,7 +46,7 @@ export function useCanOnService(verb: Verb, { namespace, service }: ServiceName)
   return useCan(verb, resourceIn(namespace, "services", service));
 }
 
-function keyOf({ namespace, service }: ServiceName, ...below: readonly string[]) {
+function serviceKey({ namespace, service }: ServiceName, ...below: readonly string[]) {
   return ["services", namespace, service, ...below];
 }
 
@@ -55,7 +55,7 @@ export function useServices(namespace: string) {
     queryKey: ["services", namespace],
     queryFn: async ({ signal }) => {
       const path = pathIn(namespace, "services");
-      const all = await getAll<ServiceLine>(path, "services", { signal, max: SERVICES_MAX });
+      const all = await getAll<ServiceSummary>(path, "services", { signal, max: SERVICES_MAX });
       return all.entries;
     },
     meta: { watches: [`/services/${namespace}`] },
@@ -65,8 +65,8 @@ export function useServices(namespace: string) {
 /** Fetches a service's settings. */
 export function useSettings(name: ServiceName) {
   return useQuery({
-    queryKey: keyOf(name, "settings"),
-    queryFn: ({ signal }) => get<Settings>(pathOf(name), { signal }),
+    queryKey: serviceKey(name, "settings"),
+    queryFn: ({ signal }) => get<Settings>(servicePath(name), { signal }),
     meta: { watches: [`/services/${name.namespace}/${name.service}/.service`] },
   });
 }
@@ -81,12 +81,12 @@ interface Change {
  *
  * @param part the subresource to write instead, such as `weights`
  */
-export function useSet(name: ServiceName, ...part: readonly string[]) {
+export function useSaveSettings(name: ServiceName, ...part: readonly string[]) {
   const queries = useQueryClient();
   return useMutation<Settings, ApiProblem, Change>({
     mutationFn: async (options) =>
-      (await call<Settings>("PUT", pathOf(name, ...part), options)).data,
-    onSuccess: (settings) => queries.setQueryData(keyOf(name, "settings"), settings),
+      (await call<Settings>("PUT", servicePath(name, ...part), options)).data,
+    onSuccess: (settings) => queries.setQueryData(serviceKey(name, "settings"), settings),
   });
 }
 
@@ -106,7 +106,7 @@ async function readInstances(
   let cursor: string | undefined;
   let protection: Protection | undefined;
   do {
-    const page = await get<Schemas["InstancePage"]>(pathOf(name, "instances"), {
+    const page = await get<Schemas["InstancePage"]>(servicePath(name, "instances"), {
       query: { where, limit: 1000, cursor },
       signal,
     });
@@ -117,9 +117,9 @@ async function readInstances(
   return { instances, complete: cursor === undefined, protected: protection };
 }
 
-function instancesOf(name: ServiceName, where: string) {
+function instancesQuery(name: ServiceName, where: string) {
   return queryOptions({
-    queryKey: keyOf(name, "instances", where),
+    queryKey: serviceKey(name, "instances", where),
     queryFn: ({ signal }) => readInstances(name, where, signal),
     meta: { watches: [`/services/${name.namespace}/${name.service}`] },
   });
@@ -130,33 +130,33 @@ function instancesOf(name: ServiceName, where: string) {
  * it loads.
  */
 export function useInstances(name: ServiceName, where = "") {
-  return useQuery({ ...instancesOf(name, where), placeholderData: keepPreviousData });
+  return useQuery({ ...instancesQuery(name, where), placeholderData: keepPreviousData });
 }
 
 /** Lists the matching instances for each selector. */
-export function usePicks(name: ServiceName, selectors: readonly string[]) {
-  return useQueries({ queries: selectors.map((where) => instancesOf(name, where)) });
+export function useSelectorMatches(name: ServiceName, selectors: readonly string[]) {
+  return useQueries({ queries: selectors.map((where) => instancesQuery(name, where)) });
 }
 
 /** Fetches an instance with its health details. */
 export function useInstance(name: ServiceName, id: string) {
   return useQuery({
-    queryKey: keyOf(name, "instance", id),
-    queryFn: ({ signal }) => get<InstanceDetail>(pathOf(name, "instances", id), { signal }),
+    queryKey: serviceKey(name, "instance", id),
+    queryFn: ({ signal }) => get<InstanceDetail>(servicePath(name, "instances", id), { signal }),
     meta: { watches: [`/services/${name.namespace}/${name.service}/${id}`] },
   });
 }
 
 function readSubscribers(name: ServiceName, signal: AbortSignal): Promise<Subscribers> {
   const query = { limit: SUBSCRIBERS_MAX };
-  return get<Subscribers>(pathOf(name, "subscribers"), { query, signal });
+  return get<Subscribers>(servicePath(name, "subscribers"), { query, signal });
 }
 
 export function useSubscribers(name: ServiceName) {
   return useQuery({
-    queryKey: keyOf(name, "subscribers"),
+    queryKey: serviceKey(name, "subscribers"),
     queryFn: ({ signal }) => readSubscribers(name, signal),
-    refetchInterval: every(POLLED_MILLIS),
+    refetchInterval: pollEvery(POLL_MILLIS),
     staleTime: 0,
   });
 }
@@ -164,12 +164,12 @@ export function useSubscribers(name: ServiceName) {
 /** Polls which subscribers have confirmed a drain. Polling continues after the drain completes. */
 export function useDrain(name: ServiceName, id: string) {
   return useQuery({
-    queryKey: keyOf(name, "drain", id),
+    queryKey: serviceKey(name, "drain", id),
     queryFn: async ({ signal }) => {
-      const drain = await get<Drain>(pathOf(name, "instances", id, "drain"), { signal });
+      const drain = await get<Drain>(servicePath(name, "instances", id, "drain"), { signal });
       return { drain, all: await readSubscribers(name, signal) };
     },
-    refetchInterval: every(PROOF_POLLED_MILLIS),
+    refetchInterval: pollEvery(DRAIN_POLL_MILLIS),
     staleTime: 0,
   });
 }
@@ -180,7 +180,7 @@ export function useZones() {
     enabled: useCan("read", "/zones"),
     queryFn: async ({ signal }) =>
       (await getAll<Zone>("zones", "zones", { signal, max: SERVICES_MAX })).entries,
-    refetchInterval: every(POLLED_MILLIS),
+    refetchInterval: pollEvery(POLL_MILLIS),
     meta: { watches: ["/muster/zones"] },
   });
 }

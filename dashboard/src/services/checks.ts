@@ -15,6 +15,6 @@ export function describeCheck(check: Schemas["Check"]): string {
 }
 
 /** Returns the display name of a health component. */
-export function lookedAt(component: string): string {
+export function componentName(component: string): string {
   return component.replace(/^check:/, "");
 }

@@ -1,23 +1,23 @@
-import { whole } from "../ui/numbers";
-import { When } from "../ui/time";
+import { formatNumber } from "../ui/numbers";
+import { RelativeTime } from "../ui/time";
 import type { Column } from "../ui/VirtualTable";
 import type { Instance } from "./api";
 import { InstanceLink } from "./InstanceLink";
-import { InstanceStanding } from "./Parts";
-import { standingOf } from "./traffic";
+import { InstanceStatusLabel } from "./Parts";
+import { statusOf } from "./traffic";
 
 /** Returns the columns of the instance list. There are fewer while the side panel is open. */
-export function columnsOf(chosen: string): readonly Column<Instance>[] {
+export function columnsOf(selected: string): readonly Column<Instance>[] {
   const always: readonly Column<Instance>[] = [
     {
       name: "Instance",
       width: "minmax(7rem, 1.5fr)",
-      cell: ({ id }) => <InstanceLink id={id} chosen={id === chosen} />,
+      cell: ({ id }) => <InstanceLink id={id} isSelected={id === selected} />,
     },
     {
       name: "Health",
       width: "minmax(9.5rem, 1fr)",
-      cell: (instance) => <InstanceStanding instance={instance} />,
+      cell: (instance) => <InstanceStatusLabel instance={instance} />,
     },
     {
       name: "Address",
@@ -30,7 +30,7 @@ export function columnsOf(chosen: string): readonly Column<Instance>[] {
       ),
     },
   ];
-  if (chosen !== "") return always;
+  if (selected !== "") return always;
   return [
     ...always,
     {
@@ -51,7 +51,7 @@ export function columnsOf(chosen: string): readonly Column<Instance>[] {
       wideOnly: true,
       cell: ({ version }) => version,
     },
-    { name: "Weight", width: "5rem", wideOnly: true, cell: ({ weight }) => whole(weight) },
+    { name: "Weight", width: "5rem", wideOnly: true, cell: ({ weight }) => formatNumber(weight) },
     {
       name: "Tags",
       width: "minmax(5rem, 1fr)",
@@ -69,19 +69,19 @@ function portsOf({ address, port, ports = [] }: Instance): string {
 
 /** Shows why an instance is not passing. */
 function Reason({ instance }: { instance: Instance }) {
-  const standing = standingOf(instance);
-  if (standing === "maintenance") return <Told text={instance.maintenance ?? ""} />;
-  if (standing === "draining" && instance.drainingSinceMillis !== undefined) {
+  const status = statusOf(instance);
+  if (status === "maintenance") return <MutedText text={instance.maintenance ?? ""} />;
+  if (status === "draining" && instance.drainingSinceMillis !== undefined) {
     return (
       <span className="muster-subtle">
-        started <When at={instance.drainingSinceMillis} />
+        started <RelativeTime at={instance.drainingSinceMillis} />
       </span>
     );
   }
-  return <Told text={instance.reason ?? ""} />;
+  return <MutedText text={instance.reason ?? ""} />;
 }
 
-function Told({ text }: { text: string }) {
+function MutedText({ text }: { text: string }) {
   return (
     <span className="muster-subtle" title={text}>
       {text}

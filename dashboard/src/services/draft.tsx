@@ -18,16 +18,16 @@ export interface Draft<T> {
 
 /** Tracks edits to a stored value. Until the first edit, the draft follows the server's value. */
 export function useDraft<T>(stored: T, revision: number): Draft<T> {
-  const [own, setOwn] = useState<{ readonly value: T; readonly revision: number }>();
-  const base = own?.revision ?? revision;
+  const [local, setLocal] = useState<{ readonly value: T; readonly revision: number }>();
+  const base = local?.revision ?? revision;
   return {
-    value: own === undefined ? stored : own.value,
-    edited: own !== undefined,
+    value: local === undefined ? stored : local.value,
+    edited: local !== undefined,
     revision: base,
     outdated: base !== revision,
-    edit: (value) => setOwn({ value, revision: base }),
-    rebase: () => setOwn((mine) => mine && { ...mine, revision }),
-    discard: () => setOwn(undefined),
+    edit: (value) => setLocal({ value, revision: base }),
+    rebase: () => setLocal((mine) => mine && { ...mine, revision }),
+    discard: () => setLocal(undefined),
   };
 }
 

@@ -1,27 +1,27 @@
 import { expect, test } from "vitest";
-import { decided, shares, split, standingOf } from "./traffic";
+import { countFirstMatches, trafficFractions, weightsForPercent, statusOf } from "./traffic";
 
 test("draining and maintenance take precedence over health", () => {
-  expect(standingOf({ health: "passing", draining: true })).toBe("draining");
-  expect(standingOf({ health: "critical", draining: true, maintenance: "disk" })).toBe(
+  expect(statusOf({ health: "passing", draining: true })).toBe("draining");
+  expect(statusOf({ health: "critical", draining: true, maintenance: "disk" })).toBe(
     "maintenance",
   );
 });
 
 test("an instance counts for the first selector that matches it", () => {
-  expect(decided([new Set(["a"]), new Set(["a", "b", "c"]), new Set(["c"])])).toEqual([1, 2, 0]);
+  expect(countFirstMatches([new Set(["a"]), new Set(["a", "b", "c"]), new Set(["c"])])).toEqual([1, 2, 0]);
 });
 
 test("converts a traffic percentage to weights for any instance counts", () => {
-  expect(split(10, [3, 3])).toEqual([1, 9]);
-  expect(split(0, [1, 5])).toEqual([0, 1]);
+  expect(weightsForPercent(10, [3, 3])).toEqual([1, 9]);
+  expect(weightsForPercent(0, [1, 5])).toEqual([0, 1]);
   for (const counts of [
     [2, 30],
     [1, 7],
     [999, 4000],
   ] as const) {
-    const [blue, green] = split(10, counts);
-    const [share] = shares(
+    const [blue, green] = weightsForPercent(10, counts);
+    const [share] = trafficFractions(
       [
         { where: "blue", weight: blue },
         { where: "green", weight: green },

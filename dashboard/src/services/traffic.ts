@@ -1,9 +1,9 @@
 import type { Health, Instance, Subscriber, Weight } from "./api";
 
 /** An instance's health, unless it is draining or in maintenance. */
-export type Standing = Health | "draining" | "maintenance";
+export type InstanceStatus = Health | "draining" | "maintenance";
 
-export const STANDINGS: readonly Standing[] = [
+export const STATUSES: readonly InstanceStatus[] = [
   "passing",
   "warning",
   "critical",
@@ -11,34 +11,34 @@ export const STANDINGS: readonly Standing[] = [
   "maintenance",
 ];
 
-export function standingOf(
+export function statusOf(
   instance: Pick<Instance, "health" | "draining" | "maintenance">,
-): Standing {
+): InstanceStatus {
   if (instance.maintenance !== undefined) return "maintenance";
   return instance.draining ? "draining" : instance.health;
 }
 
 /** Checks whether the instance receives new traffic. */
 export function isServing(instance: Instance): boolean {
-  const standing = standingOf(instance);
-  return standing === "passing" || (standing === "critical" && instance.kept === true);
+  const status = statusOf(instance);
+  return status === "passing" || (status === "critical" && instance.kept === true);
 }
 
 export interface Filter {
   /** A substring of the ID or address. */
-  readonly words: string;
-  readonly standing: string;
+  readonly search: string;
+  readonly status: string;
   readonly zone: string;
   readonly tag: string;
 }
 
 /** Checks an instance against a filter. An empty field matches everything. */
-export function fits(instance: Instance, { words, standing, zone, tag }: Filter): boolean {
+export function matchesFilter(instance: Instance, { search, status, zone, tag }: Filter): boolean {
   return (
     `${instance.id} ${instance.address}:${instance.port}`
       .toLowerCase()
-      .includes(words.trim().toLowerCase()) &&
-    (standing === "" || standingOf(instance) === standing) &&
+      .includes(search.trim().toLowerCase()) &&
+    (status === "" || statusOf(instance) === status) &&
     (zone === "" || instance.zone === zone) &&
     (tag === "" || instance.tags.includes(tag))
   );
@@ -47,7 +47,7 @@ export function fits(instance: Instance, { words, standing, zone, tag }: Filter)
 const ORDER = new Intl.Collator("en", { numeric: true });
 
 /** Sorts by ID in natural order, so that cart-10 follows cart-2. */
-export function inOrder(instances: readonly Instance[]): Instance[] {
+export function sortById(instances: readonly Instance[]): Instance[] {
   return instances.toSorted((a, b) => ORDER.compare(a.id, b.id));
 }
 
@@ -64,9 +64,9 @@ export function distinct(
  *
  * @param matches the IDs that each selector matches on its own
  */
-export function decided(picks: readonly ReadonlySet<string>[]): number[] {
+export function countFirstMatches(matches: readonly ReadonlySet<string>[]): number[] {
   const taken = new Set<string>();
-  return picks.map((ids) => {
+  return matches.map((ids) => {
     const before = taken.size;
     for (const id of ids) taken.add(id);
     return taken.size - before;
@@ -74,26 +74,26 @@ export function decided(picks: readonly ReadonlySet<string>[]): number[] {
 }
 
 /** Returns each group's fraction of the traffic, from 0 to 1. */
-export function shares(weights: readonly Weight[], counts: readonly number[]): number[] {
-  const heavy = weights.map(({ weight }, index) => weight * (counts[index] ?? 0));
-  const all = heavy.reduce((sum, each) => sum + each, 0);
-  return heavy.map((each) => (all === 0 ? 0 : each / all));
+export function trafficFractions(weights: readonly Weight[], counts: readonly number[]): number[] {
+  const totals = weights.map(({ weight }, index) => weight * (counts[index] ?? 0));
+  const all = totals.reduce((sum, each) => sum + each, 0);
+  return totals.map((each) => (all === 0 ? 0 : each / all));
 }
 
 const WEIGHT_MAX = 10_000;
 
-function divisor(a: number, b: number): number {
-  return b === 0 ? a : divisor(b, a % b);
+function gcd(a: number, b: number): number {
+  return b === 0 ? a : gcd(b, a % b);
 }
 
 /**
  * Returns the smallest integer weights that send `percent` of the traffic to the first of two
  * groups, given their instance counts.
  */
-export function split(percent: number, counts: readonly [number, number]): [number, number] {
+export function weightsForPercent(percent: number, counts: readonly [number, number]): [number, number] {
   const first = percent * Math.max(1, counts[1]);
   const second = (100 - percent) * Math.max(1, counts[0]);
-  const common = divisor(first, second);
+  const common = gcd(first, second);
   const scale = Math.max(1, Math.max(first, second) / common / WEIGHT_MAX);
   // A nonzero weight must not round to zero.
   const fit = (weight: number) =>
@@ -108,6 +108,6 @@ export function subscriberKey(subscriber: Subscriber): string {
 }
 
 /** Checks whether the subscriber was sent a revision that it has not confirmed. */
-export function isBehind({ confirmed = 0, told = 0 }: Subscriber): boolean {
-  return told > confirmed;
+export function isBehind({ confirmed = 0, told: sent = 0 }: Subscriber): boolean {
+  return sent > confirmed;
 }

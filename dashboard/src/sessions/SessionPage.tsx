@@ -9,11 +9,11 @@ import {
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import type { ReactNode } from "react";
 import { Link, useParams } from "react-router";
-import { useUnknown } from "../api/namespaces";
+import { useIsUnknownNamespace } from "../api/namespaces";
 import { Loaded } from "../ui/Loaded";
-import { whole } from "../ui/numbers";
+import { formatNumber } from "../ui/numbers";
 import { Screen } from "../ui/Page";
-import { duration, When } from "../ui/time";
+import { formatDuration, RelativeTime } from "../ui/time";
 import { screenOf, treeAddress } from "../ui/treeScreens";
 import { useSession, type SessionDetail } from "./api";
 import { TimeLeft } from "./TimeLeft";
@@ -27,7 +27,7 @@ export function SessionPage() {
   return (
     <Screen
       title={session.data?.owner || id}
-      trail={[["Sessions", "/sessions"]]}
+      breadcrumbs={[["Sessions", "/sessions"]]}
       labels={ended && <Label color="red">ended</Label>}
     >
       {ended ? (
@@ -36,8 +36,8 @@ export function SessionPage() {
         <Loaded query={session}>
           {(detail) => (
             <>
-              <Facts session={detail} />
-              <Owned session={detail} />
+              <SessionSummary session={detail} />
+              <EphemeralNodes session={detail} />
             </>
           )}
         </Loaded>
@@ -46,16 +46,16 @@ export function SessionPage() {
   );
 }
 
-function Facts({ session }: { session: SessionDetail }) {
-  const facts: readonly (readonly [string, ReactNode])[] = [
+function SessionSummary({ session }: { session: SessionDetail }) {
+  const fields: readonly (readonly [string, ReactNode])[] = [
     ["Session", <span className="muster-mono">{session.id}</span>],
-    ["Created", <When at={session.openedMillis} />],
-    ["TTL", duration(session.ttlSeconds * 1000)],
+    ["Created", <RelativeTime at={session.openedMillis} />],
+    ["TTL", formatDuration(session.ttlSeconds * 1000)],
     ["Expires in", <TimeLeft session={session} />],
   ];
   return (
     <DescriptionList isCompact isAutoFit autoFitMinModifier={{ default: "10rem" }}>
-      {facts.map(([name, value]) => (
+      {fields.map(([name, value]) => (
         <DescriptionListGroup key={name}>
           <DescriptionListTerm>{name}</DescriptionListTerm>
           <DescriptionListDescription>{value}</DescriptionListDescription>
@@ -65,8 +65,8 @@ function Facts({ session }: { session: SessionDetail }) {
   );
 }
 
-function Owned({ session }: { session: SessionDetail }) {
-  const isUnknown = useUnknown();
+function EphemeralNodes({ session }: { session: SessionDetail }) {
+  const isUnknown = useIsUnknownNamespace();
   return (
     <>
       <Title headingLevel="h2" size="lg" className="sessions-owned">
@@ -103,7 +103,7 @@ function Owned({ session }: { session: SessionDetail }) {
       )}
       {session.nodes > session.paths.length && (
         <p className="muster-subtle">
-          Showing {whole(session.paths.length)} of {whole(session.nodes)}.
+          Showing {formatNumber(session.paths.length)} of {formatNumber(session.nodes)}.
         </p>
       )}
     </>

@@ -1,11 +1,11 @@
 import { useMemo } from "react";
-import { Find } from "../ui/Find";
+import { SearchField } from "../ui/Find";
 import { Loaded } from "../ui/Loaded";
-import { counted, whole } from "../ui/numbers";
+import { formatCount, formatNumber } from "../ui/numbers";
 import { Screen } from "../ui/Page";
 import { SessionLink } from "../ui/SessionLink";
-import { Teach } from "../ui/Teach";
-import { duration, When } from "../ui/time";
+import { EmptyHelp } from "../ui/Teach";
+import { formatDuration, RelativeTime } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useSessions, type Session } from "./api";
@@ -19,17 +19,17 @@ const COLUMNS: readonly Column<Session>[] = [
     cell: ({ owner }) => owner || <span className="muster-subtle">unnamed</span>,
   },
   { name: "Session", width: "11.5rem", cell: ({ id }) => <SessionLink id={id} /> },
-  { name: "Nodes", width: "6rem", cell: ({ nodes }) => whole(nodes), wideOnly: true },
+  { name: "Nodes", width: "6rem", cell: ({ nodes }) => formatNumber(nodes), wideOnly: true },
   {
     name: "Created",
     width: "10rem",
-    cell: ({ openedMillis }) => <When at={openedMillis} />,
+    cell: ({ openedMillis }) => <RelativeTime at={openedMillis} />,
     wideOnly: true,
   },
   {
     name: "TTL",
     width: "8rem",
-    cell: ({ ttlSeconds }) => duration(ttlSeconds * 1000),
+    cell: ({ ttlSeconds }) => formatDuration(ttlSeconds * 1000),
     wideOnly: true,
   },
   {
@@ -48,15 +48,15 @@ export function SessionsPage() {
       <Loaded query={sessions}>
         {({ entries, complete }) =>
           entries.length === 0 ? (
-            <Teach
+            <EmptyHelp
               title="No sessions"
               curl={`curl -X POST $api/sessions -H 'Content-Type: application/json' -d '{"ttlSeconds": 300, "owner": "billing on host 7"}'`}
             >
               A client keeps its session alive with heartbeats. Its locks, memberships and ephemeral
               nodes are released when the session ends.
-            </Teach>
+            </EmptyHelp>
           ) : (
-            <Listed sessions={entries} complete={complete} />
+            <SessionTable sessions={entries} complete={complete} />
           )
         }
       </Loaded>
@@ -64,19 +64,19 @@ export function SessionsPage() {
   );
 }
 
-function Listed({ sessions, complete }: { sessions: readonly Session[]; complete: boolean }) {
-  const [words, setWords] = useUrlState("search");
+function SessionTable({ sessions, complete }: { sessions: readonly Session[]; complete: boolean }) {
+  const [search, setSearch] = useUrlState("search");
   const found = useMemo(() => {
-    const wanted = words.trim().toLowerCase();
-    return sessions.filter(({ id, owner }) => `${owner} ${id}`.toLowerCase().includes(wanted));
-  }, [sessions, words]);
+    const needle = search.trim().toLowerCase();
+    return sessions.filter(({ id, owner }) => `${owner} ${id}`.toLowerCase().includes(needle));
+  }, [sessions, search]);
   return (
     <>
       <div className="sessions-bar">
-        <Find label="Filter by owner or ID" value={words} onChange={setWords} />
+        <SearchField label="Filter by owner or ID" value={search} onChange={setSearch} />
         <span className="muster-subtle">
-          {found.length < sessions.length && `${whole(found.length)} of `}
-          {complete ? counted(sessions.length, "session") : `the first ${whole(sessions.length)}`}
+          {found.length < sessions.length && `${formatNumber(found.length)} of `}
+          {complete ? formatCount(sessions.length, "session") : `the first ${formatNumber(sessions.length)}`}
         </span>
       </div>
       <VirtualTable label="Sessions" rows={found} columns={COLUMNS} keyOf={({ id }) => id} />

@@ -1,14 +1,14 @@
 import { useQuery } from "@tanstack/react-query";
 import { get, getAll, type Schemas } from "../api/http";
-import { every } from "../api/queries";
+import { pollEvery } from "../api/queries";
 
 export type Session = Schemas["SessionSummary"];
 export type SessionDetail = Schemas["SessionDetail"];
 
 const SESSIONS_MAX = 50_000;
-const POLLED_MILLIS = 5_000;
+const POLL_MILLIS = 5_000;
 /** The polling interval grows with the number of sessions. */
-const MILLIS_EACH = 5;
+const MILLIS_PER_SESSION = 5;
 
 /** Sessions are not in the tree, so they are polled. */
 export function useSessions() {
@@ -16,8 +16,8 @@ export function useSessions() {
     queryKey: ["sessions"],
     queryFn: ({ signal }) => getAll<Session>("sessions", "sessions", { signal, max: SESSIONS_MAX }),
     refetchInterval: (query) =>
-      every(Math.max(POLLED_MILLIS, (query.state.data?.entries.length ?? 0) * MILLIS_EACH))(query),
-    staleTime: POLLED_MILLIS,
+      pollEvery(Math.max(POLL_MILLIS, (query.state.data?.entries.length ?? 0) * MILLIS_PER_SESSION))(query),
+    staleTime: POLL_MILLIS,
   });
 }
 
@@ -25,7 +25,7 @@ export function useSession(id: string) {
   return useQuery({
     queryKey: ["sessions", id],
     queryFn: ({ signal }) => get<SessionDetail>(`sessions/${encodeURIComponent(id)}`, { signal }),
-    refetchInterval: every(POLLED_MILLIS),
+    refetchInterval: pollEvery(POLL_MILLIS),
     staleTime: 0,
   });
 }

@@ -1,6 +1,6 @@
 import { Label } from "@patternfly/react-core";
 import { useState, useSyncExternalStore } from "react";
-import { isLed, useClusterStatus } from "../api/cluster";
+import { hasLeaderAndQuorum, useClusterStatus } from "../api/cluster";
 import { useLiveStream } from "../ui/live";
 
 /**
@@ -10,7 +10,7 @@ import { useLiveStream } from "../ui/live";
 function useBehindSince(): number | undefined {
   const { data, dataUpdatedAt, isError } = useClusterStatus();
   const [sinceMillis, setSince] = useState<number>();
-  const behind = data !== undefined && (isError || !isLed(data));
+  const behind = data !== undefined && (isError || !hasLeaderAndQuorum(data));
   if (behind !== (sinceMillis !== undefined)) setSince(behind ? dataUpdatedAt : undefined);
   return sinceMillis;
 }

@@ -7,14 +7,14 @@ import {
 } from "@patternfly/react-core";
 import { useState } from "react";
 import { Link, useRouteError } from "react-router";
-import { isMissingPart } from "./missing";
+import { isChunkLoadError } from "./missing";
 import { mayReload, Reload } from "./Reload";
 
 /** Shows "not found" or a page's error. */
-export function Lost() {
+export function ErrorPage() {
   // The router returns null if there is no error.
   const failure = useRouteError() ?? undefined;
-  const [reloads] = useState(() => isMissingPart(failure) && mayReload());
+  const [reloads] = useState(() => isChunkLoadError(failure) && mayReload());
   if (reloads) return <Reload />;
   return (
     <EmptyState

@@ -2,7 +2,7 @@ import { Divider, MenuToggle, Select, SelectList, SelectOption } from "@patternf
 import { useState } from "react";
 import { useLocation, useNavigate } from "react-router";
 import { useNamespaces } from "../api/namespaces";
-import { Find } from "../ui/Find";
+import { SearchField } from "../ui/Find";
 import { NamespaceLabels } from "../ui/NamespaceLabels";
 
 const SHOWN_MAX = 50;
@@ -41,7 +41,7 @@ export function NamespacePicker({ namespace }: { namespace: string }) {
         isScrollable
       >
         {(namespaces.data?.length ?? 0) > 10 && (
-          <Find label="Filter namespaces" value={search} onChange={setSearch} />
+          <SearchField label="Filter namespaces" value={search} onChange={setSearch} />
         )}
         <SelectList>
           {found.slice(0, SHOWN_MAX).map((each) => (

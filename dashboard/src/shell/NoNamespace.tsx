@@ -1,17 +1,17 @@
 import { Link } from "react-router";
 import { Screen } from "../ui/Page";
-import { Teach } from "../ui/Teach";
+import { EmptyHelp } from "../ui/Teach";
 
 /** The page for a URL whose namespace does not exist. */
 export function NoNamespace({ name }: { name: string }) {
   return (
-    <Screen title={name} trail={[["Namespaces", "/namespaces"]]}>
-      <Teach
+    <Screen title={name} breadcrumbs={[["Namespaces", "/namespaces"]]}>
+      <EmptyHelp
         title="Namespace not found"
         curl={`curl -X PUT $api/namespaces/${encodeURIComponent(name)}`}
       >
         It may have been deleted. <Link to="/namespaces">View all namespaces</Link>, or create it:
-      </Teach>
+      </EmptyHelp>
     </Screen>
   );
 }

@@ -5,7 +5,7 @@ import { useNavigate } from "react-router";
 import { ApiProblem, getAll, type Schemas } from "../api/http";
 import { useNamespaces } from "../api/namespaces";
 import { itemAddress, serviceAddress } from "../ui/addresses";
-import { pathIn, usePlaces } from "./places";
+import { navPath, useNavGroups } from "./places";
 
 interface Target {
   readonly name: string;
@@ -13,12 +13,12 @@ interface Target {
   readonly path: string;
 }
 
-const FOUND_MAX = 12;
+const RESULTS_MAX = 12;
 /** Leaves space in the results for configuration items. */
 const SERVICES_MAX = 5;
 
 /** Returns a listing's entries, or none if the user may not read them. */
-async function visible<E>(listing: Promise<{ readonly entries: readonly E[] }>) {
+async function entriesIfAllowed<E>(listing: Promise<{ readonly entries: readonly E[] }>) {
   try {
     return (await listing).entries;
   } catch (problem) {
@@ -28,18 +28,18 @@ async function visible<E>(listing: Promise<{ readonly entries: readonly E[] }>) 
 }
 
 /** Searches services and configuration items by name. */
-function useNamed(namespace: string, words: string) {
+function useNameSearch(namespace: string, search: string) {
   return useQuery({
-    queryKey: ["palette", namespace, words],
-    enabled: namespace !== "" && words.length > 1,
+    queryKey: ["palette", namespace, search],
+    enabled: namespace !== "" && search.length > 1,
     placeholderData: keepPreviousData,
     queryFn: async ({ signal }): Promise<Target[]> => {
       const at = `namespaces/${encodeURIComponent(namespace)}`;
-      const options = { query: { search: words, limit: FOUND_MAX }, max: FOUND_MAX, signal };
+      const options = { query: { search: search, limit: RESULTS_MAX }, max: RESULTS_MAX, signal };
       // A page of search results can be empty and still have a next page, hence getAll.
       const [services, items] = await Promise.all([
-        visible(getAll<Schemas["ServiceSummary"]>(`${at}/services`, "services", options)),
-        visible(getAll<Schemas["Item"]>(`${at}/configs`, "items", options)),
+        entriesIfAllowed(getAll<Schemas["ServiceSummary"]>(`${at}/services`, "services", options)),
+        entriesIfAllowed(getAll<Schemas["Item"]>(`${at}/configs`, "items", options)),
       ]);
       return [
         ...services.slice(0, SERVICES_MAX).map(({ name }) => ({
@@ -59,29 +59,29 @@ function useNamed(namespace: string, words: string) {
 
 /** The command palette: searches pages, namespaces, services and configuration items. */
 export function Palette({ namespace, onClose }: { namespace: string; onClose: () => void }) {
-  const [words, setWords] = useState("");
-  const [chosen, setChosen] = useState(0);
+  const [search, setSearch] = useState("");
+  const [selected, setSelected] = useState(0);
   const navigate = useNavigate();
   const namespaces = useNamespaces();
-  const named = useNamed(namespace, words.trim());
+  const nameResults = useNameSearch(namespace, search.trim());
 
-  const wanted = words.trim().toLowerCase();
-  const screens: Target[] = usePlaces(namespace)
-    .flatMap(([, places]) => places)
-    .filter((place) => `${place.name} ${place.words}`.toLowerCase().includes(wanted))
-    .map((place) => ({ name: place.name, kind: "page", path: pathIn(place, namespace) }));
-  const others: Target[] = (namespaces.data ?? [])
-    .filter(({ name }) => wanted !== "" && name.toLowerCase().includes(wanted))
+  const needle = search.trim().toLowerCase();
+  const screens: Target[] = useNavGroups(namespace)
+    .flatMap(([, navItems]) => navItems)
+    .filter((navItem) => `${navItem.name} ${navItem.keywords}`.toLowerCase().includes(needle))
+    .map((navItem) => ({ name: navItem.name, kind: "page", path: navPath(navItem, namespace) }));
+  const namespaceResults: Target[] = (namespaces.data ?? [])
+    .filter(({ name }) => needle !== "" && name.toLowerCase().includes(needle))
     .map(({ name }) => ({
       name,
       kind: "namespace",
       path: `/ns/${encodeURIComponent(name)}/configs`,
     }));
-  const found = [...screens, ...others, ...(wanted.length > 1 ? (named.data ?? []) : [])].slice(
+  const found = [...screens, ...namespaceResults, ...(needle.length > 1 ? (nameResults.data ?? []) : [])].slice(
     0,
-    FOUND_MAX,
+    RESULTS_MAX,
   );
-  const at = Math.min(chosen, found.length - 1);
+  const activeIndex = Math.min(selected, found.length - 1);
 
   const go = (target: Target | undefined) => {
     if (target === undefined) return;
@@ -99,16 +99,16 @@ export function Palette({ namespace, onClose }: { namespace: string; onClose: ()
           role="combobox"
           aria-expanded
           aria-controls="palette-found"
-          aria-activedescendant={found.length > 0 ? `palette-${at}` : undefined}
-          value={words}
+          aria-activedescendant={found.length > 0 ? `palette-${activeIndex}` : undefined}
+          value={search}
           onChange={(_, value) => {
-            setWords(value);
-            setChosen(0);
+            setSearch(value);
+            setSelected(0);
           }}
           onKeyDown={(event) => {
-            if (event.key === "ArrowDown") setChosen(Math.min(at + 1, found.length - 1));
-            else if (event.key === "ArrowUp") setChosen(Math.max(at - 1, 0));
-            else if (event.key === "Enter") go(found[at]);
+            if (event.key === "ArrowDown") setSelected(Math.min(activeIndex + 1, found.length - 1));
+            else if (event.key === "ArrowUp") setSelected(Math.max(activeIndex - 1, 0));
+            else if (event.key === "Enter") go(found[activeIndex]);
             else return;
             event.preventDefault();
           }}
@@ -121,7 +121,7 @@ export function Palette({ namespace, onClose }: { namespace: string; onClose: ()
                   key={`${target.kind} ${target.name}`}
                   id={`palette-${index}`}
                   itemId={index}
-                  isFocused={index === at}
+                  isFocused={index === activeIndex}
                   description={target.kind}
                 >
                   {target.name}
@@ -132,7 +132,7 @@ export function Palette({ namespace, onClose }: { namespace: string; onClose: ()
         </Menu>
         {found.length === 0 && (
           <p className="muster-subtle" role="status">
-            {named.isFetching ? "Searching…" : "No results."}
+            {nameResults.isFetching ? "Searching…" : "No results."}
           </p>
         )}
       </div>

@@ -3,14 +3,14 @@ import { useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { getText } from "../api/http";
 
-const PROBED_MILLIS = 2_000;
+const PROBE_MILLIS = 2_000;
 /** A second failure within this time has another cause, so reloading again would loop. */
-const AGAIN_MILLIS = 30_000;
-const KEPT = "muster.reloaded";
+const COOLDOWN_MILLIS = 30_000;
+const STORAGE_KEY = "muster.reloaded";
 
 /** Checks that the page was not just reloaded automatically. */
 export function mayReload(): boolean {
-  return Date.now() - Number(sessionStorage.getItem(KEPT) ?? 0) > AGAIN_MILLIS;
+  return Date.now() - Number(sessionStorage.getItem(STORAGE_KEY) ?? 0) > COOLDOWN_MILLIS;
 }
 
 /**
@@ -23,11 +23,11 @@ export function Reload() {
     retry: false,
     staleTime: 0,
     gcTime: 0,
-    refetchInterval: PROBED_MILLIS,
+    refetchInterval: PROBE_MILLIS,
   });
   useEffect(() => {
     if (!page.isSuccess) return;
-    sessionStorage.setItem(KEPT, String(Date.now()));
+    sessionStorage.setItem(STORAGE_KEY, String(Date.now()));
     location.reload();
   }, [page.isSuccess]);
   return (

@@ -22,7 +22,7 @@ import SunIcon from "@patternfly/react-icons/dist/esm/icons/sun-icon";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { Link, matchPath, Outlet, useLocation } from "react-router";
 import { useMe } from "../api/me";
-import { useUnknown } from "../api/namespaces";
+import { useIsUnknownNamespace } from "../api/namespaces";
 import { Notices } from "../ui/notices";
 import { NAMESPACE, useStored } from "../ui/stored";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
@@ -31,7 +31,7 @@ import { LiveBadge } from "./LiveBadge";
 import { NamespacePicker } from "./NamespacePicker";
 import { NoNamespace } from "./NoNamespace";
 import { Palette } from "./Palette";
-import { namespaceOf, pathIn, usePlaces } from "./places";
+import { namespaceOf, navPath, useNavGroups } from "./places";
 import { isDark, THEME, toggleTheme } from "./theme";
 import { UserMenu } from "./UserMenu";
 
@@ -57,9 +57,9 @@ export function Shell() {
 function Frame() {
   const { pathname } = useLocation();
   const fallback = useDefaultNamespace();
-  const named = namespaceOf(pathname) ?? fallback;
-  const isUnknown = useUnknown()(named);
-  const namespace = isUnknown ? "" : named;
+  const requested = namespaceOf(pathname) ?? fallback;
+  const isUnknown = useIsUnknownNamespace()(requested);
+  const namespace = isUnknown ? "" : requested;
   const [isPaletteOpen, setPaletteOpen] = useState(false);
   const [menu, setMenu] = useState(!NARROW.matches);
 
@@ -70,7 +70,7 @@ function Frame() {
   useEffect(keepFocus, []);
 
   useEffect(() => {
-    const listen = (event: KeyboardEvent) => {
+    const onKeyDown = (event: KeyboardEvent) => {
       if (event.key.toLowerCase() === "k" && (event.ctrlKey || event.metaKey)) {
         event.preventDefault();
         // The palette does not open over a dialog, because Escape would close both.
@@ -79,10 +79,10 @@ function Frame() {
     };
     // Back and Forward close the palette. A page that finishes loading behind it does not.
     const close = () => setPaletteOpen(false);
-    document.addEventListener("keydown", listen);
+    document.addEventListener("keydown", onKeyDown);
     window.addEventListener("popstate", close);
     return () => {
-      document.removeEventListener("keydown", listen);
+      document.removeEventListener("keydown", onKeyDown);
       window.removeEventListener("popstate", close);
     };
   }, []);
@@ -124,7 +124,7 @@ function Frame() {
       isContentFilled
     >
       <Suspense>
-        {isUnknown && pathname.startsWith("/ns/") ? <NoNamespace name={named} /> : <Outlet />}
+        {isUnknown && pathname.startsWith("/ns/") ? <NoNamespace name={requested} /> : <Outlet />}
       </Suspense>
       {isPaletteOpen && <Palette namespace={namespace} onClose={() => setPaletteOpen(false)} />}
       <Notices />
@@ -196,17 +196,17 @@ function Menu({
   pathname: string;
   onSelect: () => void;
 }) {
-  const groups = usePlaces(namespace);
+  const groups = useNavGroups(namespace);
   return (
     <Nav aria-label="Main" onSelect={onSelect}>
-      {groups.map(([title, places]) => {
-        const items = places.map((place) => {
-          const path = pathIn(place, namespace);
-          const active = matchPath({ path: place.path, end: path === "/" }, pathname) !== null;
+      {groups.map(([title, navItems]) => {
+        const items = navItems.map((navItem) => {
+          const path = navPath(navItem, namespace);
+          const active = matchPath({ path: navItem.path, end: path === "/" }, pathname) !== null;
           return (
-            <NavItem key={place.path} itemId={place.path} isActive={active}>
+            <NavItem key={navItem.path} itemId={navItem.path} isActive={active}>
               <Link to={path} aria-current={active ? "page" : undefined}>
-                {place.name}
+                {navItem.name}
               </Link>
             </NavItem>
           );

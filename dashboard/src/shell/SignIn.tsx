@@ -17,7 +17,7 @@ import { ProblemAlert } from "../ui/Loaded";
 import { Stored, useStored } from "../ui/stored";
 
 /** The sign-in method last used in this browser: "user" or "token". */
-const BY = new Stored("muster.sign-in", "user");
+const SIGN_IN_METHOD = new Stored("muster.sign-in", "user");
 
 /**
  * Signs in with a password or a token.
@@ -25,11 +25,11 @@ const BY = new Stored("muster.sign-in", "user");
  * @param singleSignOn whether the server has an identity provider configured
  */
 export function SignIn({ singleSignOn }: { singleSignOn: boolean }) {
-  const byToken = useStored(BY) === "token";
+  const byToken = useStored(SIGN_IN_METHOD) === "token";
   const [name, setName] = useState("");
   const [secret, setSecret] = useState("");
   const client = useQueryClient();
-  const entering = useMutation({
+  const signingIn = useMutation({
     mutationFn: () => signIn(byToken ? { token: secret } : { name: name.trim(), password: secret }),
     onSuccess: () => client.resetQueries(),
   });
@@ -48,7 +48,7 @@ export function SignIn({ singleSignOn }: { singleSignOn: boolean }) {
           <Form
             onSubmit={(event) => {
               event.preventDefault();
-              entering.mutate();
+              signingIn.mutate();
             }}
           >
             {!byToken && (
@@ -66,7 +66,7 @@ export function SignIn({ singleSignOn }: { singleSignOn: boolean }) {
             )}
             <FormGroup label={byToken ? "Token" : "Password"} fieldId="secret">
               <TextInput
-                key={BY.get()}
+                key={SIGN_IN_METHOD.get()}
                 id="secret"
                 type="password"
                 autoComplete="current-password"
@@ -81,13 +81,13 @@ export function SignIn({ singleSignOn }: { singleSignOn: boolean }) {
                 </Hint>
               )}
             </FormGroup>
-            {entering.error && <ProblemAlert title="Sign-in failed" problem={entering.error} />}
+            {signingIn.error && <ProblemAlert title="Sign-in failed" problem={signingIn.error} />}
             <Button
               type="submit"
               isDisabled={
-                secret.trim() === "" || (!byToken && name.trim() === "") || entering.isPending
+                secret.trim() === "" || (!byToken && name.trim() === "") || signingIn.isPending
               }
-              isLoading={entering.isPending}
+              isLoading={signingIn.isPending}
             >
               Sign in
             </Button>
@@ -99,9 +99,9 @@ export function SignIn({ singleSignOn }: { singleSignOn: boolean }) {
             <Button
               variant="link"
               onClick={() => {
-                BY.set(byToken ? "user" : "token");
+                SIGN_IN_METHOD.set(byToken ? "user" : "token");
                 setSecret("");
-                entering.reset();
+                signingIn.reset();
               }}
             >
               {byToken ? "Use a password" : "Use a token"}

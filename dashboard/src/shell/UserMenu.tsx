@@ -17,7 +17,7 @@ export function UserMenu() {
   const signedIn = useSignedIn();
   const [changing, setChanging] = useState(false);
   const client = useQueryClient();
-  const leaving = useMutation({ mutationFn: signOut, onSuccess: () => client.resetQueries() });
+  const signingOut = useMutation({ mutationFn: signOut, onSuccess: () => client.resetQueries() });
   useEffect(() => {
     // A name entered earlier in this browser would be recorded as "<name> via <user>".
     if (signedIn) AUTHOR.set("");
@@ -42,7 +42,7 @@ export function UserMenu() {
           </Button>
         )}
         {me.kind !== "certificate" && (
-          <Button variant="link" isInline onClick={() => leaving.mutate()}>
+          <Button variant="link" isInline onClick={() => signingOut.mutate()}>
             Sign out
           </Button>
         )}

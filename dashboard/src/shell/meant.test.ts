@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { meantBy } from "./meant";
+import { redirectOf } from "./meant";
 
 test.each([
   ["/ns/shop/change-requests", "/ns/shop/changes"],
@@ -13,9 +13,9 @@ test.each([
   ["/ns/shop/nonsense", undefined],
   ["/nonsense", undefined],
 ])("%s redirects to %s", (typed, screen) => {
-  expect(meantBy(typed, "last one")).toBe(screen);
+  expect(redirectOf(typed, "last one")).toBe(screen);
 });
 
 test("redirects to the namespace list if no namespace is known", () => {
-  expect(meantBy("/services", "")).toBe("/namespaces");
+  expect(redirectOf("/services", "")).toBe("/namespaces");
 });

@@ -1,5 +1,5 @@
 /** URLs that users guess or derive from API paths, and the pages that they redirect to. */
-const MEANT: readonly (readonly [RegExp, string])[] = [
+const REDIRECTS: readonly (readonly [RegExp, string])[] = [
   [/^\/namespaces\/(.+)$/, "/ns/$1"],
   [/^\/ns$/, "/namespaces"],
   [/^\/ns\/([^/]+)$/, "/ns/$1/configs"],
@@ -14,18 +14,18 @@ const MEANT: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Namespace pages whose URL lacks the namespace. */
-const OF_NAMESPACE = /^\/(configs|change-requests|effective|services|coordination)$/;
+const NAMESPACE_PAGES = /^\/(configs|change-requests|effective|services|coordination)$/;
 
 /**
  * Returns the redirect target for an unknown URL, if there is one.
  *
  * @param namespace the default namespace, or "" if there is none
  */
-export function meantBy(pathname: string, namespace: string): string | undefined {
+export function redirectOf(pathname: string, namespace: string): string | undefined {
   const path = pathname.replace(/\/+$/, "");
-  if (OF_NAMESPACE.test(path)) {
+  if (NAMESPACE_PAGES.test(path)) {
     return namespace === "" ? "/namespaces" : `/ns/${encodeURIComponent(namespace)}${path}`;
   }
-  const [pattern, screen] = MEANT.find(([each]) => each.test(path)) ?? [];
+  const [pattern, screen] = REDIRECTS.find(([each]) => each.test(path)) ?? [];
   return pattern && screen && path.replace(pattern, screen);
 }

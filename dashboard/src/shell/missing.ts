@@ -7,6 +7,6 @@ window.addEventListener("vite:preloadError", ({ payload }) => failures.add(paylo
  * Checks whether an error is a failed chunk load: the server was unreachable, or an upgrade removed
  * the chunk. Only a page reload recovers from it.
  */
-export function isMissingPart(failure: unknown): boolean {
+export function isChunkLoadError(failure: unknown): boolean {
   return failure instanceof Error && failures.has(failure);
 }

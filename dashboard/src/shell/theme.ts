@@ -14,7 +14,7 @@ function apply(): void {
 }
 
 /** Applies the theme before the first render, and follows changes of the system setting. */
-export function beginTheme(): void {
+export function initTheme(): void {
   apply();
   DARK.addEventListener("change", apply);
 }

@@ -45,7 +45,7 @@ export function CreateNode({ parent, onClose }: { parent: string; onClose: () =>
       description={`Parent: ${parent}`}
       action="Create"
       isReady={name !== "" || sequential}
-      doing={creating}
+      mutation={creating}
       onSubmit={create}
       onClose={onClose}
     >

@@ -11,22 +11,22 @@ import DownloadIcon from "@patternfly/react-icons/dist/esm/icons/download-icon";
 import { useState } from "react";
 import { useCan } from "../api/permissions";
 import { Loaded } from "../ui/Loaded";
-import { bytes as size } from "../ui/numbers";
+import { formatBytes as size } from "../ui/numbers";
 import { useUrlState } from "../ui/useUrlState";
 import { dataAddress, isReserved, useNodeData, type NodeData, type NodeStat } from "./api";
-import { formsOf, shownAs, textOf, type Form } from "./content";
+import { formatsOf, formatData, textOf, type DataFormat } from "./content";
 import { DataEditor } from "./DataEditor";
 import { nameOf } from "./folders";
 
-const NAMES: Readonly<Record<Form, string>> = { json: "JSON", text: "Text", hex: "Hex" };
+const NAMES: Readonly<Record<DataFormat, string>> = { json: "JSON", text: "Text", hex: "Hex" };
 
 export function DataCard({ node }: { node: NodeStat }) {
   const data = useNodeData(node.path, node.modifiedRevision);
-  const [wanted, setForm] = useUrlState("as");
+  const [requested, setFormat] = useUrlState("as");
   /** The data when editing began. */
   const [edited, setEdited] = useState<NodeData>();
-  const forms = data.data ? formsOf(data.data.bytes) : [];
-  const form = forms.find((each) => each === wanted) ?? forms[0];
+  const formats = data.data ? formatsOf(data.data.bytes) : [];
+  const format = formats.find((each) => each === requested) ?? formats[0];
   const canWrite = useCan("write", `/tree${node.path}`) && !isReserved(node.path);
   const editable = canWrite && data.data && textOf(data.data.bytes) !== undefined;
   return (
@@ -36,15 +36,15 @@ export function DataCard({ node }: { node: NodeStat }) {
           hasNoOffset: true,
           actions: edited === undefined && (
             <>
-              {node.bytes > 0 && forms.length > 1 && (
+              {node.bytes > 0 && formats.length > 1 && (
                 <ToggleGroup isCompact aria-label="Display format">
-                  {forms.map((each) => (
+                  {formats.map((each) => (
                     <ToggleGroupItem
                       key={each}
                       text={NAMES[each]}
                       buttonId={`as-${each}`}
-                      isSelected={each === form}
-                      onChange={() => setForm(each === forms[0] ? "" : each)}
+                      isSelected={each === format}
+                      onChange={() => setFormat(each === formats[0] ? "" : each)}
                     />
                   ))}
                 </ToggleGroup>
@@ -84,10 +84,10 @@ export function DataCard({ node }: { node: NodeStat }) {
         ) : (
           <Loaded query={data}>
             {({ bytes }) =>
-              bytes.length === 0 || form === undefined ? (
+              bytes.length === 0 || format === undefined ? (
                 <span className="muster-subtle">No data.</span>
               ) : (
-                <Content {...shownAs(bytes, form)} />
+                <Content {...formatData(bytes, format)} />
               )
             }
           </Loaded>

@@ -3,9 +3,9 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { ProblemAlert } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import { Overtaken } from "../ui/Overtaken";
+import { ConcurrentChange } from "../ui/Overtaken";
 import { useSetData, type NodeData } from "./api";
-import { formsOf, shownAs, textOf } from "./content";
+import { formatsOf, formatData, textOf } from "./content";
 import { nameOf } from "./folders";
 
 /** Edits a node's data. The user must acknowledge a concurrent write before overwriting it. */
@@ -23,15 +23,15 @@ export function DataEditor({
   onClose: () => void;
 }) {
   const [text, setText] = useState(() => textOf(before.bytes) ?? "");
-  const [seen, setSeen] = useState(before.revision);
+  const [baseRevision, setBaseRevision] = useState(before.revision);
   const queries = useQueryClient();
-  const setting = useSetData(path);
-  const overtaken = now.revision > seen && !setting.isPending;
-  const ready = !overtaken && !setting.isPending;
+  const saving = useSetData(path);
+  const isStale = now.revision > baseRevision && !saving.isPending;
+  const ready = !isStale && !saving.isPending;
   const save = () => {
     if (!ready) return;
-    setting.mutate(
-      { text, ifRevision: seen },
+    saving.mutate(
+      { text, ifRevision: baseRevision },
       {
         onSuccess: () => {
           notify(`${nameOf(path)} saved`);
@@ -67,24 +67,24 @@ export function DataEditor({
           }
         }}
       />
-      {overtaken ? (
-        <Overtaken
+      {isStale ? (
+        <ConcurrentChange
           action="Keep my changes"
-          onSeen={() => {
-            setting.reset();
-            setSeen(now.revision);
+          onAcknowledge={() => {
+            saving.reset();
+            setBaseRevision(now.revision);
           }}
         >
           Current data:
           <pre className="tree-content" tabIndex={0} aria-label="Current data">
-            {shownAs(now.bytes, formsOf(now.bytes)[0] ?? "text").text}
+            {formatData(now.bytes, formatsOf(now.bytes)[0] ?? "text").text}
           </pre>
-        </Overtaken>
+        </ConcurrentChange>
       ) : (
-        setting.isError && <ProblemAlert problem={setting.error} title="Save failed" />
+        saving.isError && <ProblemAlert problem={saving.error} title="Save failed" />
       )}
       <ActionGroup>
-        <Button type="submit" isLoading={setting.isPending} isDisabled={!ready}>
+        <Button type="submit" isLoading={saving.isPending} isDisabled={!ready}>
           Save
         </Button>
         <Button variant="link" onClick={onClose}>

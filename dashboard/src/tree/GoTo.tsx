@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { useNavigate } from "react-router";
-import { Find } from "../ui/Find";
+import { SearchField } from "../ui/Find";
 import { treeAddress } from "../ui/treeScreens";
 
 /** Navigates to a node by its absolute or relative path. */
@@ -11,14 +11,14 @@ export function GoTo({ path }: { path: string }) {
     <div
       onKeyDown={(event) => {
         if (event.key !== "Enter") return;
-        const wanted = typed.trim().replace(/\/+$/, "");
-        if (wanted === "") return;
+        const target = typed.trim().replace(/\/+$/, "");
+        if (target === "") return;
         const from = path === "/" ? "" : path;
-        void navigate(treeAddress(wanted.startsWith("/") ? wanted : `${from}/${wanted}`));
+        void navigate(treeAddress(target.startsWith("/") ? target : `${from}/${target}`));
         setTyped("");
       }}
     >
-      <Find label="Go to path" value={typed} onChange={setTyped} />
+      <SearchField label="Go to path" value={typed} onChange={setTyped} />
     </div>
   );
 }

@@ -1,6 +1,6 @@
 import { Alert, Card, CardBody, CardTitle } from "@patternfly/react-core";
 import { Link } from "react-router";
-import { useUnknown } from "../api/namespaces";
+import { useIsUnknownNamespace } from "../api/namespaces";
 import { CurlLine } from "../ui/Teach";
 import { isForeign, screenOf } from "../ui/treeScreens";
 import { isReserved, type NodeStat } from "./api";
@@ -9,7 +9,7 @@ import { StatCard } from "./StatCard";
 
 /** Shows a node's data and metadata, and whether it is read-only. */
 export function NodeView({ node }: { node: NodeStat }) {
-  const isUnknown = useUnknown();
+  const isUnknown = useIsUnknownNamespace();
   const screen = screenOf(node.path, isUnknown);
   return (
     <div className="tree-node-view">
@@ -34,7 +34,7 @@ export function NodeView({ node }: { node: NodeStat }) {
 }
 
 function Contents({ node }: { node: NodeStat }) {
-  if (node.path === "/") return <Beginning />;
+  if (node.path === "/") return <Introduction />;
   if (!("secret" in node.attributes)) return <DataCard node={node} />;
   return (
     <Card isCompact>
@@ -44,7 +44,7 @@ function Contents({ node }: { node: NodeStat }) {
   );
 }
 
-function Beginning() {
+function Introduction() {
   return (
     <Card isCompact>
       <CardTitle component="h2">Hierarchical key-value store</CardTitle>

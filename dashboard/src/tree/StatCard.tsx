@@ -9,8 +9,8 @@ import {
 } from "@patternfly/react-core";
 import type { ReactNode } from "react";
 import { SessionLink } from "../ui/SessionLink";
-import { bytes, whole } from "../ui/numbers";
-import { duration, When } from "../ui/time";
+import { formatBytes, formatNumber } from "../ui/numbers";
+import { formatDuration, RelativeTime } from "../ui/time";
 import type { NodeStat } from "./api";
 
 const KINDS: Readonly<Record<NodeStat["kind"], string>> = {
@@ -24,9 +24,9 @@ function Revision({ revision, at }: { revision: number; at: number }) {
   if (revision === 0) return "never";
   return (
     <>
-      {whole(revision)}{" "}
+      {formatNumber(revision)}{" "}
       <span className="muster-subtle">
-        <When at={at} />
+        <RelativeTime at={at} />
       </span>
     </>
   );
@@ -34,7 +34,7 @@ function Revision({ revision, at }: { revision: number; at: number }) {
 
 /** Shows a node's metadata, with a tooltip that explains each field. */
 export function StatCard({ node }: { node: NodeStat }) {
-  const facts: readonly (readonly [string, string, ReactNode])[] = [
+  const fields: readonly (readonly [string, string, ReactNode])[] = [
     ["Type", KINDS[node.kind], node.kind],
     ...(node.session === undefined
       ? []
@@ -47,7 +47,7 @@ export function StatCard({ node }: { node: NodeStat }) {
         ]),
     ...(node.ttlSeconds === undefined
       ? []
-      : [["TTL", KINDS.ttl, duration(node.ttlSeconds * 1000)] as const]),
+      : [["TTL", KINDS.ttl, formatDuration(node.ttlSeconds * 1000)] as const]),
     [
       "Created",
       "The revision that created the node",
@@ -66,16 +66,16 @@ export function StatCard({ node }: { node: NodeStat }) {
     [
       "Subtree changed",
       "The last revision that changed the node or anything below it",
-      whole(node.subtreeRevision),
+      formatNumber(node.subtreeRevision),
     ],
-    ["Data", "Data size", bytes(node.bytes)],
-    ["Version", "Number of data updates", whole(node.version)],
-    ["Attributes version", "Number of attribute updates", whole(node.attributesVersion)],
-    ["Children", "Number of direct children", whole(node.children)],
+    ["Data", "Data size", formatBytes(node.bytes)],
+    ["Version", "Number of data updates", formatNumber(node.version)],
+    ["Attributes version", "Number of attribute updates", formatNumber(node.attributesVersion)],
+    ["Children", "Number of direct children", formatNumber(node.children)],
     [
       "Children created",
       "Total children ever created, which is also the next sequence number",
-      whole(node.childrenCreated),
+      formatNumber(node.childrenCreated),
     ],
   ];
   const attributes = Object.entries(node.attributes);
@@ -84,7 +84,7 @@ export function StatCard({ node }: { node: NodeStat }) {
       <CardTitle component="h2">Metadata</CardTitle>
       <CardBody>
         <DescriptionList isCompact columnModifier={{ default: "2Col", xl: "3Col" }}>
-          {facts.map(([name, meaning, value]) => (
+          {fields.map(([name, meaning, value]) => (
             <DescriptionListGroup key={name} title={meaning}>
               <DescriptionListTerm>{name}</DescriptionListTerm>
               <DescriptionListDescription>{value}</DescriptionListDescription>

@@ -25,34 +25,34 @@ function pathOf(pathname: string): string {
 export function TreePage() {
   const { pathname, state } = useLocation() as { pathname: string; state: unknown };
   const path = pathOf(pathname);
-  const [shown, folders] = useFolders();
+  const [tree, folders] = useFolders();
   const node = useNode(path);
-  const still = state === "still";
-  useEffect(() => folders.reveal(path, !still), [folders, path, still]);
+  const keepCollapsed = state === "still";
+  useEffect(() => folders.reveal(path, !keepCollapsed), [folders, path, keepCollapsed]);
 
-  const trail: [string, string][] = [];
-  for (let above = path; above !== "/";) {
-    above = parentOf(above);
-    trail.unshift([above === "/" ? "Tree" : nameOf(above), treeAddress(above)]);
+  const breadcrumbs: [string, string][] = [];
+  for (let ancestor = path; ancestor !== "/";) {
+    ancestor = parentOf(ancestor);
+    breadcrumbs.unshift([ancestor === "/" ? "Tree" : nameOf(ancestor), treeAddress(ancestor)]);
   }
-  const gone = node.error?.code === "unknown-node";
+  const isMissing = node.error?.code === "unknown-node";
   return (
     <Screen
       title={path === "/" ? "Tree" : nameOf(path)}
-      trail={trail}
+      breadcrumbs={breadcrumbs}
       labels={
-        node.data && !gone && path !== "/" ? (
+        node.data && !isMissing && path !== "/" ? (
           <Label isCompact>{node.data.kind}</Label>
         ) : (
-          gone && <Label color="red">not found</Label>
+          isMissing && <Label color="red">not found</Label>
         )
       }
-      actions={node.data && !gone && <NodeActions key={path} node={node.data} />}
+      actions={node.data && !isMissing && <NodeActions key={path} node={node.data} />}
     >
       <div className="tree-panes">
         <div className="tree-pane">
           <GoTo path={path} />
-          <TreeView shown={shown} folders={folders} selected={path} />
+          <TreeView tree={tree} folders={folders} selected={path} />
         </div>
         <Loaded query={node}>{(stat) => <NodeView key={path} node={stat} />}</Loaded>
       </div>

@@ -4,9 +4,9 @@ import AngleRightIcon from "@patternfly/react-icons/dist/esm/icons/angle-right-i
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { useEffect, useMemo, useRef, type KeyboardEvent } from "react";
 import { useNavigate } from "react-router";
-import { whole } from "../ui/numbers";
+import { formatNumber } from "../ui/numbers";
 import { treeAddress } from "../ui/treeScreens";
-import { parentOf, type Folders, type Shown } from "./folders";
+import { parentOf, type Folders, type TreeState } from "./folders";
 import { rowsOf, type Row } from "./rows";
 
 const ROW_HEIGHT = 30;
@@ -14,18 +14,18 @@ const OVERSCAN = 20;
 
 /** A virtualized view of the expanded nodes. It loads more children as the user scrolls. */
 export function TreeView({
-  shown,
+  tree,
   folders,
   selected,
 }: {
-  shown: Shown;
+  tree: TreeState;
   folders: Folders;
   selected: string;
 }) {
   const viewport = useRef<HTMLDivElement>(null);
   const navigate = useNavigate();
-  const rows = useMemo(() => rowsOf(shown, selected), [shown, selected]);
-  const at = rows.findIndex((row) => row.kind === "node" && row.path === selected);
+  const rows = useMemo(() => rowsOf(tree, selected), [tree, selected]);
+  const selectedIndex = rows.findIndex((row) => row.kind === "node" && row.path === selected);
   // eslint-disable-next-line react-hooks/incompatible-library -- its functions never leave this component
   const virtualizer = useVirtualizer({
     count: rows.length,
@@ -38,38 +38,38 @@ export function TreeView({
     },
   });
 
-  const row = rows[at];
+  const row = rows[selectedIndex];
   /** The selected row's temporary index while its siblings load and push it down. */
-  const passing = row?.kind === "node" && row.line === undefined ? at : undefined;
-  const there = at >= 0;
+  const temporaryIndex = row?.kind === "node" && row.summary === undefined ? selectedIndex : undefined;
+  const hasSelection = selectedIndex >= 0;
   useEffect(() => {
-    if (there) virtualizer.scrollToIndex(at);
+    if (hasSelection) virtualizer.scrollToIndex(selectedIndex);
     // Scrolls only when the selection changes or loads, not when rows above it are added or removed.
     // eslint-disable-next-line react-hooks/exhaustive-deps
-  }, [selected, there, passing]);
+  }, [selected, hasSelection, temporaryIndex]);
 
-  const seen = virtualizer.getVirtualItems();
-  const wanted = seen
+  const visible = virtualizer.getVirtualItems();
+  const pathsToLoad = visible
     .map(({ index }) => rows[index])
     .filter((row) => row?.kind === "more")
     .map((row) => row.path)
     .join("\n");
   useEffect(() => {
-    for (const path of wanted.split("\n")) {
+    for (const path of pathsToLoad.split("\n")) {
       // A failed page is retried only by a click.
-      if (path !== "" && !shown.folders.get(path)?.problem) void folders.more(path);
+      if (path !== "" && !tree.folders.get(path)?.problem) void folders.loadMore(path);
     }
     // Runs again after each page, because the end of the list may still be visible.
-  }, [wanted, folders, shown]);
+  }, [pathsToLoad, folders, tree]);
 
   const select = (row: Row | undefined) => {
     if (row?.kind === "node") {
       void navigate(treeAddress(row.path), { replace: true, state: "still" });
     }
   };
-  const keys = (event: KeyboardEvent) => {
+  const onKeyDown = (event: KeyboardEvent) => {
     const step = (by: 1 | -1) => {
-      let next = at + by;
+      let next = selectedIndex + by;
       while (rows[next]?.kind === "more") next += by;
       select(rows[next]);
     };
@@ -92,15 +92,15 @@ export function TreeView({
       role="tree"
       aria-label="Nodes"
       tabIndex={0}
-      onKeyDown={keys}
-      {...(seen.some(({ index }) => index === at) && { "aria-activedescendant": `tree-${at}` })}
+      onKeyDown={onKeyDown}
+      {...(visible.some(({ index }) => index === selectedIndex) && { "aria-activedescendant": `tree-${selectedIndex}` })}
     >
       <div
         role="presentation"
         className="muster-canvas"
         style={{ height: virtualizer.getTotalSize() }}
       >
-        {seen.map(({ index, key, start }) => {
+        {visible.map(({ index, key, start }) => {
           const row = rows[index];
           return (
             row !== undefined && (
@@ -110,11 +110,11 @@ export function TreeView({
                 className="tree-row"
                 style={{ transform: `translateY(${start}px)` }}
               >
-                <Line
+                <TreeRow
                   row={row}
                   id={`tree-${index}`}
-                  selected={index === at}
-                  problem={shown.folders.get(row.path)?.problem?.message}
+                  selected={index === selectedIndex}
+                  problem={tree.folders.get(row.path)?.problem?.message}
                   folders={folders}
                 />
               </div>
@@ -126,7 +126,7 @@ export function TreeView({
   );
 }
 
-function Line({
+function TreeRow({
   row,
   id,
   selected,
@@ -148,14 +148,14 @@ function Line({
         {problem === undefined ? (
           "…"
         ) : (
-          <Button variant="link" isInline onClick={() => void folders.more(row.path)}>
+          <Button variant="link" isInline onClick={() => void folders.loadMore(row.path)}>
             {problem} Try again
           </Button>
         )}
       </div>
     );
   }
-  const children = row.line?.children ?? 0;
+  const children = row.summary?.children ?? 0;
   return (
     <div
       id={id}
@@ -179,10 +179,10 @@ function Line({
         {children > 0 && (row.open ? <AngleDownIcon /> : <AngleRightIcon />)}
       </span>
       <span className="tree-name">{row.name}</span>
-      {row.line !== undefined && row.line.kind !== "persistent" && (
-        <span className="muster-subtle tree-fact">{row.line.kind}</span>
+      {row.summary !== undefined && row.summary.kind !== "persistent" && (
+        <span className="muster-subtle tree-fact">{row.summary.kind}</span>
       )}
-      {children > 0 && <span className="muster-subtle tree-fact">{whole(children)}</span>}
+      {children > 0 && <span className="muster-subtle tree-fact">{formatNumber(children)}</span>}
     </div>
   );
 }

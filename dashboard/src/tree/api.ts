@@ -2,7 +2,7 @@ import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect, useState, useSyncExternalStore } from "react";
 import { API, call, encodePath, get, getBytes, type Schemas } from "../api/http";
 import { useLiveStream } from "../ui/live";
-import { Folders, type Shown } from "./folders";
+import { Folders, type TreeState } from "./folders";
 
 export type NodeStat = Schemas["NodeStat"];
 
@@ -50,7 +50,7 @@ export function useNodeData(path: string, modified: number) {
 }
 
 /** Returns the expanded part of the tree, kept up to date by the watch stream. */
-export function useFolders(): [Shown, Folders] {
+export function useFolders(): [TreeState, Folders] {
   const stream = useLiveStream();
   const [folders] = useState(
     () =>
@@ -62,7 +62,7 @@ export function useFolders(): [Shown, Folders] {
   );
   useEffect(() => {
     const unsubscribe = stream.subscribe({
-      changes: (events) => folders.changed(events),
+      changes: (events) => folders.applyEvents(events),
       reset: () => folders.reset(),
     });
     return () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { formsOf, hexOf, prettyJson } from "./content";
+import { formatsOf, hexOf, prettyJson } from "./content";
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 
@@ -11,10 +11,10 @@ test("JSON is indented, and its numbers stay as they are written", () => {
 });
 
 test("offers the formats that fit the data", () => {
-  expect(formsOf(bytes('{"a":1}'))).toEqual(["json", "text", "hex"]);
-  expect(formsOf(bytes("größer"))).toEqual(["text", "hex"]);
-  expect(formsOf(Uint8Array.of(0xff, 0x00))).toEqual(["hex"]);
-  expect(formsOf(Uint8Array.of(0x00, 0x01))).toEqual(["hex"]);
+  expect(formatsOf(bytes('{"a":1}'))).toEqual(["json", "text", "hex"]);
+  expect(formatsOf(bytes("größer"))).toEqual(["text", "hex"]);
+  expect(formatsOf(Uint8Array.of(0xff, 0x00))).toEqual(["hex"]);
+  expect(formatsOf(Uint8Array.of(0x00, 0x01))).toEqual(["hex"]);
 });
 
 test("a hex dump shows offsets and printable characters", () => {

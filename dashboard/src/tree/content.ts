@@ -1,4 +1,4 @@
-export type Form = "json" | "text" | "hex";
+export type DataFormat = "json" | "text" | "hex";
 
 /** The display limits. Larger data can be downloaded. */
 const TEXT_MAX = 256 * 1024;
@@ -51,26 +51,26 @@ export function hexOf(bytes: Uint8Array): string {
   for (let at = 0; at < bytes.length; at += HEX_COLUMNS) {
     const row = [...bytes.subarray(at, at + HEX_COLUMNS)];
     const hex = row.map((byte) => byte.toString(16).padStart(2, "0")).join(" ");
-    const read = row.map((byte) => (byte > 31 && byte < 127 ? String.fromCharCode(byte) : "."));
+    const printable = row.map((byte) => (byte > 31 && byte < 127 ? String.fromCharCode(byte) : "."));
     const offset = at.toString(16).padStart(6, "0");
-    lines.push(`${offset}  ${hex.padEnd(HEX_COLUMNS * 3 - 1)}  ${read.join("")}`);
+    lines.push(`${offset}  ${hex.padEnd(HEX_COLUMNS * 3 - 1)}  ${printable.join("")}`);
   }
   return lines.join("\n");
 }
 
 /** Returns the formats in which the data can be displayed, best first. */
-export function formsOf(bytes: Uint8Array): readonly Form[] {
+export function formatsOf(bytes: Uint8Array): readonly DataFormat[] {
   const text = textOf(bytes);
   if (text === undefined) return ["hex"];
   return prettyJson(text) === undefined ? ["text", "hex"] : ["json", "text", "hex"];
 }
 
 /** Formats data for display, truncating it at the limit. */
-export function shownAs(bytes: Uint8Array, form: Form): { text: string; cut: boolean } {
-  if (form === "hex") {
+export function formatData(bytes: Uint8Array, format: DataFormat): { text: string; cut: boolean } {
+  if (format === "hex") {
     return { text: hexOf(bytes.subarray(0, HEX_MAX)), cut: bytes.length > HEX_MAX };
   }
   const text = textOf(bytes) ?? "";
-  const whole = form === "json" ? (prettyJson(text) ?? text) : text;
-  return { text: whole.slice(0, TEXT_MAX), cut: whole.length > TEXT_MAX };
+  const formatted = format === "json" ? (prettyJson(text) ?? text) : text;
+  return { text: formatted.slice(0, TEXT_MAX), cut: formatted.length > TEXT_MAX };
 }

@@ -3,67 +3,67 @@ import type { Schemas } from "../api/http";
 import { Folders } from "./folders";
 import { rowsOf } from "./rows";
 
-const PAGE = 3;
+const PAGE_SIZE = 3;
 let names: string[];
-let asked: (string | undefined)[];
+let cursors: (string | undefined)[];
 let folders: Folders;
 
-function line(name: string): Schemas["NodeSummary"] {
+function summary(name: string): Schemas["NodeSummary"] {
   return { name, kind: "persistent", modifiedRevision: 1, version: 0, bytes: 0, children: 0 };
 }
 
 function load(path: string, cursor: string | undefined): Promise<Schemas["NodeChildren"]> {
-  asked.push(cursor);
+  cursors.push(cursor);
   const rest = names.filter((name) => cursor === undefined || name > cursor);
-  const children = rest.slice(0, PAGE).map(line);
-  const next = rest.length > PAGE ? { next: children.at(-1)?.name ?? "" } : {};
+  const children = rest.slice(0, PAGE_SIZE).map(summary);
+  const next = rest.length > PAGE_SIZE ? { next: children.at(-1)?.name ?? "" } : {};
   return Promise.resolve({ path, children, total: names.length, ...next });
 }
 
-function shown(selected = "/"): string[] {
+function rowNames(selected = "/"): string[] {
   return rowsOf(folders.snapshot(), selected).map((row) => (row.kind === "more" ? "…" : row.name));
 }
 
-function happened(kind: "created" | "deleted", ...changed: string[]) {
-  folders.changed(changed.map((name) => ({ kind, path: `/${name}`, revision: 9 })));
+function emit(kind: "created" | "deleted", ...changed: string[]) {
+  folders.applyEvents(changed.map((name) => ({ kind, path: `/${name}`, revision: 9 })));
   return vi.advanceTimersByTimeAsync(1_000);
 }
 
 beforeEach(async () => {
   vi.useFakeTimers();
   names = ["b", "d", "f", "h", "j", "l", "n"];
-  asked = [];
+  cursors = [];
   folders = new Folders(load);
-  await folders.more("/");
-  await folders.more("/");
-  asked = [];
+  await folders.loadMore("/");
+  await folders.loadMore("/");
+  cursors = [];
 });
 
 afterEach(() => vi.useRealTimers());
 
 test("children are loaded page by page", async () => {
-  expect(shown()).toEqual(["b", "d", "f", "h", "j", "l", "…"]);
-  await folders.more("/");
-  expect(shown()).toEqual(["b", "d", "f", "h", "j", "l", "n"]);
+  expect(rowNames()).toEqual(["b", "d", "f", "h", "j", "l", "…"]);
+  await folders.loadMore("/");
+  expect(rowNames()).toEqual(["b", "d", "f", "h", "j", "l", "n"]);
 });
 
 test("a new child reloads only its page and displaces no sibling", async () => {
   names = ["a", "b", "c", "d", "f", "h", "j", "l", "n"];
-  await happened("created", "a", "c");
-  expect(shown()).toEqual(["a", "b", "c", "d", "f", "h", "j", "l", "…"]);
-  expect(asked).toEqual([undefined, "c"]);
+  await emit("created", "a", "c");
+  expect(rowNames()).toEqual(["a", "b", "c", "d", "f", "h", "j", "l", "…"]);
+  expect(cursors).toEqual([undefined, "c"]);
 });
 
 test("removes a deleted child, and ignores one beyond the loaded pages", async () => {
   names = ["b", "f", "h", "j", "l", "n", "z"];
-  await happened("deleted", "d");
-  expect(shown()).toEqual(["b", "f", "h", "j", "l", "…"]);
-  asked = [];
-  await happened("created", "z");
-  expect(asked).toEqual([]);
+  await emit("deleted", "d");
+  expect(rowNames()).toEqual(["b", "f", "h", "j", "l", "…"]);
+  cursors = [];
+  await emit("created", "z");
+  expect(cursors).toEqual([]);
 });
 
 test("shows the selected node before its siblings are loaded", () => {
-  expect(shown("/n")).toEqual(["b", "d", "f", "h", "j", "l", "…", "n"]);
-  expect(shown("/d")).toEqual(["b", "d", "f", "h", "j", "l", "…"]);
+  expect(rowNames("/n")).toEqual(["b", "d", "f", "h", "j", "l", "…", "n"]);
+  expect(rowNames("/d")).toEqual(["b", "d", "f", "h", "j", "l", "…"]);
 });

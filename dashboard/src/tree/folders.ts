@@ -1,14 +1,14 @@
 import { ApiProblem, type Schemas } from "../api/http";
 import type { TreeEvent } from "../api/live";
 
-export type NodeLine = Schemas["NodeSummary"];
+export type NodeSummary = Schemas["NodeSummary"];
 type NodeChildren = Schemas["NodeChildren"];
 
 /** One page of a node's children. */
 interface Page {
   /** Undefined for the first page. */
   readonly cursor: string | undefined;
-  readonly children: readonly NodeLine[];
+  readonly children: readonly NodeSummary[];
   /** The last name in the page's range, even if that child has since been deleted. */
   readonly end: string;
   readonly next: string | undefined;
@@ -21,13 +21,13 @@ export interface Folder {
 }
 
 /** The expanded nodes and their loaded children. */
-export interface Shown {
+export interface TreeState {
   readonly open: ReadonlySet<string>;
   readonly folders: ReadonlyMap<string, Folder>;
 }
 
 const EMPTY: Folder = { pages: [], loading: false };
-const PAUSE_MILLIS = 1_000;
+const THROTTLE_MILLIS = 1_000;
 
 export function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf("/")) || "/";
@@ -51,7 +51,7 @@ export function hasMore(folder: Folder): boolean {
  * one new child among 100,000 costs one request.
  */
 export class Folders {
-  private shown: Shown = { open: new Set(["/"]), folders: new Map() };
+  private state: TreeState = { open: new Set(["/"]), folders: new Map() };
   private readonly listeners = new Set<() => void>();
   /** Names that changed since their pages were loaded, by folder. */
   private readonly stale = new Map<string, Set<string>>();
@@ -66,54 +66,54 @@ export class Folders {
     return () => this.listeners.delete(listener);
   };
 
-  readonly snapshot = (): Shown => this.shown;
+  readonly snapshot = (): TreeState => this.state;
 
   /** Expands a node's ancestors, and the node too if `itself` is set. */
   reveal(path: string, itself: boolean): void {
-    const open = new Set(this.shown.open);
+    const open = new Set(this.state.open);
     if (itself) open.add(path);
-    for (let above = path; above !== "/";) {
-      above = parentOf(above);
-      open.add(above);
+    for (let ancestor = path; ancestor !== "/";) {
+      ancestor = parentOf(ancestor);
+      open.add(ancestor);
     }
-    this.become({ ...this.shown, open });
-    for (const each of open) if (!this.shown.folders.has(each)) void this.more(each);
+    this.setState({ ...this.state, open });
+    for (const each of open) if (!this.state.folders.has(each)) void this.loadMore(each);
   }
 
   close(path: string): void {
-    const open = new Set(this.shown.open);
+    const open = new Set(this.state.open);
     open.delete(path);
-    this.become({ ...this.shown, open });
+    this.setState({ ...this.state, open });
   }
 
   /** Loads the next page of children, unless a load is in flight or all are loaded. */
-  async more(path: string): Promise<void> {
-    const folder = this.shown.folders.get(path) ?? EMPTY;
+  async loadMore(path: string): Promise<void> {
+    const folder = this.state.folders.get(path) ?? EMPTY;
     if (folder.loading || !hasMore(folder)) return;
-    await this.busy(path, folder, async () => [
+    await this.whileLoading(path, folder, async () => [
       ...folder.pages,
       await this.page(path, folder.pages.at(-1)?.next),
     ]);
   }
 
   /** Reloads the pages that the events affect, at once and then at most once per second. */
-  changed(events: readonly TreeEvent[]): void {
+  applyEvents(events: readonly TreeEvent[]): void {
     for (const { path, kind } of events) {
       if (path === "/") continue;
       const parent = parentOf(path);
-      this.touch(parent, nameOf(path));
+      this.markStale(parent, nameOf(path));
       // The parent's row shows its child count.
-      if (kind !== "changed" && parent !== "/") this.touch(parentOf(parent), nameOf(parent));
+      if (kind !== "changed" && parent !== "/") this.markStale(parentOf(parent), nameOf(parent));
     }
-    this.plan();
+    this.scheduleRefresh();
   }
 
   /** Reloads every page after events were missed. */
   reset(): void {
-    for (const [path, { pages }] of this.shown.folders) {
-      for (const page of pages) this.touch(path, page.end);
+    for (const [path, { pages }] of this.state.folders) {
+      for (const page of pages) this.markStale(path, page.end);
     }
-    this.plan();
+    this.scheduleRefresh();
   }
 
   stop(): void {
@@ -121,41 +121,41 @@ export class Folders {
     this.timer = undefined;
   }
 
-  private touch(path: string, name: string): void {
-    if (!this.shown.folders.has(path)) return;
+  private markStale(path: string, name: string): void {
+    if (!this.state.folders.has(path)) return;
     const names = this.stale.get(path);
     if (names === undefined) this.stale.set(path, new Set([name]));
     else names.add(name);
   }
 
-  private plan(): void {
+  private scheduleRefresh(): void {
     if (this.stale.size === 0 || this.timer !== undefined) return;
     this.timer = setTimeout(() => {
       this.timer = undefined;
-      this.plan();
-    }, PAUSE_MILLIS);
+      this.scheduleRefresh();
+    }, THROTTLE_MILLIS);
     void this.refresh();
   }
 
   private async refresh(): Promise<void> {
     for (const [path, names] of [...this.stale]) {
-      const folder = this.shown.folders.get(path);
+      const folder = this.state.folders.get(path);
       if (folder?.loading) continue;
       this.stale.delete(path);
       if (folder !== undefined)
-        await this.busy(path, folder, () => this.again(path, folder, names));
+        await this.whileLoading(path, folder, () => this.reloadPages(path, folder, names));
     }
   }
 
-  private async again(path: string, folder: Folder, names: ReadonlySet<string>): Promise<Page[]> {
+  private async reloadPages(path: string, folder: Folder, names: ReadonlySet<string>): Promise<Page[]> {
     const old = folder.pages;
-    const concerned = new Set([...names].map((name) => pageOf(old, name)));
+    const affected = new Set([...names].map((name) => pageOf(old, name)));
     const pages: Page[] = [];
     for (const [index, page] of old.entries()) {
       const last = index === old.length - 1;
-      if (!concerned.has(index)) pages.push(page);
+      if (!affected.has(index)) pages.push(page);
       else if (last) pages.push(await this.page(path, page.cursor));
-      else pages.push(await this.pageUntil(path, page));
+      else pages.push(await this.reloadRange(path, page));
     }
     return old.length === 0 ? [await this.page(path, undefined)] : pages;
   }
@@ -169,9 +169,9 @@ export class Folders {
    * Reloads a page that is not the last. It keeps its name range, however many children are now in
    * it.
    */
-  private async pageUntil(path: string, old: Page): Promise<Page> {
+  private async reloadRange(path: string, old: Page): Promise<Page> {
     const { end } = old;
-    const children: NodeLine[] = [];
+    const children: NodeSummary[] = [];
     let cursor = old.cursor;
     do {
       const page = await this.load(path, cursor);
@@ -181,7 +181,7 @@ export class Folders {
     return { ...old, children };
   }
 
-  private async busy(path: string, folder: Folder, work: () => Promise<Page[]>): Promise<void> {
+  private async whileLoading(path: string, folder: Folder, work: () => Promise<Page[]>): Promise<void> {
     this.put(path, { pages: folder.pages, loading: true });
     try {
       this.put(path, { pages: await work(), loading: false });
@@ -193,19 +193,19 @@ export class Folders {
   }
 
   private put(path: string, folder: Folder): void {
-    this.become({ ...this.shown, folders: new Map(this.shown.folders).set(path, folder) });
+    this.setState({ ...this.state, folders: new Map(this.state.folders).set(path, folder) });
   }
 
   private drop(path: string): void {
-    const folders = new Map(this.shown.folders);
+    const folders = new Map(this.state.folders);
     folders.delete(path);
-    const open = new Set(this.shown.open);
+    const open = new Set(this.state.open);
     open.delete(path);
-    this.become({ open, folders });
+    this.setState({ open, folders });
   }
 
-  private become(next: Shown): void {
-    this.shown = next;
+  private setState(next: TreeState): void {
+    this.state = next;
     for (const listener of this.listeners) listener();
   }
 }

@@ -2,7 +2,7 @@ import { Content, FormGroup, TextInput } from "@patternfly/react-core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useId, useState, type ReactNode } from "react";
 import { FormDialog } from "./FormDialog";
-import { Overtaken } from "./Overtaken";
+import { ConcurrentChange } from "./Overtaken";
 
 /** Confirms a destructive action by having the user type the resource's name. */
 export function ConfirmByName({
@@ -10,7 +10,7 @@ export function ConfirmByName({
   name,
   action,
   revision = 0,
-  meanwhile,
+  changesSince,
   children,
   onConfirm,
   onDone,
@@ -27,7 +27,7 @@ export function ConfirmByName({
    */
   revision?: number;
   /** Describes what changed since a revision. */
-  meanwhile?: (since: number) => ReactNode;
+  changesSince?: (since: number) => ReactNode;
   /** The consequences of the action. */
   children: ReactNode;
   /**
@@ -40,21 +40,21 @@ export function ConfirmByName({
   onClose: () => void;
 }) {
   const [typed, setTyped] = useState("");
-  const [seen, setSeen] = useState(revision);
+  const [baseRevision, setBaseRevision] = useState(revision);
   const field = useId();
   const queries = useQueryClient();
-  const doing = useMutation({
-    mutationFn: () => onConfirm(seen),
+  const mutation = useMutation({
+    mutationFn: () => onConfirm(baseRevision),
     onError: (problem) => {
       // A concurrent write happened, and its event has not arrived yet.
       if (problem.status === 412) void queries.invalidateQueries();
     },
   });
   // A change during the request is the action's own effect.
-  const overtaken = revision !== seen && !doing.isPending;
-  const gone = revision === 0;
+  const isStale = revision !== baseRevision && !mutation.isPending;
+  const isDeleted = revision === 0;
   const confirm = () =>
-    doing.mutate(undefined, {
+    mutation.mutate(undefined, {
       onSuccess: () => {
         onClose();
         onDone?.();
@@ -64,24 +64,24 @@ export function ConfirmByName({
     <FormDialog
       title={title}
       action={action}
-      isReady={typed === name && !overtaken}
+      isReady={typed === name && !isStale}
       isDanger
-      doing={overtaken ? { isPending: false, error: null } : doing}
+      mutation={isStale ? { isPending: false, error: null } : mutation}
       onSubmit={confirm}
       onClose={onClose}
     >
       <Content>{children}</Content>
-      {overtaken && (
-        <Overtaken
-          action={gone ? "Close" : "Continue anyway"}
-          onSeen={() => {
-            doing.reset();
-            if (gone) onClose();
-            else setSeen(revision);
+      {isStale && (
+        <ConcurrentChange
+          action={isDeleted ? "Close" : "Continue anyway"}
+          onAcknowledge={() => {
+            mutation.reset();
+            if (isDeleted) onClose();
+            else setBaseRevision(revision);
           }}
         >
-          {gone ? "It has already been deleted." : meanwhile?.(seen)}
-        </Overtaken>
+          {isDeleted ? "It has already been deleted." : changesSince?.(baseRevision)}
+        </ConcurrentChange>
       )}
       <FormGroup label={`Type ${name} to confirm`} fieldId={field}>
         <TextInput

@@ -2,7 +2,7 @@ import { Card, CardBody, CardTitle } from "@patternfly/react-core";
 import type { ReactNode } from "react";
 
 /** A card with one statistic and an optional note, for the `.muster-stats` grid. */
-export function Figure({
+export function Stat({
   name,
   value,
   note,

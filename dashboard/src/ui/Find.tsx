@@ -10,7 +10,7 @@ export function isTyping(target: EventTarget | null): boolean {
 }
 
 /** A page's search field. `/` focuses it, and Enter submits the surrounding form. */
-export function Find({
+export function SearchField({
   label,
   value,
   onChange,
@@ -21,14 +21,14 @@ export function Find({
 }) {
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    const listen = (event: KeyboardEvent) => {
+    const onKeyDown = (event: KeyboardEvent) => {
       if (event.key === "/" && !isTyping(event.composedPath()[0] ?? null)) {
         event.preventDefault();
         field.current?.focus();
       }
     };
-    document.addEventListener("keydown", listen);
-    return () => document.removeEventListener("keydown", listen);
+    document.addEventListener("keydown", onKeyDown);
+    return () => document.removeEventListener("keydown", onKeyDown);
   }, []);
   return (
     <SearchInput

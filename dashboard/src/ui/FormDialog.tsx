@@ -12,7 +12,7 @@ import type { ApiProblem } from "../api/http";
 import { ProblemAlert } from "./Loaded";
 
 /** Focuses the first field instead of the dialog's close button. */
-function beginIn(form: HTMLFormElement | null): void {
+function focusFirstField(form: HTMLFormElement | null): void {
   if (form === null || form.contains(document.activeElement)) return;
   form.querySelector<HTMLElement>("input:enabled, select:enabled, textarea:enabled")?.focus();
 }
@@ -24,7 +24,7 @@ export function FormDialog({
   action,
   isReady = true,
   isDanger = false,
-  doing,
+  mutation,
   onSubmit,
   onClose,
   children,
@@ -38,13 +38,13 @@ export function FormDialog({
   /** Marks the action as destructive. */
   isDanger?: boolean;
   /** The state of the submission, if it is asynchronous. */
-  doing?: { readonly isPending: boolean; readonly error: ApiProblem | null };
+  mutation?: { readonly isPending: boolean; readonly error: ApiProblem | null };
   onSubmit: () => void;
   onClose: () => void;
   children: ReactNode;
 }) {
   const form = useId();
-  const isPending = doing?.isPending ?? false;
+  const isPending = mutation?.isPending ?? false;
   const ready = isReady && !isPending;
   return (
     <Modal isOpen variant="small" onClose={onClose} aria-label={title}>
@@ -56,14 +56,14 @@ export function FormDialog({
       <ModalBody>
         <Form
           id={form}
-          ref={beginIn}
+          ref={focusFirstField}
           onSubmit={(event) => {
             event.preventDefault();
             if (ready) onSubmit();
           }}
         >
           {children}
-          {doing?.error && <ProblemAlert problem={doing.error} />}
+          {mutation?.error && <ProblemAlert problem={mutation.error} />}
         </Form>
       </ModalBody>
       <ModalFooter>

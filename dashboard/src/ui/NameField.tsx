@@ -7,7 +7,7 @@ export function NameField({
   label = "Name",
   placeholder,
   value,
-  fault = "",
+  validationError = "",
   onChange,
 }: {
   id: string;
@@ -15,7 +15,7 @@ export function NameField({
   placeholder: string;
   value: string;
   /** Why the name is invalid, or "" if it is valid. */
-  fault?: string;
+  validationError?: string;
   onChange: (name: string) => void;
 }) {
   return (
@@ -27,10 +27,10 @@ export function NameField({
         spellCheck={false}
         placeholder={placeholder}
         value={value}
-        validated={fault === "" ? "default" : "error"}
+        validated={validationError === "" ? "default" : "error"}
         onChange={(_, name) => onChange(name)}
       />
-      {fault !== "" && <Hint variant="error">{fault}</Hint>}
+      {validationError !== "" && <Hint variant="error">{validationError}</Hint>}
     </FormGroup>
   );
 }

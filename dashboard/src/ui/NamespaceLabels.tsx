@@ -1,6 +1,6 @@
 import { Label } from "@patternfly/react-core";
 import type { Namespace } from "../api/namespaces";
-import { counted } from "./numbers";
+import { formatCount } from "./numbers";
 import { useNow } from "./time";
 
 /** Marks a namespace that is frozen now, or whose changes require review. */
@@ -21,7 +21,7 @@ export function NamespaceLabels({ namespace: { freezes, approvals } }: { namespa
         </Label>
       )}{" "}
       {approvals > 0 && (
-        <Label isCompact color="purple" title={`Changes need ${counted(approvals, "approval")}`}>
+        <Label isCompact color="purple" title={`Changes need ${formatCount(approvals, "approval")}`}>
           Review required
         </Label>
       )}

@@ -2,14 +2,14 @@ import { Alert, AlertActionLink } from "@patternfly/react-core";
 import type { ReactNode } from "react";
 
 /** Warns of a concurrent change, which the user must acknowledge to continue. */
-export function Overtaken({
+export function ConcurrentChange({
   action,
-  onSeen,
+  onAcknowledge,
   children,
 }: {
   /** The label of the link that acknowledges the change. */
   action: string;
-  onSeen: () => void;
+  onAcknowledge: () => void;
   /** A description of the change. */
   children: ReactNode;
 }) {
@@ -19,7 +19,7 @@ export function Overtaken({
       component="p"
       variant="warning"
       title="Changed by someone else"
-      actionLinks={<AlertActionLink onClick={onSeen}>{action}</AlertActionLink>}
+      actionLinks={<AlertActionLink onClick={onAcknowledge}>{action}</AlertActionLink>}
     >
       {children}
     </Alert>

@@ -12,14 +12,14 @@ import { Link } from "react-router";
 /** The layout of a page: breadcrumbs, title, actions and content. */
 export function Screen({
   title,
-  trail = [],
+  breadcrumbs = [],
   labels,
   actions,
   children,
 }: {
   title: string;
   /** The ancestor pages, outermost first, as pairs of label and URL. */
-  trail?: readonly (readonly [string, string])[];
+  breadcrumbs?: readonly (readonly [string, string])[];
   /** Shown beside the title. */
   labels?: ReactNode;
   actions?: ReactNode;
@@ -31,9 +31,9 @@ export function Screen({
   return (
     <>
       <PageSection hasBodyWrapper={false} className="muster-head">
-        {trail.length > 0 && (
+        {breadcrumbs.length > 0 && (
           <Breadcrumb>
-            {trail.map(([name, to]) => (
+            {breadcrumbs.map(([name, to]) => (
               <BreadcrumbItem
                 key={to}
                 render={({ className }) => (

@@ -16,7 +16,7 @@ export function CurlLine({ command }: { command: string }) {
  *
  * @param curl an example command, in which `$api` stands for this server's API URL
  */
-export function Teach({
+export function EmptyHelp({
   title,
   icon,
   curl,

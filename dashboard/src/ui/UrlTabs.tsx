@@ -1,9 +1,9 @@
 import { Tab, Tabs, TabTitleText } from "@patternfly/react-core";
 import type { ReactNode } from "react";
-import { inSight } from "./inSight";
+import { scrollTabIntoView } from "./inSight";
 import { useUrlState } from "./useUrlState";
 
-export interface TabOf {
+export interface TabSpec {
   readonly key: string;
   readonly title: ReactNode;
   readonly isHidden?: boolean;
@@ -11,24 +11,24 @@ export interface TabOf {
 }
 
 /** Tabs whose selection is stored in the URL. The first visible tab is the default. */
-export function UrlTabs({ label, tabs }: { label: string; tabs: readonly TabOf[] }) {
+export function UrlTabs({ label, tabs }: { label: string; tabs: readonly TabSpec[] }) {
   const shown = tabs.filter(({ isHidden }) => !isHidden);
   const first = shown[0]?.key ?? "";
-  const [chosen, choose] = useUrlState("tab", first);
-  const active = shown.some(({ key }) => key === chosen) ? chosen : first;
+  const [selected, select] = useUrlState("tab", first);
+  const active = shown.some(({ key }) => key === selected) ? selected : first;
   return (
     <Tabs
       aria-label={label}
       className="muster-tabs"
       activeKey={active}
-      onSelect={(_, key) => choose(String(key))}
+      onSelect={(_, key) => select(String(key))}
       mountOnEnter
       unmountOnExit
     >
       {shown.map(({ key, title, content }) => (
         <Tab
           key={key}
-          ref={key === active ? inSight : undefined}
+          ref={key === active ? scrollTabIntoView : undefined}
           eventKey={key}
           title={<TabTitleText>{title}</TabTitleText>}
         >

@@ -44,8 +44,8 @@ export function VirtualTable<T>({
       return row === undefined ? index : keyOf(row);
     },
   });
-  const seen = virtualizer.getVirtualItems().at(-1)?.index ?? -1;
-  const nearEnd = seen >= rows.length - END_ROWS;
+  const lastVisible = virtualizer.getVirtualItems().at(-1)?.index ?? -1;
+  const nearEnd = lastVisible >= rows.length - END_ROWS;
   useEffect(() => {
     if (nearEnd) onEnd?.();
   }, [nearEnd, onEnd, rows.length]);

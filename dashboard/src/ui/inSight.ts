@@ -1,4 +1,4 @@
 /** A `ref` callback that scrolls the active tab into view on narrow screens. */
-export function inSight(tab: HTMLElement | null): void {
+export function scrollTabIntoView(tab: HTMLElement | null): void {
   tab?.scrollIntoView({ block: "nearest", inline: "center" });
 }

@@ -8,12 +8,12 @@ interface Notice {
   readonly details: readonly string[];
 }
 
-const KEPT_MAX = 4;
+const RETAINED_MAX = 4;
 let notices: readonly Notice[] = [];
-let last = 0;
+let lastId = 0;
 const listeners = new Set<() => void>();
 
-function become(next: readonly Notice[]): void {
+function setState(next: readonly Notice[]): void {
   notices = next;
   for (const listener of listeners) listener();
 }
@@ -24,7 +24,7 @@ export function notify(
   variant: Notice["variant"] = "success",
   details: readonly string[] = [],
 ): void {
-  become([...notices, { id: ++last, variant, title, details }].slice(-KEPT_MAX));
+  setState([...notices, { id: ++lastId, variant, title, details }].slice(-RETAINED_MAX));
 }
 
 /** Renders the toasts of {@link notify}. The shell mounts it once. */
@@ -45,11 +45,11 @@ export function Notices() {
           variant={notice.variant}
           title={notice.title}
           timeout={notice.variant === "success" || notice.variant === "info"}
-          onTimeout={() => become(notices.filter((each) => each.id !== notice.id))}
+          onTimeout={() => setState(notices.filter((each) => each.id !== notice.id))}
           actionClose={
             <AlertActionCloseButton
               title={notice.title}
-              onClose={() => become(notices.filter((each) => each.id !== notice.id))}
+              onClose={() => setState(notices.filter((each) => each.id !== notice.id))}
             />
           }
         >

@@ -6,11 +6,11 @@ const listeners = new Set<() => void>();
 export class Stored {
   constructor(
     private readonly key: string,
-    private readonly otherwise = "",
+    private readonly defaultValue = "",
   ) {}
 
   get(): string {
-    return localStorage.getItem(this.key) ?? this.otherwise;
+    return localStorage.getItem(this.key) ?? this.defaultValue;
   }
 
   set(value: string): void {

@@ -36,7 +36,7 @@ const STEPS = [
 const RELATIVE = new Intl.RelativeTimeFormat("en", { numeric: "always" });
 
 /** Formats a relative time, such as "3 minutes ago". */
-export function relative(atMillis: number, nowMillis: number): string {
+export function formatRelative(atMillis: number, nowMillis: number): string {
   const seconds = Math.round((atMillis - nowMillis) / 1000);
   for (const [unit, length] of STEPS) {
     if (Math.abs(seconds) >= length) return RELATIVE.format(Math.trunc(seconds / length), unit);
@@ -47,18 +47,18 @@ export function relative(atMillis: number, nowMillis: number): string {
 /**
  * Shows an ISO timestamp or epoch milliseconds as a relative time, with the exact time on hover.
  */
-export function When({ at }: { at: string | number }) {
+export function RelativeTime({ at }: { at: string | number }) {
   const nowMillis = useNow();
   const date = new Date(at);
   return (
     <time dateTime={date.toISOString()} title={date.toLocaleString()}>
-      {relative(date.getTime(), nowMillis)}
+      {formatRelative(date.getTime(), nowMillis)}
     </time>
   );
 }
 
 /** Formats a duration, such as "2 h 5 min". */
-export function duration(millis: number): string {
+export function formatDuration(millis: number): string {
   const seconds = Math.max(0, Math.round(millis / 1000));
   if (seconds < 60) return `${seconds} s`;
   const minutes = Math.floor(seconds / 60);

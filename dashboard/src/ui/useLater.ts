@@ -1,11 +1,11 @@
 import { useEffect, useState } from "react";
 
 /** Returns the value once it has stopped changing for `millis`. */
-export function useLater<T>(value: T, millis: number): T {
-  const [later, setLater] = useState(value);
+export function useDebounced<T>(value: T, millis: number): T {
+  const [debounced, setDebounced] = useState(value);
   useEffect(() => {
-    const timer = setTimeout(() => setLater(value), millis);
+    const timer = setTimeout(() => setDebounced(value), millis);
     return () => clearTimeout(timer);
   }, [value, millis]);
-  return later;
+  return debounced;
 }

@@ -8,22 +8,22 @@ import { isTyping } from "./Find";
 export function useSidePanel<T extends HTMLElement>(onClose: () => void): RefObject<T | null> {
   const panel = useRef<T>(null);
   useLayoutEffect(() => {
-    const shown = panel.current;
+    const element = panel.current;
     const opener = document.activeElement;
     // A panel opened directly by URL has no opener to return the focus to.
-    if (shown === null || !(opener instanceof HTMLElement) || opener === document.body) return;
-    shown.focus({ preventScroll: true });
+    if (element === null || !(opener instanceof HTMLElement) || opener === document.body) return;
+    element.focus({ preventScroll: true });
     return () => {
-      if (shown.contains(document.activeElement)) opener.focus({ preventScroll: true });
+      if (element.contains(document.activeElement)) opener.focus({ preventScroll: true });
     };
   }, []);
   useEffect(() => {
-    const listen = (event: KeyboardEvent) => {
+    const onKeyDown = (event: KeyboardEvent) => {
       const elsewhere = isTyping(event.target) || document.querySelector("[role=dialog]") !== null;
       if (event.key === "Escape" && !elsewhere) onClose();
     };
-    document.addEventListener("keydown", listen);
-    return () => document.removeEventListener("keydown", listen);
+    document.addEventListener("keydown", onKeyDown);
+    return () => document.removeEventListener("keydown", onKeyDown);
   }, [onClose]);
   return panel;
 }

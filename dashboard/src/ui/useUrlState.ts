@@ -4,14 +4,14 @@ import { useSearchParams } from "react-router";
 /**
  * Accumulates the parameter changes of one event, since the router applies them only afterwards.
  */
-let together: URLSearchParams | undefined;
+let pending: URLSearchParams | undefined;
 
-function changed(before: URLSearchParams): URLSearchParams {
-  if (together === undefined) {
-    together = new URLSearchParams(before);
-    queueMicrotask(() => (together = undefined));
+function pendingParams(before: URLSearchParams): URLSearchParams {
+  if (pending === undefined) {
+    pending = new URLSearchParams(before);
+    queueMicrotask(() => (pending = undefined));
   }
-  return together;
+  return pending;
 }
 
 /** Returns a function that updates the current URL parameters, even if the last render is older. */
@@ -24,7 +24,7 @@ export function useUrlChange(): (change: (parameters: URLSearchParams) => void) 
           // Reads the URL directly. The router's copy dates from the last render, and would undo
           // newer changes.
           const [, now] = window.location.hash.split("?", 2);
-          const next = changed(new URLSearchParams(now));
+          const next = pendingParams(new URLSearchParams(now));
           change(next);
           return next;
         },
@@ -37,16 +37,16 @@ export function useUrlChange(): (change: (parameters: URLSearchParams) => void) 
 /**
  * Stores a string, such as a filter or a tab, in a URL parameter so that links reproduce the view.
  */
-export function useUrlState(name: string, otherwise = ""): [string, (value: string) => void] {
+export function useUrlState(name: string, defaultValue = ""): [string, (value: string) => void] {
   const [parameters] = useSearchParams();
   const change = useUrlChange();
   const set = useCallback(
     (value: string) =>
-      change((address) => {
-        if (value === otherwise) address.delete(name);
-        else address.set(name, value);
+      change((params) => {
+        if (value === defaultValue) params.delete(name);
+        else params.set(name, value);
       }),
-    [name, otherwise, change],
+    [name, defaultValue, change],
   );
-  return [parameters.get(name) ?? otherwise, set];
+  return [parameters.get(name) ?? defaultValue, set];
 }

@@ -1,6 +1,6 @@
 import { Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
-import { counted } from "../../ui/numbers";
+import { formatCount } from "../../ui/numbers";
 import type { ChangedKey } from "./api";
 
 const SHOWN_MAX = 100;
@@ -15,7 +15,7 @@ export function ChangedKeys({ keys }: { keys: readonly ChangedKey[] | undefined 
       <Table aria-label="Changed properties" variant="compact" gridBreakPoint="">
         <Thead>
           <Tr>
-            <Th>{counted(keys.length, "property", "properties")}</Th>
+            <Th>{formatCount(keys.length, "property", "properties")}</Th>
             <Th>Before</Th>
             <Th>After</Th>
           </Tr>
@@ -36,7 +36,7 @@ export function ChangedKeys({ keys }: { keys: readonly ChangedKey[] | undefined 
         </Tbody>
       </Table>
       {keys.length > SHOWN_MAX && (
-        <p className="muster-subtle">and {counted(keys.length - SHOWN_MAX, "more", "more")}</p>
+        <p className="muster-subtle">and {formatCount(keys.length - SHOWN_MAX, "more", "more")}</p>
       )}
     </div>
   );

@@ -1,6 +1,6 @@
 import { Radio } from "@patternfly/react-core";
 import { useId } from "react";
-import { chosenOf, type Choice, type Clash } from "./merge";
+import { resolveConflict, type Choice, type Conflict } from "./merge";
 
 const CHOICES: readonly (readonly [Choice, string])[] = [
   ["theirs", "Theirs"],
@@ -9,21 +9,21 @@ const CHOICES: readonly (readonly [Choice, string])[] = [
 ];
 
 /** Asks the user to resolve each merge conflict. */
-export function Clashes({
-  clashes,
+export function Conflicts({
+  conflicts,
   choices,
   isDisabled,
   onChoose,
 }: {
-  clashes: readonly Clash[];
+  conflicts: readonly Conflict[];
   choices: readonly (Choice | undefined)[];
   isDisabled: boolean;
-  onChoose: (clash: number, choice: Choice) => void;
+  onChoose: (conflict: number, choice: Choice) => void;
 }) {
   const group = useId();
-  return clashes.map((clash, index) => (
+  return conflicts.map((conflict, index) => (
     <fieldset key={index} className="item-clash" disabled={isDisabled}>
-      <legend>Conflict{clashes.length > 1 && ` (${index + 1} of ${clashes.length})`}</legend>
+      <legend>Conflict{conflicts.length > 1 && ` (${index + 1} of ${conflicts.length})`}</legend>
       {CHOICES.map(([choice, name]) => (
         <Radio
           key={choice}
@@ -33,10 +33,10 @@ export function Clashes({
           isChecked={choices[index] === choice}
           onChange={() => onChoose(index, choice)}
           body={
-            chosenOf(clash, choice) === "" ? (
+            resolveConflict(conflict, choice) === "" ? (
               <span className="muster-subtle">No lines</span>
             ) : (
-              <pre className="muster-mono">{chosenOf(clash, choice)}</pre>
+              <pre className="muster-mono">{resolveConflict(conflict, choice)}</pre>
             )
           }
         />

@@ -1,8 +1,8 @@
 import { CodeDiff } from "../../ui/code/Code";
 import { Loaded } from "../../ui/Loaded";
-import { bytes } from "../../ui/numbers";
+import { formatBytes } from "../../ui/numbers";
 import {
-  isThere,
+  hasContent,
   useContent,
   useDifference,
   type ChangedKey,
@@ -17,25 +17,25 @@ import { labelsText } from "./labels";
 import { Secret } from "./Secret";
 
 /** Compares the properties, metadata and text of two releases. */
-export function Comparison(compared: {
+export function Comparison(props: {
   id: ItemId;
   /** Undefined if `to` is the oldest retained release. */
   from: Release | undefined;
   to: Release;
 }) {
-  const { id, from, to } = compared;
+  const { id, from, to } = props;
   return (
     <Secret id={id} isSecret={from?.secret === true || to.secret === true}>
-      <Compared {...compared} />
+      <ReleaseDiff {...props} />
     </Secret>
   );
 }
 
-function Compared({ id, from, to }: { id: ItemId; from: Release | undefined; to: Release }) {
+function ReleaseDiff({ id, from, to }: { id: ItemId; from: Release | undefined; to: Release }) {
   const before = useContent(id, from);
   const after = useContent(id, to);
   const difference = useDifference(id, from?.release ?? 0, to.release);
-  const contentType = isThere(to) ? to.contentType : (from?.contentType ?? "");
+  const contentType = hasContent(to) ? to.contentType : (from?.contentType ?? "");
   const metadata = metadataKeys(from, to);
   const keys = difference.data?.keys ?? [];
   return (
@@ -49,7 +49,7 @@ function Compared({ id, from, to }: { id: ItemId; from: Release | undefined; to:
             {(now) =>
               old.text === undefined || now.text === undefined ? (
                 <p>
-                  {factsOf(old)} → {factsOf(now)}
+                  {describeContent(old)} → {describeContent(now)}
                 </p>
               ) : old.text === now.text ? (
                 <p className="muster-subtle">No content changes.</p>
@@ -70,15 +70,15 @@ function Compared({ id, from, to }: { id: ItemId; from: Release | undefined; to:
 
 function titleOf(release: Release | undefined): string {
   if (release === undefined) return "No earlier release";
-  return `Release ${release.release}${isThere(release) ? "" : " (deleted)"}`;
+  return `Release ${release.release}${hasContent(release) ? "" : " (deleted)"}`;
 }
 
-function factsOf({ revision, size, contentType }: Content): string {
-  return revision === 0 ? "no content" : `${bytes(size)} of ${contentType}`;
+function describeContent({ revision, size, contentType }: Content): string {
+  return revision === 0 ? "no content" : `${formatBytes(size)} of ${contentType}`;
 }
 
 function metadataKeys(from: Release | undefined, to: Release): ChangedKey[] {
-  if (!isThere(to) || !isThere(from)) return [];
+  if (!hasContent(to) || !hasContent(from)) return [];
   const texts = ({ owner, description, labels }: Metadata) =>
     [
       ["owner", owner],
@@ -89,13 +89,13 @@ function metadataKeys(from: Release | undefined, to: Release): ChangedKey[] {
   return texts(from).flatMap(([name, old]) => {
     const now = after.get(name) ?? "";
     if (old === now) return [];
-    const valued = (value: string) => (value === "" ? {} : { value, kind: "string" });
+    const toValue = (value: string) => (value === "" ? {} : { value, kind: "string" });
     return [
       {
         key: `(${name})`,
         change: old === "" ? "added" : now === "" ? "removed" : "changed",
-        before: valued(old),
-        after: valued(now),
+        before: toValue(old),
+        after: toValue(now),
       } as ChangedKey,
     ];
   });

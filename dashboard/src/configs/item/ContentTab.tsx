@@ -7,13 +7,13 @@ import {
 } from "@patternfly/react-core";
 import { useEffect, useState } from "react";
 import { Loaded } from "../../ui/Loaded";
-import { Teach } from "../../ui/Teach";
+import { EmptyHelp } from "../../ui/Teach";
 import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
-import { isThere, keyOf, pathOf, useContent, type ItemId, type Release } from "./api";
+import { hasContent, keyOf, itemPath, useContent, type ItemId, type Release } from "./api";
 import { useDraft } from "./drafts";
-import { Editing } from "./Editing";
-import { Facts } from "./Facts";
+import { ItemEditor } from "./Editing";
+import { UneditableContent } from "./Facts";
 import { RollBackDialog } from "./RollBackDialog";
 import { Secret } from "./Secret";
 
@@ -21,42 +21,42 @@ import { Secret } from "./Secret";
 export function ContentTab({ id, releases }: { id: ItemId; releases: readonly Release[] }) {
   const newest = releases[0];
   const [isNew, setNew] = useUrlState("new");
-  const exists = isThere(newest);
+  const exists = hasContent(newest);
   useEffect(() => {
     if (exists && isNew !== "") setNew("");
   }, [exists, isNew, setNew]);
   const draft = useDraft(keyOf(id));
   const isCreating = useCanPublish(id) && isNew === "true";
   if (!exists && !isCreating && draft === undefined) {
-    return <Absent id={id} releases={releases} />;
+    return <MissingItem id={id} releases={releases} />;
   }
   return (
     <Secret id={id} isSecret={exists && newest.secret === true}>
-      <Published id={id} newest={newest} />
+      <PublishedContent id={id} newest={newest} />
     </Secret>
   );
 }
 
-function Published({ id, newest }: { id: ItemId; newest: Release | undefined }) {
+function PublishedContent({ id, newest }: { id: ItemId; newest: Release | undefined }) {
   const content = useContent(id, newest);
   return (
     <Loaded query={content}>
       {(published) =>
         published.text === undefined ? (
-          <Facts id={id} content={published} />
+          <UneditableContent id={id} content={published} />
         ) : (
-          <Editing id={id} newest={newest} published={{ ...published, text: published.text }} />
+          <ItemEditor id={id} newest={newest} published={{ ...published, text: published.text }} />
         )
       }
     </Loaded>
   );
 }
 
-function Absent({ id, releases }: { id: ItemId; releases: readonly Release[] }) {
+function MissingItem({ id, releases }: { id: ItemId; releases: readonly Release[] }) {
   const [, setNew] = useUrlState("new");
   const [restoring, setRestoring] = useState(false);
   const deletion = releases[0];
-  const restorable = releases.find(isThere);
+  const restorable = releases.find(hasContent);
   const canPublish = useCanPublish(id);
   const create = canPublish && (
     <Button variant={restorable ? "secondary" : "primary"} onClick={() => setNew("true")}>
@@ -66,12 +66,12 @@ function Absent({ id, releases }: { id: ItemId; releases: readonly Release[] }) 
   if (deletion === undefined) {
     return (
       <>
-        <Teach
+        <EmptyHelp
           title="Item not found"
-          curl={`curl -X PUT "$api/${pathOf("configs", id)}" --data-binary @FILE`}
+          curl={`curl -X PUT "$api/${itemPath("configs", id)}" --data-binary @FILE`}
         >
           Clients watching this name are notified when the item is created.
-        </Teach>
+        </EmptyHelp>
         <div className="item-center">{create}</div>
       </>
     );

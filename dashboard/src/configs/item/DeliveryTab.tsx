@@ -1,11 +1,11 @@
 import { Button, Label, ToggleGroup, ToggleGroupItem } from "@patternfly/react-core";
 import { Loaded } from "../../ui/Loaded";
-import { whole } from "../../ui/numbers";
-import { Teach } from "../../ui/Teach";
+import { formatNumber } from "../../ui/numbers";
+import { EmptyHelp } from "../../ui/Teach";
 import { useUrlState } from "../../ui/useUrlState";
 import type { ItemId, Release } from "./api";
-import { Reached } from "./Reached";
-import { nameOf, useReports, type ReportPage } from "./reports";
+import { DeliverySummary } from "./Reached";
+import { revisionLabel, useReports, type ReportPage } from "./reports";
 import { ReportTable } from "./ReportTable";
 
 /** Shows which revision each client received, and whether it applied it. */
@@ -22,23 +22,23 @@ export function DeliveryTab({ id, releases }: { id: ItemId; releases: readonly R
       {({ pages }) => {
         const [first] = pages;
         if (first === undefined || first.revisions.length === 0) return <NoDeliveries id={id} />;
-        const called = (each: number) => nameOf(each, first, releases);
+        const labelOf = (each: number) => revisionLabel(each, first, releases);
         const found = pages.flatMap((page) => page.reports);
         return (
           <div className="item-stack" aria-busy={reports.isPlaceholderData}>
-            <Reached page={first} called={called} onChoose={choose} />
+            <DeliverySummary page={first} labelOf={labelOf} onChoose={choose} />
             <div className="item-bar">
-              <Only page={first} only={only} onChange={setOnly} />
+              <StatusFilter page={first} only={only} onChange={setOnly} />
               {revision !== "" && (
                 <Label closeBtnAriaLabel="Clear release filter" onClose={() => setRevision("")}>
-                  {called(Number(revision))}
+                  {labelOf(Number(revision))}
                 </Label>
               )}
             </div>
             {found.length === 0 ? (
-              <Teach title="No matching clients">Try a different filter.</Teach>
+              <EmptyHelp title="No matching clients">Try a different filter.</EmptyHelp>
             ) : (
-              <ReportTable reports={found} called={called} />
+              <ReportTable reports={found} labelOf={labelOf} />
             )}
             {reports.hasNextPage && (
               <Button
@@ -57,7 +57,7 @@ export function DeliveryTab({ id, releases }: { id: ItemId; releases: readonly R
 }
 
 /** Filters the clients by delivery status. */
-function Only({
+function StatusFilter({
   page: { clients, failed, behind },
   only,
   onChange,
@@ -77,7 +77,7 @@ function Only({
         <ToggleGroupItem
           key={key}
           buttonId={`delivery-${name}`}
-          text={`${name} ${whole(count)}`}
+          text={`${name} ${formatNumber(count)}`}
           isSelected={key === only}
           onChange={() => onChange(key)}
         />
@@ -88,13 +88,13 @@ function Only({
 
 function NoDeliveries({ id: { namespace, name } }: { id: ItemId }) {
   return (
-    <Teach
+    <EmptyHelp
       title="No deliveries yet"
       curl={`curl -H 'Muster-Client: cart-1' $api/namespaces/${namespace}/configs/${name}`}
     >
       Named clients appear here after they receive this item. Set the name with{" "}
       <code>clientName(...)</code> in Java, <code>muster.client-name</code> in Quarkus, or this
       header:
-    </Teach>
+    </EmptyHelp>
   );
 }

@@ -11,19 +11,19 @@ import {
 import { useState, type ReactNode } from "react";
 import { ConfirmByName } from "../../ui/ConfirmByName";
 import { notify } from "../../ui/notices";
-import { bytes, whole } from "../../ui/numbers";
-import { When } from "../../ui/time";
+import { formatBytes, formatNumber } from "../../ui/numbers";
+import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
 import { useApprovals } from "../requests/api";
-import { useAsk } from "../requests/useAsk";
-import { useDifference, useWrites, type ItemId, type Release } from "./api";
+import { useProposeChange } from "../requests/useAsk";
+import { useDifference, useItemWrites, type ItemId, type Release } from "./api";
 import { ChangedKeys } from "./ChangedKeys";
-import { Followers } from "./Followers";
+import { ListenerCount } from "./Followers";
 import { MetadataForm } from "./MetadataForm";
 import { SchemasCard } from "./SchemasCard";
 import { Secret } from "./Secret";
-import { Named } from "./Told";
+import { ReleaseDescription } from "./Told";
 
 /** Shows the item's metadata and schemas, and lets the user delete it. */
 export function DetailsTab({
@@ -35,18 +35,18 @@ export function DetailsTab({
   newest: Release;
   releases: readonly Release[];
 }) {
-  const { remove } = useWrites(id);
+  const { remove } = useItemWrites(id);
   const [, setTab] = useUrlState("tab", "content");
   const [deleting, setDeleting] = useState(false);
-  const ask = useAsk(id);
+  const propose = useProposeChange(id);
   const canPublish = useCanPublish(id);
-  const isReviewed = useApprovals(id.namespace) > 0;
-  const facts: readonly (readonly [string, ReactNode])[] = [
+  const requiresReview = useApprovals(id.namespace) > 0;
+  const fields: readonly (readonly [string, ReactNode])[] = [
     ["Type", newest.contentType],
-    ["Size", bytes(newest.size)],
-    ["Release", whole(newest.release)],
+    ["Size", formatBytes(newest.size)],
+    ["Release", formatNumber(newest.release)],
     ["ETag", <code key="etag">"{newest.revision}"</code>],
-    ["Last modified", <When key="at" at={newest.at} />],
+    ["Last modified", <RelativeTime key="at" at={newest.at} />],
   ];
   return (
     <div className="item-details">
@@ -60,7 +60,7 @@ export function DetailsTab({
         <CardTitle>Summary</CardTitle>
         <CardBody>
           <DescriptionList isHorizontal isCompact>
-            {facts.map(([name, value]) => (
+            {fields.map(([name, value]) => (
               <DescriptionListGroup key={name}>
                 <DescriptionListTerm>{name}</DescriptionListTerm>
                 <DescriptionListDescription>{value}</DescriptionListDescription>
@@ -81,18 +81,18 @@ export function DetailsTab({
         <ConfirmByName
           title="Delete this item?"
           name={id.name}
-          action={isReviewed ? "Request deletion" : "Delete"}
+          action={requiresReview ? "Request deletion" : "Delete"}
           revision={newest.revision}
-          meanwhile={(since) => (
-            <Newer
+          changesSince={(since) => (
+            <ChangesSince
               id={id}
               seen={releases.find((each) => each.revision === since)}
               newest={newest}
             />
           )}
           onConfirm={async (revision) => {
-            if (isReviewed) {
-              await ask({ delete: true, base: revision }, "");
+            if (requiresReview) {
+              await propose({ delete: true, base: revision }, "");
               return;
             }
             await remove(revision);
@@ -101,9 +101,9 @@ export function DetailsTab({
           }}
           onClose={() => setDeleting(false)}
         >
-          {isReviewed && <p>This namespace requires review, so this creates a change request.</p>}
+          {requiresReview && <p>This namespace requires review, so this creates a change request.</p>}
           <p>The item can be restored until its retention period ends.</p>
-          <Followers id={id} />
+          <ListenerCount id={id} />
         </ConfirmByName>
       )}
     </div>
@@ -111,11 +111,11 @@ export function DetailsTab({
 }
 
 /** Shows what changed since the release that the user saw. */
-function Newer({ id, seen, newest }: { id: ItemId; seen: Release | undefined; newest: Release }) {
+function ChangesSince({ id, seen, newest }: { id: ItemId; seen: Release | undefined; newest: Release }) {
   const difference = useDifference(id, seen?.release ?? 0, newest.release);
   return (
     <>
-      <Named release={newest} />
+      <ReleaseDescription release={newest} />
       <Secret id={id} isSecret={seen?.secret === true || newest.secret === true}>
         <ChangedKeys keys={difference.data?.keys} />
       </Secret>

@@ -9,38 +9,38 @@ import {
 import { lazy, Suspense, useEffect, useRef, useState } from "react";
 import { Code } from "../../ui/code/Code";
 import type { CodeHandle } from "../../ui/code/CodeEditor";
-import { bytes, counted } from "../../ui/numbers";
-import { useLater } from "../../ui/useLater";
+import { formatBytes, formatCount } from "../../ui/numbers";
+import { useDebounced } from "../../ui/useLater";
 import { useSaveKey } from "../../ui/useSaveKey";
 import { useCanPublish } from "../permissions";
-import { isSame, keyOf, useWhatWouldChange, type ItemId, type Problem, type Release } from "./api";
+import { isSame, keyOf, useDraftPreview, type ItemId, type Problem, type Release } from "./api";
 import type { Content } from "./content";
-import { DRAFTS, says, useDraft, type Draft } from "./drafts";
+import { DRAFTS, equalsPublished, useDraft, type Draft } from "./drafts";
 import { Download } from "./Facts";
 import { FORMATS, formatOfName, languageOf } from "../formats";
 import { Problems } from "./Problems";
 import { PublishDialog } from "./PublishDialog";
-import { Named } from "./Told";
+import { ReleaseDescription } from "./Told";
 
 // Loaded lazily because it depends on CodeMirror's diff.
 const loadMerge = () => import("./MergeDialog");
 const MergeDialog = lazy(loadMerge);
 
-const TYPING_MILLIS = 400;
+const DEBOUNCE_MILLIS = 400;
 const NO_PROBLEMS: readonly Problem[] = [];
 
 /** Returns the item's draft, and drops it once it equals the published content. */
 function useOpenDraft(key: string, published: Content): Draft | undefined {
   const draft = useDraft(key);
-  const settled = draft !== undefined && says(draft, published);
+  const isPublished = draft !== undefined && equalsPublished(draft, published);
   useEffect(() => {
-    if (settled) DRAFTS.drop(key);
-  }, [settled, key]);
-  return settled ? undefined : draft;
+    if (isPublished) DRAFTS.drop(key);
+  }, [isPublished, key]);
+  return isPublished ? undefined : draft;
 }
 
 /** Edits an item's content as a draft, and publishes it. */
-export function Editing({
+export function ItemEditor({
   id,
   newest,
   published,
@@ -52,7 +52,7 @@ export function Editing({
   const key = keyOf(id);
   const canPublish = useCanPublish(id);
   const draft = useOpenDraft(key, published);
-  const checked = useWhatWouldChange(id, useLater(draft, TYPING_MILLIS));
+  const validation = useDraftPreview(id, useDebounced(draft, DEBOUNCE_MILLIS));
   /** The version of the draft that the publish dialog shows. */
   const [publishing, setPublishing] = useState<number>();
   /** The concurrently published content that the merge dialog shows. */
@@ -69,13 +69,13 @@ export function Editing({
     (exists ? published.contentType : (formatOfName(id.name)?.contentType ?? "text/plain"));
   const language = languageOf(contentType, id.name);
   const problems =
-    draft === undefined ? NO_PROBLEMS : (draft.refused ?? checked.data?.problems ?? NO_PROBLEMS);
-  const overtaken = draft !== undefined && !isSame(published, draft.base);
+    draft === undefined ? NO_PROBLEMS : (draft.refused ?? validation.data?.problems ?? NO_PROBLEMS);
+  const isStale = draft !== undefined && !isSame(published, draft.base);
 
   const write = (text: string, type: string) =>
     DRAFTS.write(key, draft?.base ?? published, text, type);
   const publish = () => {
-    if (overtaken) setMerging(published);
+    if (isStale) setMerging(published);
     else setPublishing(draft?.version);
   };
   const open = merging !== undefined || (draft !== undefined && publishing === draft.version);
@@ -100,14 +100,14 @@ export function Editing({
         )}
         {draft === undefined ? (
           <span className="muster-subtle">
-            {exists ? bytes(published.size) : "Not published yet"}
+            {exists ? formatBytes(published.size) : "Not published yet"}
           </span>
         ) : (
           <>
             <Label color="blue">draft</Label>
             <span className="muster-subtle">
-              {checked.data?.keys &&
-                counted(checked.data.keys.length, "changed property", "changed properties")}
+              {validation.data?.keys &&
+                formatCount(validation.data.keys.length, "changed property", "changed properties")}
             </span>
             <Button variant="link" isInline onClick={() => DRAFTS.drop(key)}>
               Discard
@@ -128,7 +128,7 @@ export function Editing({
           <Label>read-only</Label>
         )}
       </div>
-      {canPublish && overtaken && !open && newest && (
+      {canPublish && isStale && !open && newest && (
         <Alert
           isInline
           component="p"
@@ -138,7 +138,7 @@ export function Editing({
             <AlertActionLink onClick={() => setMerging(published)}>Merge</AlertActionLink>
           }
         >
-          <Named release={newest} /> Merge your draft to publish it.
+          <ReleaseDescription release={newest} /> Merge your draft to publish it.
         </Alert>
       )}
       <div className="item-editor">
@@ -153,8 +153,8 @@ export function Editing({
       </div>
       <Problems
         problems={problems}
-        refused={draft?.refused !== undefined}
-        onPick={(place) => editor.current?.reveal(place)}
+        isRejected={draft?.refused !== undefined}
+        onPick={(position) => editor.current?.reveal(position)}
       />
       {draft && merging === undefined && publishing === draft.version && (
         <PublishDialog
@@ -162,9 +162,9 @@ export function Editing({
           draft={draft}
           language={language}
           onConflict={setMerging}
-          onProblem={(place) => {
+          onProblem={(position) => {
             setPublishing(undefined);
-            editor.current?.reveal(place);
+            editor.current?.reveal(position);
           }}
           onClose={() => setPublishing(undefined)}
         />

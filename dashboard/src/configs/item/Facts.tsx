@@ -5,21 +5,21 @@ import {
   EmptyStateBody,
   EmptyStateFooter,
 } from "@patternfly/react-core";
-import { bytes } from "../../ui/numbers";
+import { formatBytes } from "../../ui/numbers";
 import { urlOf, type ItemId } from "./api";
-import { EDITED_MAX, type Content } from "./content";
+import { EDITABLE_BYTES_MAX, type Content } from "./content";
 
 /** Shows the size and type of content that is binary or too large to edit. */
-export function Facts({ id, content }: { id: ItemId; content: Content }) {
-  const long = content.size > EDITED_MAX;
+export function UneditableContent({ id, content }: { id: ItemId; content: Content }) {
+  const isTooLarge = content.size > EDITABLE_BYTES_MAX;
   return (
     <EmptyState
-      titleText={`${bytes(content.size)} of ${content.contentType}`}
+      titleText={`${formatBytes(content.size)} of ${content.contentType}`}
       headingLevel="h2"
       variant="sm"
     >
       <EmptyStateBody>
-        {long ? `Content larger than ${bytes(EDITED_MAX)}` : "Binary content"} cannot be edited in
+        {isTooLarge ? `Content larger than ${formatBytes(EDITABLE_BYTES_MAX)}` : "Binary content"} cannot be edited in
         the dashboard. Use the API to publish a new release.
       </EmptyStateBody>
       <EmptyStateFooter>

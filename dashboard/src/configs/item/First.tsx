@@ -1,114 +1,114 @@
 import { Checkbox, FormSelect, FormSelectOption, TextInput } from "@patternfly/react-core";
 import { useEffect, useId, useRef } from "react";
 import { Hint } from "../../ui/Hint";
-import type { Audience, Refusal } from "./rollout";
+import type { CanaryTarget, FieldError } from "./rollout";
 
-interface Way {
+interface Strategy {
   readonly name: string;
   readonly example: string;
-  readonly meaning: string;
+  readonly hint: string;
   /** Whether the example is prefilled as the initial value. */
-  readonly isUsual?: true;
+  readonly isPrefilled?: true;
 }
 
 /** The ways to select canary clients. */
-const WAYS: Readonly<Record<Audience["by"], Way>> = {
+const STRATEGIES: Readonly<Record<CanaryTarget["by"], Strategy>> = {
   steps: {
     name: "By percentage",
     example: "5:10m,25:1h,100",
-    meaning: "Steps as percent:duration. Reaching 100 promotes the canary.",
-    isUsual: true,
+    hint: "Steps as percent:duration. Reaching 100 promotes the canary.",
+    isPrefilled: true,
   },
   where: {
     name: "By labels",
     example: "zone in (a, b), version != 1",
-    meaning: "Clients that match this label selector.",
+    hint: "Clients that match this label selector.",
   },
   clients: {
     name: "By name",
     example: "cart-1,cart-2",
-    meaning: "Comma-separated client names.",
+    hint: "Comma-separated client names.",
   },
   addresses: {
     name: "By address",
     example: "10.1.0.0/16,10.2.0.7",
-    meaning: "Comma-separated IP addresses or CIDR ranges.",
+    hint: "Comma-separated IP addresses or CIDR ranges.",
   },
   count: {
     name: "By count",
     example: "3",
-    meaning: "Number of clients to pick from the current listeners.",
-    isUsual: true,
+    hint: "Number of clients to pick from the current listeners.",
+    isPrefilled: true,
   },
 };
 
-function begin(by: Audience["by"]): Audience {
-  return { by, value: WAYS[by].isUsual ? WAYS[by].example : "", where: "" };
+function initialTarget(by: CanaryTarget["by"]): CanaryTarget {
+  return { by, value: STRATEGIES[by].isPrefilled ? STRATEGIES[by].example : "", where: "" };
 }
 
 /** Lets the user publish as a canary and select the clients that receive it. */
-export function First({
-  to,
-  refusal,
+export function CanaryFields({
+  target,
+  fieldError,
   isRequested,
   onChange,
 }: {
-  to: Audience | undefined;
+  target: CanaryTarget | undefined;
   /** The server's validation error for one of the fields. */
-  refusal: Refusal | undefined;
+  fieldError: FieldError | undefined;
   /** Whether the change goes into a change request, which supports only percentage steps. */
   isRequested: boolean;
-  onChange: (to: Audience | undefined) => void;
+  onChange: (target: CanaryTarget | undefined) => void;
 }) {
-  const refused = (part: Refusal["of"]) => (refusal?.of === part ? refusal.why : undefined);
+  const errorOf = (part: FieldError["of"]) => (fieldError?.of === part ? fieldError.why : undefined);
   return (
     <div className="item-bar item-first">
       <Checkbox
         id="item-first"
         label="Roll out as a canary"
-        isChecked={to !== undefined}
-        onChange={(_, checked) => onChange(checked ? begin("steps") : undefined)}
+        isChecked={target !== undefined}
+        onChange={(_, checked) => onChange(checked ? initialTarget("steps") : undefined)}
       />
-      {to !== undefined && (
+      {target !== undefined && (
         <>
           {!isRequested && (
             <FormSelect
               className="item-pick"
               aria-label="Canary strategy"
-              value={to.by}
-              onChange={(_, by) => onChange({ ...to, ...begin(by as Audience["by"]) })}
+              value={target.by}
+              onChange={(_, by) => onChange({ ...target, ...initialTarget(by as CanaryTarget["by"]) })}
             >
-              {Object.entries(WAYS).map(([by, { name }]) => (
+              {Object.entries(STRATEGIES).map(([by, { name }]) => (
                 <FormSelectOption key={by} value={by} label={name} />
               ))}
             </FormSelect>
           )}
-          <Whom
+          <TargetField
             label="Canary target"
             isRequired
-            example={WAYS[to.by].example}
-            meaning={WAYS[to.by].meaning}
-            value={to.value}
-            refused={refused("value")}
-            onChange={(value) => onChange({ ...to, value })}
+            example={STRATEGIES[target.by].example}
+            hint={STRATEGIES[target.by].hint}
+            value={target.value}
+            error={errorOf("value")}
+            onChange={(value) => onChange({ ...target, value })}
           />
-          {to.by === "steps" && (
-            <Whom
+          {target.by === "steps" && (
+            <TargetField
               label="Label selector"
-              example={WAYS.where.example}
-              meaning="Optional label selector. Limits the canary to matching clients."
-              value={to.where}
-              refused={refused("where")}
-              onChange={(where) => onChange({ ...to, where })}
+              example={STRATEGIES.where.example}
+              hint="Optional label selector. Limits the canary to matching clients."
+              value={target.where}
+              error={errorOf("where")}
+              onChange={(where) => onChange({ ...target, where })}
             />
           )}
-          <Whom
+          <TargetField
             label="Health gate"
             example="cart"
-            meaning="Optional service. Halts the rollout if its canary instances turn unhealthy."
-            value={to.service ?? ""}
-            refused={refused("service")}
-            onChange={(service) => onChange({ ...to, service })}
+            hint="Optional service. Halts the rollout if its canary instances turn unhealthy."
+            value={target.service ?? ""}
+            error={errorOf("service")}
+            onChange={(service) => onChange({ ...target, service })}
           />
         </>
       )}
@@ -116,29 +116,29 @@ export function First({
   );
 }
 
-function Whom({
+function TargetField({
   label,
   isRequired = false,
   example,
-  meaning,
+  hint,
   value,
-  refused,
+  error,
   onChange,
 }: {
   label: string;
   isRequired?: boolean;
   example: string;
-  meaning: string;
+  hint: string;
   value: string;
   /** The server's validation error. */
-  refused: string | undefined;
+  error: string | undefined;
   onChange: (value: string) => void;
 }) {
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    if (refused !== undefined) field.current?.focus();
-  }, [refused]);
+    if (error !== undefined) field.current?.focus();
+  }, [error]);
   return (
     <div className="item-whom">
       <TextInput
@@ -150,11 +150,11 @@ function Whom({
         spellCheck={false}
         placeholder={`e.g. ${example}`}
         value={value}
-        validated={refused === undefined ? "default" : "error"}
+        validated={error === undefined ? "default" : "error"}
         onChange={(_, text) => onChange(text)}
       />
       <div id={id}>
-        <Hint variant={refused === undefined ? "default" : "error"}>{refused ?? meaning}</Hint>
+        <Hint variant={error === undefined ? "default" : "error"}>{error ?? hint}</Hint>
       </div>
     </div>
   );

@@ -3,25 +3,25 @@ import { useId } from "react";
 import { Hint } from "../../ui/Hint";
 import { ProblemAlert } from "../../ui/Loaded";
 import { UrlTextInput } from "../../ui/UrlTextInput";
-import { useLater } from "../../ui/useLater";
+import { useDebounced } from "../../ui/useLater";
 import { useUrlState } from "../../ui/useUrlState";
 import type { ItemId } from "./api";
-import { useVerdict } from "./rollout";
+import { useTargeting } from "./rollout";
 
-const TYPING_MILLIS = 350;
+const DEBOUNCE_MILLIS = 350;
 
 /** Tests whether a client would receive the canary, and shows the server's explanation. */
-export function Given({ id }: { id: ItemId }) {
+export function TargetingTest({ id }: { id: ItemId }) {
   const field = useId();
   const [client, setClient] = useUrlState("client");
   const [labels, setLabels] = useUrlState("labels");
   const [address, setAddress] = useUrlState("address");
-  const { data, error } = useVerdict(id, {
-    client: useLater(client, TYPING_MILLIS),
-    labels: useLater(labels, TYPING_MILLIS),
-    address: useLater(address, TYPING_MILLIS),
+  const { data, error } = useTargeting(id, {
+    client: useDebounced(client, DEBOUNCE_MILLIS),
+    labels: useDebounced(labels, DEBOUNCE_MILLIS),
+    address: useDebounced(address, DEBOUNCE_MILLIS),
   });
-  const misread = error?.body.parameter;
+  const invalidField = error?.body.parameter;
   const fields = [
     ["client", "Client name", "cart-1", client, setClient],
     ["labels", "Client labels", "zone=a,version=2", labels, setLabels],
@@ -41,14 +41,14 @@ export function Given({ id }: { id: ItemId }) {
               spellCheck={false}
               placeholder={`e.g. ${example}`}
               value={value}
-              validated={misread === name ? "error" : "default"}
+              validated={invalidField === name ? "error" : "default"}
               onChange={onChange}
             />
-            {error && misread === name && <Hint variant="error">{error.message}</Hint>}
+            {error && invalidField === name && <Hint variant="error">{error.message}</Hint>}
           </FormGroup>
         ))}
       </div>
-      {error && misread === undefined && <ProblemAlert problem={error} />}
+      {error && invalidField === undefined && <ProblemAlert problem={error} />}
       <p role="status" className="item-verdict">
         {data ? (
           <>

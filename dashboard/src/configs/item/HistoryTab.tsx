@@ -1,12 +1,12 @@
 import { Button, FormSelect, FormSelectOption, Label } from "@patternfly/react-core";
 import { useState } from "react";
-import { When } from "../../ui/time";
+import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
-import { isThere, type ItemId, type Release } from "./api";
+import { hasContent, type ItemId, type Release } from "./api";
 import { Comparison } from "./Comparison";
 import { RollBackDialog } from "./RollBackDialog";
-import { deedOf } from "./Told";
+import { actionLabel } from "./Told";
 
 /** Lists the item's releases, compares two of them and offers a rollback. */
 export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Release[] }) {
@@ -20,7 +20,7 @@ export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Re
   const before = releases[releases.indexOf(to) + 1];
   const from = releases.find(({ release }) => String(release) === fromName) ?? before;
   // While the current release is selected, the rollback target is the one it is compared with.
-  const back = to === newest ? from : to;
+  const rollbackTarget = to === newest ? from : to;
 
   return (
     <div className="item-history">
@@ -35,20 +35,20 @@ export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Re
                 setTo(release === newest ? "" : String(release.release));
               }}
             >
-              <Line release={release} isNewest={release === newest} />
+              <ReleaseEntry release={release} isNewest={release === newest} />
             </button>
           </li>
         ))}
       </ol>
       <div className="item-stack">
         <div className="item-bar">
-          <Pick label="From" releases={releases} chosen={from} onChoose={setFrom} />
+          <ReleaseSelect label="From" releases={releases} chosen={from} onChoose={setFrom} />
           <span aria-hidden>→</span>
-          <Pick label="To" releases={releases} chosen={to} onChoose={setTo} />
+          <ReleaseSelect label="To" releases={releases} chosen={to} onChoose={setTo} />
           <span className="muster-spring" />
-          {canPublish && isThere(back) && back !== newest && (
-            <Button variant="secondary" onClick={() => setTarget(back)}>
-              {isThere(newest) ? "Roll back to" : "Restore"} release {back.release}
+          {canPublish && hasContent(rollbackTarget) && rollbackTarget !== newest && (
+            <Button variant="secondary" onClick={() => setTarget(rollbackTarget)}>
+              {hasContent(newest) ? "Roll back to" : "Restore"} release {rollbackTarget.release}
             </Button>
           )}
         </div>
@@ -62,19 +62,19 @@ export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Re
   );
 }
 
-function Line({ release, isNewest }: { release: Release; isNewest: boolean }) {
+function ReleaseEntry({ release, isNewest }: { release: Release; isNewest: boolean }) {
   return (
     <>
       <span className="item-release">
-        <b>{release.release}</b> {deedOf(release)}
-        {isNewest && isThere(release) && (
+        <b>{release.release}</b> {actionLabel(release)}
+        {isNewest && hasContent(release) && (
           <Label isCompact color="green">
             current
           </Label>
         )}
       </span>
       <span className="muster-subtle">
-        <When at={release.at} />
+        <RelativeTime at={release.at} />
         {release.author !== "" && <> · {release.author}</>}
       </span>
       {release.message !== "" && <span className="item-message">{release.message}</span>}
@@ -82,7 +82,7 @@ function Line({ release, isNewest }: { release: Release; isNewest: boolean }) {
   );
 }
 
-function Pick({
+function ReleaseSelect({
   label,
   releases,
   chosen,

@@ -1,14 +1,14 @@
 import { Label, Tab, Tabs, TabTitleText } from "@patternfly/react-core";
 import { useEffect, type ReactNode } from "react";
 import { useParams } from "react-router";
-import { inSight } from "../../ui/inSight";
+import { scrollTabIntoView } from "../../ui/inSight";
 import { Loaded } from "../../ui/Loaded";
 import { NamespaceStatus } from "../../ui/NamespaceStatus";
 import { notify } from "../../ui/notices";
-import { whole } from "../../ui/numbers";
+import { formatNumber } from "../../ui/numbers";
 import { Screen } from "../../ui/Page";
 import { useUrlState } from "../../ui/useUrlState";
-import { isThere, keyOf, useReleases, type ItemId, type Release } from "./api";
+import { hasContent, keyOf, useReleases, type ItemId, type Release } from "./api";
 import { ContentTab } from "./ContentTab";
 import { DeliveryTab } from "./DeliveryTab";
 import { DetailsTab } from "./DetailsTab";
@@ -21,7 +21,7 @@ import { useListeners } from "./listeners";
 import { ListenersTab } from "./ListenersTab";
 import { useRollout } from "./rollout";
 import { RolloutTab } from "./RolloutTab";
-import { Told } from "./Told";
+import { ReleaseByline } from "./Told";
 
 /** The page of one configuration item. */
 export function ItemPage() {
@@ -44,11 +44,11 @@ function Item({ id }: { id: ItemId }) {
   return (
     <Screen
       title={id.name}
-      trail={trailOf(id)}
+      breadcrumbs={breadcrumbsOf(id)}
       labels={
         <span className="item-state">
           <NamespaceStatus name={id.namespace} />
-          {newest && <State newest={newest} name={id.name} />}
+          {newest && <ItemStatus newest={newest} name={id.name} />}
         </span>
       }
     >
@@ -58,26 +58,26 @@ function Item({ id }: { id: ItemId }) {
 }
 
 /** Returns breadcrumbs for the item list and the item's folder. */
-function trailOf({ namespace, name }: ItemId): [string, string][] {
+function breadcrumbsOf({ namespace, name }: ItemId): [string, string][] {
   const all = `/ns/${encodeURIComponent(namespace)}/configs`;
   const folder = name.slice(0, Math.max(name.lastIndexOf("/"), 0));
-  const trail: [string, string][] = [["Configs", all]];
-  if (folder !== "") trail.push([folder, `${all}?in=${encodeURIComponent(folder)}`]);
-  return trail;
+  const breadcrumbs: [string, string][] = [["Configs", all]];
+  if (folder !== "") breadcrumbs.push([folder, `${all}?in=${encodeURIComponent(folder)}`]);
+  return breadcrumbs;
 }
 
-function State({ newest, name }: { newest: Release; name: string }) {
+function ItemStatus({ newest, name }: { newest: Release; name: string }) {
   const format = formatOf(newest.contentType, name)?.name ?? newest.contentType;
   return (
     <>
-      {isThere(newest) ? <Label isCompact>{format}</Label> : <Label color="red">deleted</Label>}
+      {hasContent(newest) ? <Label isCompact>{format}</Label> : <Label color="red">deleted</Label>}
       {newest.secret && (
         <Label isCompact color="purple">
           secret
         </Label>
       )}
       <span className="muster-subtle">
-        release {whole(newest.release)}, <Told release={newest} />
+        release {formatNumber(newest.release)}, <ReleaseByline release={newest} />
       </span>
     </>
   );
@@ -98,17 +98,17 @@ function ItemTabs({ id, releases }: { id: ItemId; releases: readonly Release[] }
         Rollout <RolloutState rollout={rollout.rollout} />
       </>
     );
-    tabs.push(["rollout", title, <RolloutTab id={id} newest={newest} known={rollout} />]);
+    tabs.push(["rollout", title, <RolloutTab id={id} newest={newest} detail={rollout} />]);
   }
   if (newest) tabs.push(["history", "History", <HistoryTab id={id} releases={releases} />]);
   if (listeners.data) {
     const { total, behind } = listeners.data;
     const title = (
       <>
-        Listeners {total > 0 && <Label isCompact>{whole(total)}</Label>}{" "}
+        Listeners {total > 0 && <Label isCompact>{formatNumber(total)}</Label>}{" "}
         {behind > 0 && (
           <Label isCompact color="orange">
-            {whole(behind)} outdated
+            {formatNumber(behind)} outdated
           </Label>
         )}
       </>
@@ -116,7 +116,7 @@ function ItemTabs({ id, releases }: { id: ItemId; releases: readonly Release[] }
     tabs.push(["listeners", title, <ListenersTab id={id} releases={releases} />]);
   }
   if (newest) tabs.push(["delivery", "Delivery", <DeliveryTab id={id} releases={releases} />]);
-  if (isThere(newest))
+  if (hasContent(newest))
     tabs.push(["details", "Details", <DetailsTab id={id} newest={newest} releases={releases} />]);
 
   const active = tabs.some(([key]) => key === tab) ? tab : "content";
@@ -132,7 +132,7 @@ function ItemTabs({ id, releases }: { id: ItemId; releases: readonly Release[] }
       {tabs.map(([key, title, content]) => (
         <Tab
           key={key}
-          ref={key === active ? inSight : undefined}
+          ref={key === active ? scrollTabIntoView : undefined}
           eventKey={key}
           title={<TabTitleText>{title}</TabTitleText>}
         >

@@ -1,8 +1,8 @@
 import { Alert, Label } from "@patternfly/react-core";
 import { Loaded } from "../../ui/Loaded";
-import { counted, whole } from "../../ui/numbers";
-import { Teach } from "../../ui/Teach";
-import { duration } from "../../ui/time";
+import { formatCount, formatNumber } from "../../ui/numbers";
+import { EmptyHelp } from "../../ui/Teach";
+import { formatDuration } from "../../ui/time";
 import { VirtualTable, type Column } from "../../ui/VirtualTable";
 import type { ItemId, Release } from "./api";
 import { useListeners, type Listeners, type Listener } from "./listeners";
@@ -12,12 +12,12 @@ export function ListenersTab({ id, releases }: { id: ItemId; releases: readonly 
   const listeners = useListeners(id, "all");
   return (
     <Loaded query={listeners}>
-      {(known) => <Found id={id} listeners={known} releases={releases} />}
+      {(data) => <ListenerTable id={id} listeners={data} releases={releases} />}
     </Loaded>
   );
 }
 
-function Found({
+function ListenerTable({
   id,
   listeners,
   releases,
@@ -29,12 +29,12 @@ function Found({
   const { total, behind, subscribers, notKept, silentNodes } = listeners;
   if (total === 0 && silentNodes.length === 0) {
     return (
-      <Teach
+      <EmptyHelp
         title="No listeners"
         curl={`curl -i -H 'Prefer: wait=30' -H 'If-None-Match: "${listeners.revision}"' $api/namespaces/${id.namespace}/configs/${id.name}`}
       >
         Clients watching this item appear here. This command watches it for 30 seconds:
-      </Teach>
+      </EmptyHelp>
     );
   }
   return (
@@ -43,12 +43,12 @@ function Found({
         {behind === 0 ? (
           <Label color="green">all up to date</Label>
         ) : (
-          <Label color="orange">{whole(behind)} outdated</Label>
+          <Label color="orange">{formatNumber(behind)} outdated</Label>
         )}
         <span className="muster-subtle">
-          {counted(total, "listener")}
-          {subscribers.length < total && `, ${whole(subscribers.length)} shown`}
-          {notKept > 0 && `, ${whole(notKept)} more over the tracking limit`}
+          {formatCount(total, "listener")}
+          {subscribers.length < total && `, ${formatNumber(subscribers.length)} shown`}
+          {notKept > 0 && `, ${formatNumber(notKept)} more over the tracking limit`}
         </span>
       </div>
       {silentNodes.length > 0 && (
@@ -83,12 +83,12 @@ function columnsOf(releases: readonly Release[]): readonly Column<Listener>[] {
     {
       name: "Status",
       width: "minmax(9rem, 1fr)",
-      cell: ({ behind, confirmed, told }) => (
+      cell: ({ behind, confirmed, told: sent }) => (
         <>
           <Label isCompact color={behind ? "orange" : "green"}>
             {behind ? "outdated" : "up to date"}
           </Label>{" "}
-          {releaseAt(releases, confirmed ?? told)}
+          {releaseAt(releases, confirmed ?? sent)}
         </>
       ),
     },
@@ -109,7 +109,7 @@ function columnsOf(releases: readonly Release[]): readonly Column<Listener>[] {
       width: "7rem",
       wideOnly: true,
       cell: ({ connected, heardSecondsAgo }) =>
-        connected ? "connected" : `${duration(heardSecondsAgo * 1000)} ago`,
+        connected ? "connected" : `${formatDuration(heardSecondsAgo * 1000)} ago`,
     },
   ];
 }
@@ -118,8 +118,8 @@ function columnsOf(releases: readonly Release[]): readonly Column<Listener>[] {
 function releaseAt(releases: readonly Release[], revision: number | undefined): string {
   if (revision === undefined) return "";
   if (revision === 0) return "no release";
-  const had = releases.find((release) => release.revision <= revision);
-  if (had !== undefined) return `release ${had.release}`;
+  const match = releases.find((release) => release.revision <= revision);
+  if (match !== undefined) return `release ${match.release}`;
   const oldest = releases.at(-1);
   // The revision is older than the retained history.
   return oldest === undefined ? "" : `before release ${oldest.release}`;

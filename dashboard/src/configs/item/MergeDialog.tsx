@@ -11,14 +11,14 @@ import { useState } from "react";
 import { CodeDiff } from "../../ui/code/Code";
 import type { Language } from "../../ui/code/language";
 import type { Release } from "./api";
-import { Clashes } from "./Clashes";
+import { Conflicts } from "./Clashes";
 import type { Content } from "./content";
 import type { Draft } from "./drafts";
-import { clashesOf, merge, textOf, type Choice } from "./merge";
-import { Named } from "./Told";
+import { conflictsOf, merge, mergedText, type Choice } from "./merge";
+import { ReleaseDescription } from "./Told";
 
-type Begin = "merged" | "mine" | "theirs";
-const BEGINNINGS: readonly (readonly [Begin, string])[] = [
+type Version = "merged" | "mine" | "theirs";
+const VERSIONS: readonly (readonly [Version, string])[] = [
   ["merged", "Both changes"],
   ["mine", "Mine"],
   ["theirs", "Theirs"],
@@ -43,43 +43,43 @@ export default function MergeDialog({
 }) {
   const theirText = theirs.text ?? "";
   const [merged] = useState(() => merge(draft.base.text ?? "", draft.text, theirText));
-  const isGone = theirs.revision === 0;
-  const [begin, setBegin] = useState<Begin>(isGone ? "mine" : "merged");
-  const clashes = clashesOf(merged);
+  const isDeleted = theirs.revision === 0;
+  const [version, setVersion] = useState<Version>(isDeleted ? "mine" : "merged");
+  const conflicts = conflictsOf(merged);
   const [choices, setChoices] = useState<readonly (Choice | undefined)[]>([]);
-  const chosen = textOf(merged, choices);
+  const resolved = mergedText(merged, choices);
   // Edits are kept per version, so that switching between versions does not lose them.
-  const [edited, setEdited] = useState<{ [key in Begin]?: string | undefined }>({});
-  const text = edited[begin] ?? { merged: chosen, mine: draft.text, theirs: theirText }[begin];
+  const [edited, setEdited] = useState<{ [key in Version]?: string | undefined }>({});
+  const text = edited[version] ?? { merged: resolved, mine: draft.text, theirs: theirText }[version];
   const title = "Merge changes";
   return (
     <Modal isOpen variant="large" onClose={onClose} aria-label={title}>
       <ModalHeader
         title={title}
         titleIconVariant="warning"
-        description={by && <Named release={by} />}
+        description={by && <ReleaseDescription release={by} />}
       />
       <ModalBody className="item-review item-stack">
-        {!isGone && ( // A deleted item has nothing to merge with.
+        {!isDeleted && ( // A deleted item has nothing to merge with.
           <ToggleGroup aria-label="Version to publish">
-            {BEGINNINGS.map(([key, name]) => (
+            {VERSIONS.map(([key, name]) => (
               <ToggleGroupItem
                 key={key}
                 text={name}
-                isSelected={begin === key}
-                onChange={() => setBegin(key)}
+                isSelected={version === key}
+                onChange={() => setVersion(key)}
               />
             ))}
           </ToggleGroup>
         )}
-        {begin === "merged" && (
-          <Clashes
-            clashes={clashes}
+        {version === "merged" && (
+          <Conflicts
+            conflicts={conflicts}
             choices={choices}
             // Changing a choice would discard the manual edits.
-            isDisabled={edited.merged !== undefined && edited.merged !== chosen}
-            onChoose={(clash, choice) => {
-              setChoices(clashes.map((_, index) => (index === clash ? choice : choices[index])));
+            isDisabled={edited.merged !== undefined && edited.merged !== resolved}
+            onChoose={(conflict, choice) => {
+              setChoices(conflicts.map((_, index) => (index === conflict ? choice : choices[index])));
               setEdited((before) => ({ ...before, merged: undefined }));
             }}
           />
@@ -88,10 +88,10 @@ export default function MergeDialog({
           <CodeDiff
             // Remounts the editor when a choice changes.
             key={choices.join()}
-            before={{ title: isGone ? "Deleted" : "Current release", text: theirText }}
-            after={{ title: `Result: ${nameOf(begin)}`, text }}
+            before={{ title: isDeleted ? "Deleted" : "Current release", text: theirText }}
+            after={{ title: `Result: ${nameOf(version)}`, text }}
             language={language}
-            onChange={(changed) => setEdited((before) => ({ ...before, [begin]: changed }))}
+            onChange={(changed) => setEdited((before) => ({ ...before, [version]: changed }))}
           />
         )}
       </ModalBody>
@@ -110,6 +110,6 @@ export default function MergeDialog({
   );
 }
 
-function nameOf(begin: Begin): string {
-  return BEGINNINGS.find(([key]) => key === begin)?.[1].toLowerCase() ?? "";
+function nameOf(version: Version): string {
+  return VERSIONS.find(([key]) => key === version)?.[1].toLowerCase() ?? "";
 }

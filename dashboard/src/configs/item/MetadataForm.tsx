@@ -13,8 +13,8 @@ import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
 import { useCanPublish } from "../permissions";
 import { useApprovals } from "../requests/api";
-import { useAskForRelease } from "../requests/useAsk";
-import { useWrites, type ItemId, type Release } from "./api";
+import { useProposeRelease } from "../requests/useAsk";
+import { useItemWrites, type ItemId, type Release } from "./api";
 import { labelsText, parseLabels } from "./labels";
 
 const FIELDS = [
@@ -23,10 +23,10 @@ const FIELDS = [
   ["labels", "Labels", "team=pay, zone=eu"],
 ] as const;
 type Field = (typeof FIELDS)[number][0];
-interface Typed {
+interface FieldEdit {
   readonly text: string;
   /** The stored value when editing began. */
-  readonly over: string;
+  readonly base: string;
 }
 
 /**
@@ -34,19 +34,19 @@ interface Typed {
  * concurrent change to an edited field shows a warning.
  */
 export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
-  const { describe } = useWrites(id);
-  const ask = useAskForRelease(id);
-  const isReviewed = useApprovals(id.namespace) > 0;
-  const [typed, setTyped] = useState<Partial<Record<Field, Typed>>>({});
+  const { saveMetadata } = useItemWrites(id);
+  const propose = useProposeRelease(id);
+  const requiresReview = useApprovals(id.namespace) > 0;
+  const [typed, setTyped] = useState<Partial<Record<Field, FieldEdit>>>({});
   const field = useId();
   const canPublish = useCanPublish(id);
-  const known: Record<Field, string> = {
+  const stored: Record<Field, string> = {
     owner: newest.owner,
     description: newest.description,
     labels: labelsText(newest.labels),
   };
-  const textOf = (key: Field) => typed[key]?.text ?? known[key];
-  const changed = FIELDS.some(([key]) => textOf(key) !== known[key]);
+  const textOf = (key: Field) => typed[key]?.text ?? stored[key];
+  const changed = FIELDS.some(([key]) => textOf(key) !== stored[key]);
   const saving = useMutation({
     mutationFn: async () => {
       const metadata = {
@@ -54,11 +54,11 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
         description: textOf("description"),
         labels: parseLabels(textOf("labels")),
       };
-      if (isReviewed) {
-        await ask(newest, metadata, newest.revision, "");
+      if (requiresReview) {
+        await propose(newest, metadata, newest.revision, "");
         return;
       }
-      await describe(metadata, newest);
+      await saveMetadata(metadata, newest);
       setTyped({});
       notify("Metadata saved");
     },
@@ -79,18 +79,18 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
             onChange={(_, text) =>
               setTyped((before) => ({
                 ...before,
-                [key]: { text, over: before[key]?.over ?? known[key] },
+                [key]: { text, over: before[key]?.base ?? stored[key] },
               }))
             }
           />
-          <Meanwhile typed={typed[key]} now={known[key]} />
+          <ConcurrentChangeWarning typed={typed[key]} now={stored[key]} />
         </FormGroup>
       ))}
       {saving.isError && <ProblemAlert problem={saving.error} />}
       {canPublish && (
         <div className="item-bar">
           <Button type="submit" isDisabled={!changed} isLoading={saving.isPending}>
-            {isReviewed ? "Request change" : "Save"}
+            {requiresReview ? "Request change" : "Save"}
           </Button>
           {changed && (
             <Button variant="link" onClick={() => setTyped({})}>
@@ -103,8 +103,8 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
   );
 }
 
-function Meanwhile({ typed, now }: { typed: Typed | undefined; now: string }) {
-  if (typed === undefined || now === typed.over || now === typed.text) return null;
+function ConcurrentChangeWarning({ typed, now }: { typed: FieldEdit | undefined; now: string }) {
+  if (typed === undefined || now === typed.base || now === typed.text) return null;
   return (
     <FormHelperText>
       <HelperText isLiveRegion>

@@ -6,12 +6,12 @@ const SHOWN_MAX = 50;
 /** Lists the server's validation errors, each with a link to its line. */
 export function Problems({
   problems,
-  refused,
+  isRejected,
   onPick,
 }: {
   problems: readonly Problem[];
   /** Whether the errors come from a publish attempt rather than a dry run. */
-  refused: boolean;
+  isRejected: boolean;
   onPick: (problem: Problem) => void;
 }) {
   if (problems.length === 0) return null;
@@ -21,7 +21,7 @@ export function Problems({
       component="p"
       variant="danger"
       className="item-problems"
-      title={refused ? "Publish failed" : "Validation failed"}
+      title={isRejected ? "Publish failed" : "Validation failed"}
     >
       <ul>
         {problems.slice(0, SHOWN_MAX).map((problem, index) => (

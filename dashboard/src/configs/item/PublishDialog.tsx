@@ -4,18 +4,18 @@ import { CodeDiff } from "../../ui/code/Code";
 import type { Language } from "../../ui/code/language";
 import { notify } from "../../ui/notices";
 import { useUrlState } from "../../ui/useUrlState";
-import { keyOf, problemsOf, useWhatWouldChange, useWrites, type ItemId, type Problem } from "./api";
+import { keyOf, problemsOf, useDraftPreview, useItemWrites, type ItemId, type Problem } from "./api";
 import { ChangedKeys } from "./ChangedKeys";
 import { useApprovals } from "../requests/api";
-import { AsRequest } from "../requests/AsRequest";
-import { NEW, useAsk } from "../requests/useAsk";
+import { RequestPicker } from "../requests/AsRequest";
+import { NEW_REQUEST, useProposeChange } from "../requests/useAsk";
 import { encode, type Content } from "./content";
 import { DRAFTS, type Draft } from "./drafts";
-import { First } from "./First";
-import { Followers } from "./Followers";
+import { CanaryFields } from "./First";
+import { ListenerCount } from "./Followers";
 import { Problems } from "./Problems";
 import { ReviewDialog } from "./ReviewDialog";
-import { planOf, refusalOf, useRolloutWrites, type Audience, type Refusal } from "./rollout";
+import { planOf, fieldErrorOf, useRolloutWrites, type CanaryTarget, type FieldError } from "./rollout";
 
 /** Previews a draft and publishes it directly, as a canary or through a change request. */
 export function PublishDialog({
@@ -35,43 +35,43 @@ export function PublishDialog({
   onProblem: (problem: Problem) => void;
   onClose: () => void;
 }) {
-  const { publish } = useWrites(id);
+  const { publish } = useItemWrites(id);
   const { begin } = useRolloutWrites(id);
-  const ask = useAsk(id);
-  const isReviewed = useApprovals(id.namespace) > 0;
+  const propose = useProposeChange(id);
+  const requiresReview = useApprovals(id.namespace) > 0;
   /** The change request to add the change to. */
-  const [chosen, setChosen] = useState<number>();
-  const request = chosen ?? (isReviewed ? NEW : undefined);
+  const [selected, setSelected] = useState<number>();
+  const request = selected ?? (requiresReview ? NEW_REQUEST : undefined);
   /** The canary's target, or undefined to publish to all clients. */
-  const [first, setFirst] = useState<Audience>();
-  const [refusal, setRefusal] = useState<Refusal>();
+  const [canary, setCanary] = useState<CanaryTarget>();
+  const [fieldError, setFieldError] = useState<FieldError>();
   const [isSecret, setSecret] = useState(false);
   const [, setTab] = useUrlState("tab", "content");
-  const { data, isPlaceholderData } = useWhatWouldChange(id, draft);
+  const { data, isPlaceholderData } = useDraftPreview(id, draft);
   const changes = isPlaceholderData ? undefined : data;
   const isNew = draft.base.revision === 0;
 
-  const askOthers = (into: number) =>
-    ask(
+  const requestChange = (into: number) =>
+    propose(
       {
         base: draft.base.revision,
         contentType: draft.contentType,
         content: encode(draft.text, draft.base.lineBreak),
         secret: isSecret || undefined,
-        rollout: first && planOf(first),
+        rollout: canary && planOf(canary),
       },
       draft.message,
       into,
     );
 
-  const giveFirst = async (to: Audience) => {
-    await begin(draft, to);
+  const startCanary = async (target: CanaryTarget) => {
+    await begin(draft, target);
     notify(`Started a canary of ${id.name}`);
     setTab("rollout");
     onClose();
   };
 
-  const giveAll = async () => {
+  const publishToAll = async () => {
     try {
       const theirs = await publish(draft, isSecret);
       if (theirs !== undefined) {
@@ -80,23 +80,23 @@ export function PublishDialog({
       }
       notify(`Published ${id.name}`);
     } catch (problem) {
-      const refused = problemsOf(problem);
-      if (refused.length === 0) throw problem;
-      DRAFTS.note(keyOf(id), { refused });
+      const rejection = problemsOf(problem);
+      if (rejection.length === 0) throw problem;
+      DRAFTS.update(keyOf(id), { refused: rejection });
     }
     onClose();
   };
 
   const confirm = async () => {
-    if (request === undefined && first === undefined) return giveAll();
-    setRefusal(undefined);
+    if (request === undefined && canary === undefined) return publishToAll();
+    setFieldError(undefined);
     try {
-      if (request !== undefined) await askOthers(request);
-      else if (first !== undefined) await giveFirst(first);
+      if (request !== undefined) await requestChange(request);
+      else if (canary !== undefined) await startCanary(canary);
     } catch (problem) {
-      const refused = first && refusalOf(problem, first);
-      if (refused === undefined) throw problem;
-      setRefusal(refused);
+      const rejection = canary && fieldErrorOf(problem, canary);
+      if (rejection === undefined) throw problem;
+      setFieldError(rejection);
       return;
     }
     DRAFTS.drop(keyOf(id));
@@ -105,21 +105,21 @@ export function PublishDialog({
   return (
     <ReviewDialog
       title={isNew ? `Create ${id.name}` : `Publish ${id.name}`}
-      isReady={first?.value.trim() !== ""}
-      action={actionOf(request !== undefined, first !== undefined, isNew)}
+      isReady={canary?.value.trim() !== ""}
+      action={actionOf(request !== undefined, canary !== undefined, isNew)}
       message={draft.message}
-      onMessage={(message) => DRAFTS.note(keyOf(id), { message })}
+      onMessage={(message) => DRAFTS.update(keyOf(id), { message })}
       onConfirm={confirm}
       onClose={onClose}
     >
-      <Problems problems={changes?.problems ?? []} refused={false} onPick={onProblem} />
+      <Problems problems={changes?.problems ?? []} isRejected={false} onPick={onProblem} />
       <ChangedKeys keys={changes?.keys} />
       <CodeDiff
         before={{ title: isNew ? "Empty" : "Published", text: draft.base.text ?? "" }}
         after={{ title: "Draft", text: draft.text }}
         language={language}
       />
-      <Followers id={id} />
+      <ListenerCount id={id} />
       {isNew && (
         <Checkbox
           id="item-secret"
@@ -129,26 +129,26 @@ export function PublishDialog({
         />
       )}
       {!isNew && (
-        <First
-          to={first}
-          refusal={refusal}
+        <CanaryFields
+          target={canary}
+          fieldError={fieldError}
           isRequested={request !== undefined}
-          onChange={(to) => {
-            setFirst(to);
-            setRefusal(undefined);
+          onChange={(target) => {
+            setCanary(target);
+            setFieldError(undefined);
           }}
         />
       )}
-      {(first === undefined || first.by === "steps") && (
-        <AsRequest id={id} isNeeded={isReviewed} chosen={request} onChoose={setChosen} />
+      {(canary === undefined || canary.by === "steps") && (
+        <RequestPicker id={id} isRequired={requiresReview} selected={request} onChoose={setSelected} />
       )}
     </ReviewDialog>
   );
 }
 
 /** Returns the label of the confirm button. */
-function actionOf(isRequested: boolean, isForSome: boolean, isNew: boolean): string {
+function actionOf(isRequested: boolean, isCanary: boolean, isNew: boolean): string {
   if (isRequested) return "Request change";
-  if (isForSome) return "Start canary";
+  if (isCanary) return "Start canary";
   return isNew ? "Create" : "Publish";
 }

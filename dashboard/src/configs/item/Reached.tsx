@@ -1,33 +1,33 @@
 import { Button, Label } from "@patternfly/react-core";
 import { useState } from "react";
-import { whole } from "../../ui/numbers";
+import { formatNumber } from "../../ui/numbers";
 import type { ReportPage } from "./reports";
 
 /** Older revisions are shown on demand. */
-const SHOWN = 5;
+const SHOWN_MAX = 5;
 
 /** Charts how many clients received, applied and failed each revision. */
-export function Reached({
+export function DeliverySummary({
   page: { revisions, current, ofRollout },
-  called,
+  labelOf,
   onChoose,
 }: {
   page: ReportPage;
-  called: (revision: number) => string;
+  labelOf: (revision: number) => string;
   /** Filters the client list to a revision, or to its failures. */
   onChoose: (revision: number, only: "" | "failed") => void;
 }) {
-  const [isLong, setLong] = useState(false);
-  const most = Math.max(...revisions.map(({ received }) => received));
+  const [isExpanded, setExpanded] = useState(false);
+  const receivedMax = Math.max(...revisions.map(({ received }) => received));
   return (
     <div>
       <ul className="item-reached" aria-label="Deliveries by release">
         {revisions
-          .slice(0, isLong ? undefined : SHOWN)
+          .slice(0, isExpanded ? undefined : SHOWN_MAX)
           .map(({ revision, received, applied, failed }) => (
             <li key={revision}>
               <Button variant="link" isInline onClick={() => onChoose(revision, "")}>
-                {called(revision)}
+                {labelOf(revision)}
               </Button>
               <span>
                 {revision === current && (
@@ -41,13 +41,13 @@ export function Reached({
                   </Label>
                 )}
               </span>
-              <svg viewBox={`0 0 ${most} 1`} preserveAspectRatio="none" aria-hidden>
+              <svg viewBox={`0 0 ${receivedMax} 1`} preserveAspectRatio="none" aria-hidden>
                 <rect className="item-received" width={received} height={1} />
                 <rect className="item-applied" width={applied} height={1} />
                 <rect className="item-failed" x={applied} width={failed} height={1} />
               </svg>
               <span>
-                {whole(received)} received{applied > 0 && ` · ${whole(applied)} applied`}
+                {formatNumber(received)} received{applied > 0 && ` · ${formatNumber(applied)} applied`}
                 {failed > 0 && (
                   <>
                     {" · "}
@@ -57,7 +57,7 @@ export function Reached({
                       isDanger
                       onClick={() => onChoose(revision, "failed")}
                     >
-                      {whole(failed)} failed
+                      {formatNumber(failed)} failed
                     </Button>
                   </>
                 )}
@@ -65,9 +65,9 @@ export function Reached({
             </li>
           ))}
       </ul>
-      {revisions.length > SHOWN && (
-        <Button variant="link" isInline onClick={() => setLong(!isLong)}>
-          {isLong ? "Show fewer" : `Show ${whole(revisions.length - SHOWN)} older`}
+      {revisions.length > SHOWN_MAX && (
+        <Button variant="link" isInline onClick={() => setExpanded(!isExpanded)}>
+          {isExpanded ? "Show fewer" : `Show ${formatNumber(revisions.length - SHOWN_MAX)} older`}
         </Button>
       )}
     </div>

@@ -1,16 +1,16 @@
 import { Label, type LabelProps } from "@patternfly/react-core";
 import { ExpandableRowContent, Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
-import { When } from "../../ui/time";
+import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import type { Report } from "./reports";
 
 /** Lists each client's latest delivery report. A row expands to its earlier reports. */
 export function ReportTable({
   reports,
-  called,
+  labelOf,
 }: {
   reports: readonly Report[];
-  called: (revision: number) => string;
+  labelOf: (revision: number) => string;
 }) {
   const [open, setOpen] = useUrlState("open");
   return (
@@ -45,7 +45,7 @@ export function ReportTable({
               </Td>
               <Td dataLabel="Release" modifier="nowrap">
                 <span>
-                  {called(revision)}{" "}
+                  {labelOf(revision)}{" "}
                   {behind && (
                     <Label isCompact color="orange">
                       outdated
@@ -57,7 +57,7 @@ export function ReportTable({
                 <Result of={report} />
               </Td>
               <Td dataLabel="Reported" modifier="nowrap">
-                <When at={reported} />
+                <RelativeTime at={reported} />
               </Td>
             </Tr>
             {isOpen && (
@@ -67,9 +67,9 @@ export function ReportTable({
                     <ol className="item-earlier" aria-label={`Earlier deliveries to ${client}`}>
                       {earlier.map((each, age) => (
                         <li key={age}>
-                          {called(each.revision)} <Result of={each} />{" "}
+                          {labelOf(each.revision)} <Result of={each} />{" "}
                           <span className="muster-subtle">
-                            <When at={each.reported} />
+                            <RelativeTime at={each.reported} />
                           </span>
                         </li>
                       ))}

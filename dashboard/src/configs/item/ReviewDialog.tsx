@@ -42,9 +42,9 @@ export function ReviewDialog({
   // Decided once, so that the field does not disappear at the first keystroke.
   const [needsAuthor] = useState(AUTHOR.get() === "");
   const field = useId();
-  const doing = useMutation({ mutationFn: onConfirm });
+  const mutation = useMutation({ mutationFn: onConfirm });
   const confirm = () => {
-    if (isReady && !doing.isPending) doing.mutate();
+    if (isReady && !mutation.isPending) mutation.mutate();
   };
   useSaveKey(confirm);
   return (
@@ -52,7 +52,7 @@ export function ReviewDialog({
       <ModalHeader title={title} />
       <ModalBody className="item-review item-stack">
         {children}
-        {doing.isError && <ProblemAlert problem={doing.error} />}
+        {mutation.isError && <ProblemAlert problem={mutation.error} />}
         <Form
           className="item-why"
           onSubmit={(event) => {
@@ -78,8 +78,8 @@ export function ReviewDialog({
       <ModalFooter>
         <Button
           onClick={confirm}
-          isLoading={doing.isPending}
-          isDisabled={!isReady || doing.isPending}
+          isLoading={mutation.isPending}
+          isDisabled={!isReady || mutation.isPending}
         >
           {action} <kbd className="item-key muster-wide">Ctrl S</kbd>
         </Button>

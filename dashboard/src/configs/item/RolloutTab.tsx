@@ -3,32 +3,32 @@ import { useMutation } from "@tanstack/react-query";
 import { CodeDiff } from "../../ui/code/Code";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
-import { counted, whole } from "../../ui/numbers";
-import { When } from "../../ui/time";
+import { formatCount, formatNumber } from "../../ui/numbers";
+import { RelativeTime } from "../../ui/time";
 import { languageOf } from "../formats";
 import { useCanPublish } from "../permissions";
 import { useApprovals } from "../requests/api";
-import { namedOf, RolloutState } from "../RolloutState";
+import { explicitTargets, RolloutState } from "../RolloutState";
 import { useContent, type ItemId, type Release } from "./api";
-import { Given } from "./Given";
+import { TargetingTest } from "./Given";
 import { Secret } from "./Secret";
 import { useFailures, useRolloutWrites, type Rollout } from "./rollout";
 
 /** Shows a canary rollout's progress and failures, with the actions that control it. */
-export function RolloutTab({ id, newest, known }: { id: ItemId; newest: Release; known: Rollout }) {
-  const { rollout, applied, failed } = known;
+export function RolloutTab({ id, newest, detail }: { id: ItemId; newest: Release; detail: Rollout }) {
+  const { rollout, applied, failed } = detail;
   const { change, drop } = useRolloutWrites(id);
   const canPublish = useCanPublish(id);
   // Approvals cover the planned steps, so a reviewed rollout cannot be promoted early.
-  const isReviewed = useApprovals(id.namespace) > 0;
-  const doing = useMutation({ mutationFn: (work: () => Promise<void>) => work() });
+  const requiresReview = useApprovals(id.namespace) > 0;
+  const mutation = useMutation({ mutationFn: (work: () => Promise<void>) => work() });
   const button = (
     text: string,
     variant: "primary" | "secondary" | "link",
     work: () => Promise<void>,
   ) =>
     canPublish && (
-      <Button variant={variant} isDisabled={doing.isPending} onClick={() => doing.mutate(work)}>
+      <Button variant={variant} isDisabled={mutation.isPending} onClick={() => mutation.mutate(work)}>
         {text}
       </Button>
     );
@@ -39,7 +39,7 @@ export function RolloutTab({ id, newest, known }: { id: ItemId; newest: Release;
       <div className="item-bar">
         <RolloutState rollout={rollout} />
         <span className="muster-subtle">
-          started <When at={rollout.begun} />
+          started <RelativeTime at={rollout.begun} />
           {rollout.author !== "" && ` by ${rollout.author}`}
         </span>
         <span className="muster-spring" />
@@ -50,14 +50,14 @@ export function RolloutTab({ id, newest, known }: { id: ItemId; newest: Release;
         {button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", "secondary", () =>
           change({ state: isRunning ? "paused" : "running" }),
         )}
-        {!isReviewed &&
+        {!requiresReview &&
           button("Promote", isHalted ? "link" : "primary", async () => {
             await change({ promote: true });
             notify(`Published ${id.name}`);
           })}
       </div>
       {rollout.message !== "" && <p className="muster-message">{rollout.message}</p>}
-      {doing.isError && <ProblemAlert problem={doing.error} />}
+      {mutation.isError && <ProblemAlert problem={mutation.error} />}
       {rollout.why !== undefined && (
         <Alert
           isInline
@@ -72,60 +72,60 @@ export function RolloutTab({ id, newest, known }: { id: ItemId; newest: Release;
           {rollout.why}
         </Alert>
       )}
-      <Whom rollout={rollout} />
+      <RolloutTargets rollout={rollout} />
       {rollout.service && (
         <p>
           Health gate: <b>{rollout.service}</b>
         </p>
       )}
       <p>
-        {counted(applied, "client")} applied the canary, {whole(failed)} failed.{" "}
+        {formatCount(applied, "client")} applied the canary, {formatNumber(failed)} failed.{" "}
         {rollout.next !== undefined && rollout.nextAt !== undefined && (
           <>
-            Next step: {rollout.next}% <When at={rollout.nextAt} />.
+            Next step: {rollout.next}% <RelativeTime at={rollout.nextAt} />.
           </>
         )}
       </p>
-      <Failures id={id} known={known} />
-      <Given id={id} />
+      <Failures id={id} detail={detail} />
+      <TargetingTest id={id} />
       <Secret id={id} isSecret={newest.secret === true}>
-        <Change id={id} newest={newest} known={known} />
+        <CanaryDiff id={id} newest={newest} detail={detail} />
       </Secret>
     </div>
   );
 }
 
-function Change({ id, newest, known }: { id: ItemId; newest: Release; known: Rollout }) {
+function CanaryDiff({ id, newest, detail }: { id: ItemId; newest: Release; detail: Rollout }) {
   const published = useContent(id, newest).data;
-  if (published?.text === undefined || known.content === undefined) return null;
+  if (published?.text === undefined || detail.content === undefined) return null;
   return (
     <CodeDiff
       before={{ title: "Published", text: published.text }}
-      after={{ title: "Canary", text: known.content }}
-      language={languageOf(known.rollout.contentType, id.name)}
+      after={{ title: "Canary", text: detail.content }}
+      language={languageOf(detail.rollout.contentType, id.name)}
     />
   );
 }
 
 /** Shows which clients the rollout targets. */
-function Whom({ rollout }: { rollout: Rollout["rollout"] }) {
+function RolloutTargets({ rollout }: { rollout: Rollout["rollout"] }) {
   const { state, percent, where } = rollout;
-  const named = namedOf(rollout).join(", ");
+  const named = explicitTargets(rollout).join(", ");
   if (percent === 0 && named !== "") return <p>Targets: {named}</p>;
-  const share =
+  const scope =
     where === "" ? "Percentage of all clients" : `Percentage of clients matching ${where}`;
   return (
     <Progress
       value={state === "halted" ? 0 : percent}
-      title={named === "" ? share : `${share}, plus ${named}`}
+      title={named === "" ? scope : `${scope}, plus ${named}`}
       aria-label="Rollout percentage"
     />
   );
 }
 
-function Failures({ id, known }: { id: ItemId; known: Rollout }) {
-  const failures = useFailures(id, known).data ?? [];
-  if (known.failed === 0 || failures.length === 0) return null;
+function Failures({ id, detail }: { id: ItemId; detail: Rollout }) {
+  const failures = useFailures(id, detail).data ?? [];
+  if (detail.failed === 0 || failures.length === 0) return null;
   return (
     <ul aria-label="Failed clients">
       {failures.map(({ client, failure }) => (

@@ -17,9 +17,9 @@ import { Code } from "../../ui/code/Code";
 import { Loaded, ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
 import { problemsOf, type ItemId } from "./api";
-import { scopeText, useSchema, useSchemaWrites, type SchemaLine } from "./schemas";
+import { scopeText, useSchema, useSchemaWrites, type SchemaSummary } from "./schemas";
 
-const BEGINNING = `{
+const TEMPLATE = `{
   "type": "object",
   "properties": {
   }
@@ -27,7 +27,7 @@ const BEGINNING = `{
 `;
 
 /** Returns the possible targets of a schema: the item and its ancestor folders. */
-function targetsOf(name: string): readonly Pick<SchemaLine, "target" | "scope">[] {
+function targetsOf(name: string): readonly Pick<SchemaSummary, "target" | "scope">[] {
   const parts = name.split("/");
   const folders = parts.slice(0, -1).map((_, index) => parts.slice(0, index + 1).join("/"));
   return [
@@ -45,12 +45,12 @@ export function SchemaDialog({
 }: {
   id: ItemId;
   /** Undefined for a new schema. */
-  schema: SchemaLine | undefined;
+  schema: SchemaSummary | undefined;
   /** The existing schemas. A target can have only one. */
-  taken: readonly SchemaLine[];
+  taken: readonly SchemaSummary[];
   onClose: () => void;
 }) {
-  const kept = useSchema(id.namespace, schema);
+  const stored = useSchema(id.namespace, schema);
   const { put, remove } = useSchemaWrites(id.namespace);
   const { can } = usePermissions();
   const canEdit = (target: string) => can("publish", resourceIn(id.namespace, "configs", target));
@@ -60,17 +60,17 @@ export function SchemaDialog({
     : targetsOf(id.name).filter(
         ({ target }) => canEdit(target) && !taken.some((each) => each.target === target),
       );
-  const [chosen, setChosen] = useState(0);
+  const [selected, setSelected] = useState(0);
   const [typed, setTyped] = useState<string>();
-  const [tolerant, setTolerant] = useState(false);
+  const [allowViolations, setAllowViolations] = useState(false);
   const field = useId();
-  const text = typed ?? (schema ? (kept.data ?? "") : BEGINNING);
-  const target = targets[chosen];
+  const text = typed ?? (schema ? (stored.data ?? "") : TEMPLATE);
+  const target = targets[selected];
 
   const saving = useMutation({
     mutationFn: async () => {
       if (target === undefined) return;
-      const existing = tolerant ? "allow" : "check";
+      const existing = allowViolations ? "allow" : "check";
       await put(target.target, target.scope, text, schema?.revision ?? 0, existing);
       notify("Schema saved");
       onClose();
@@ -103,8 +103,8 @@ export function SchemaDialog({
             <FormGroup label="Applies to" fieldId={field}>
               <FormSelect
                 id={field}
-                value={chosen}
-                onChange={(_, index) => setChosen(Number(index))}
+                value={selected}
+                onChange={(_, index) => setSelected(Number(index))}
               >
                 {targets.map((each, index) => (
                   <FormSelectOption key={each.target} value={index} label={scopeText(each)} />
@@ -113,7 +113,7 @@ export function SchemaDialog({
             </FormGroup>
           </Form>
         )}
-        <Loaded query={kept}>
+        <Loaded query={stored}>
           {() => (
             <Code
               label="Schema"
@@ -136,8 +136,8 @@ export function SchemaDialog({
             <Checkbox
               id={`${field}-tolerant`}
               label="Allow these violations until each item is next published"
-              isChecked={tolerant}
-              onChange={(_, checked) => setTolerant(checked)}
+              isChecked={allowViolations}
+              onChange={(_, checked) => setAllowViolations(checked)}
             />
           </>
         )}

@@ -2,17 +2,17 @@ import { Button, Card, CardBody, CardHeader, CardTitle } from "@patternfly/react
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { useState } from "react";
 import { Loaded } from "../../ui/Loaded";
-import { When } from "../../ui/time";
+import { RelativeTime } from "../../ui/time";
 import { useCanPublish } from "../permissions";
 import type { ItemId } from "./api";
 import { SchemaDialog } from "./SchemaDialog";
-import { scopeText, useSchemas, type SchemaLine } from "./schemas";
+import { scopeText, useSchemas, type SchemaSummary } from "./schemas";
 
 /** The schemas that are enforced whenever the item is published. */
 export function SchemasCard({ id }: { id: ItemId }) {
   const schemas = useSchemas(id);
   const canPublish = useCanPublish(id);
-  const [open, setOpen] = useState<SchemaLine | "new">();
+  const [open, setOpen] = useState<SchemaSummary | "new">();
   return (
     <Card isCompact className="item-schemas">
       <CardHeader
@@ -47,7 +47,7 @@ export function SchemasCard({ id }: { id: ItemId }) {
                     <Tr key={schema.target}>
                       <Td dataLabel="Applies to">{scopeText(schema)}</Td>
                       <Td dataLabel="Last modified">
-                        <When at={schema.modified} />
+                        <RelativeTime at={schema.modified} />
                       </Td>
                       <Td isActionCell>
                         <Button

@@ -19,9 +19,9 @@ export function Secret({
   isSecret: boolean;
   children: ReactNode;
 }) {
-  const [isAsked, setAsked] = useState(false);
+  const [isRevealed, setRevealed] = useState(false);
   const isDenied = !useCan("reveal", resourceIn(id.namespace, "configs", id.name));
-  if (!isSecret || isAsked) return children;
+  if (!isSecret || isRevealed) return children;
   return (
     <EmptyState titleText="Secret content is hidden" headingLevel="h2" variant="sm">
       <EmptyStateBody>
@@ -30,7 +30,7 @@ export function Secret({
       {!isDenied && (
         <EmptyStateFooter>
           <EmptyStateActions>
-            <Button variant="secondary" onClick={() => setAsked(true)}>
+            <Button variant="secondary" onClick={() => setRevealed(true)}>
               Reveal
             </Button>
           </EmptyStateActions>

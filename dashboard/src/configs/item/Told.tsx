@@ -1,7 +1,7 @@
-import { When } from "../../ui/time";
+import { RelativeTime } from "../../ui/time";
 import type { Release } from "./api";
 
-const DONE: Readonly<Record<string, string>> = {
+const ACTION_LABELS: Readonly<Record<string, string>> = {
   published: "published",
   described: "metadata updated",
   "rolled-back": "rolled back",
@@ -9,16 +9,16 @@ const DONE: Readonly<Record<string, string>> = {
 };
 
 /** Describes a release's action, such as "rolled back to 3". */
-export function deedOf({ action, origin }: Release): string {
-  const done = DONE[action] ?? action;
-  return origin === undefined ? done : `${done} to ${origin}`;
+export function actionLabel({ action, origin }: Release): string {
+  const label = ACTION_LABELS[action] ?? action;
+  return origin === undefined ? label : `${label} to ${origin}`;
 }
 
 /** Shows a release's number, action, time, author and message. */
-export function Named({ release }: { release: Release }) {
+export function ReleaseDescription({ release }: { release: Release }) {
   return (
     <>
-      Release {release.release}: <Told release={release} />
+      Release {release.release}: <ReleaseByline release={release} />
       {release.message !== "" && (
         <>
           , “<span className="muster-message">{release.message}</span>”
@@ -30,10 +30,10 @@ export function Named({ release }: { release: Release }) {
 }
 
 /** Shows a release's action, time and author. */
-export function Told({ release }: { release: Release }) {
+export function ReleaseByline({ release }: { release: Release }) {
   return (
     <>
-      {deedOf(release)} <When at={release.at} />
+      {actionLabel(release)} <RelativeTime at={release.at} />
       {release.author !== "" && <> by {release.author}</>}
     </>
   );

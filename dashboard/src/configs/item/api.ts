@@ -12,12 +12,12 @@ import {
   encodePath,
   get,
   getBytes,
-  type Options,
+  type RequestOptions,
   type Schemas,
 } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
 import { showWarnings } from "../warnings";
-import { decodeItem, EDITED_MAX, encode, NOTHING, type Content } from "./content";
+import { decodeItem, EDITABLE_BYTES_MAX, encode, NO_CONTENT, type Content } from "./content";
 import type { Draft } from "./drafts";
 
 export type Release = Schemas["ReleaseSummary"];
@@ -41,13 +41,13 @@ export function keyOf({ namespace, name }: ItemId): string {
   return `${namespace}/${name}`;
 }
 
-export function pathOf(what: string, { namespace, name }: ItemId): string {
-  return `namespaces/${encodeURIComponent(namespace)}/${what}/${encodePath(name)}`;
+export function itemPath(resource: string, { namespace, name }: ItemId): string {
+  return `namespaces/${encodeURIComponent(namespace)}/${resource}/${encodePath(name)}`;
 }
 
 /** Returns the download URL of the item's content. */
 export function urlOf(id: ItemId): string {
-  return new URL(pathOf("configs", id), API).href;
+  return new URL(itemPath("configs", id), API).href;
 }
 
 /** Encodes an item name as a single tree path segment. */
@@ -57,16 +57,16 @@ export function segmentOf(name: string): string {
 
 /** Returns the validation errors in an error response. */
 export function problemsOf(problem: unknown): readonly Problem[] {
-  const named = problem instanceof ApiProblem ? problem.body.problems : undefined;
-  return Array.isArray(named) ? (named as Problem[]) : [];
+  const problems = problem instanceof ApiProblem ? problem.body.problems : undefined;
+  return Array.isArray(problems) ? (problems as Problem[]) : [];
 }
 
-function releasesOf(id: ItemId) {
+function releasesQuery(id: ItemId) {
   return queryOptions({
     queryKey: ["configs", "releases", id.namespace, id.name],
     queryFn: async ({ signal }) => {
       try {
-        const history = await get<Schemas["ReleasePage"]>(pathOf("history", id), {
+        const history = await get<Schemas["ReleasePage"]>(itemPath("history", id), {
           signal,
           query: { limit: RELEASES_MAX },
         });
@@ -82,10 +82,10 @@ function releasesOf(id: ItemId) {
 
 /** Lists an item's releases, newest first. The list is empty if the item never existed. */
 export function useReleases(id: ItemId) {
-  return useQuery(releasesOf(id));
+  return useQuery(releasesQuery(id));
 }
 
-export function isThere(release: Release | undefined): release is Release {
+export function hasContent(release: Release | undefined): release is Release {
   return release !== undefined && release.action !== "deleted";
 }
 
@@ -93,14 +93,14 @@ function contentKey({ namespace, name }: ItemId, revision: number) {
   return ["configs", "content", namespace, name, revision] as const;
 }
 
-function contentOf(id: ItemId, release: Release | undefined) {
+function contentQuery(id: ItemId, release: Release | undefined) {
   return queryOptions({
     queryKey: contentKey(id, release?.revision ?? 0),
     queryFn: async ({ signal }): Promise<Content> => {
-      if (!isThere(release)) return NOTHING;
+      if (!hasContent(release)) return NO_CONTENT;
       const { revision, contentType, size } = release;
-      if (size > EDITED_MAX) return { revision, contentType, size, lineBreak: "\n" };
-      const bytes = await getBytes(pathOf("configs", id), {
+      if (size > EDITABLE_BYTES_MAX) return { revision, contentType, size, lineBreak: "\n" };
+      const bytes = await getBytes(itemPath("configs", id), {
         signal,
         query: { release: release.release },
       });
@@ -113,21 +113,21 @@ function contentOf(id: ItemId, release: Release | undefined) {
 
 /** Fetches the content of a release. The previous content stays while it loads. */
 export function useContent(id: ItemId, release: Release | undefined) {
-  return useQuery({ ...contentOf(id, release), placeholderData: keepPreviousData });
+  return useQuery({ ...contentQuery(id, release), placeholderData: keepPreviousData });
 }
 
 /** Validates a draft and compares it with the published content. */
-export function useWhatWouldChange(id: ItemId, draft: Draft | undefined) {
+export function useDraftPreview(id: ItemId, draft: Draft | undefined) {
   return useQuery({
     queryKey: ["configs", "draft", id.namespace, id.name, draft?.version],
     queryFn: async ({ signal }) => {
       if (draft === undefined) return null;
-      const answer = await call<Difference>("POST", pathOf("diff", id), {
+      const response = await call<Difference>("POST", itemPath("diff", id), {
         signal,
         body: encode(draft.text, draft.base.lineBreak),
         headers: { "Content-Type": draft.contentType },
       });
-      return answer.data;
+      return response.data;
     },
     enabled: draft !== undefined,
     placeholderData: keepPreviousData,
@@ -139,15 +139,15 @@ export function useWhatWouldChange(id: ItemId, draft: Draft | undefined) {
 export function useDifference(id: ItemId, from: number, to: number) {
   return useQuery({
     queryKey: ["configs", "difference", id.namespace, id.name, from, to],
-    queryFn: ({ signal }) => get<Difference>(pathOf("diff", id), { signal, query: { from, to } }),
+    queryFn: ({ signal }) => get<Difference>(itemPath("diff", id), { signal, query: { from, to } }),
     placeholderData: keepPreviousData,
   });
 }
 
 /** Fetches the published content, bypassing the cached release list. */
-async function readAgain(client: QueryClient, id: ItemId): Promise<Content> {
-  const releases = await client.query({ ...releasesOf(id), staleTime: 0 });
-  return client.query(contentOf(id, releases[0]));
+async function fetchPublished(client: QueryClient, id: ItemId): Promise<Content> {
+  const releases = await client.query({ ...releasesQuery(id), staleTime: 0 });
+  return client.query(contentQuery(id, releases[0]));
 }
 
 function isConflict(problem: unknown): boolean {
@@ -155,23 +155,23 @@ function isConflict(problem: unknown): boolean {
 }
 
 /** Returns the write operations on an item. Each fails if the item changed concurrently. */
-export function useWrites(id: ItemId) {
+export function useItemWrites(id: ItemId) {
   const client = useQueryClient();
 
   const write = async (
     method: "PUT" | "POST" | "DELETE",
-    what: string,
-    options: Options,
+    resource: string,
+    options: RequestOptions,
   ): Promise<Schemas["ItemWritten"]> => {
     const query = { author: AUTHOR.get(), ...options.query };
-    const { data } = await call<Schemas["ItemWritten"]>(method, pathOf(what, id), {
+    const { data } = await call<Schemas["ItemWritten"]>(method, itemPath(resource, id), {
       ...options,
       query,
     });
     showWarnings(data);
     return data;
   };
-  const readReleases = () => client.invalidateQueries({ queryKey: releasesOf(id).queryKey });
+  const readReleases = () => client.invalidateQueries({ queryKey: releasesQuery(id).queryKey });
   const writeAndRead = async (...parameters: Parameters<typeof write>) => {
     const written = await write(...parameters);
     await readReleases();
@@ -198,7 +198,7 @@ export function useWrites(id: ItemId) {
         written = await put(draft.base.revision);
       } catch (problem) {
         if (!isConflict(problem)) throw problem;
-        const now = await readAgain(client, id);
+        const now = await fetchPublished(client, id);
         if (!isSame(now, draft.base)) return now;
         written = await put(now.revision);
       }
@@ -216,11 +216,11 @@ export function useWrites(id: ItemId) {
     /** Republishes a release, which restores the item if it is deleted. */
     rollBack: (to: Release, newest: Release, message: string) =>
       writeAndRead("POST", "history", {
-        ifRevision: isThere(newest) ? newest.revision : 0,
+        ifRevision: hasContent(newest) ? newest.revision : 0,
         query: { rollback: to.release, message },
       }),
 
-    describe: (metadata: Metadata, newest: Release) =>
+    saveMetadata: (metadata: Metadata, newest: Release) =>
       writeAndRead("PUT", "metadata", { ifRevision: newest.revision, body: metadata }),
 
     /** Deletes the item if it is still at this revision. */

@@ -1,5 +1,5 @@
 /** The largest content that the editor opens, in bytes. */
-export const EDITED_MAX = 1024 * 1024;
+export const EDITABLE_BYTES_MAX = 1024 * 1024;
 
 /** An item's content at one revision. */
 export interface Content {
@@ -14,7 +14,7 @@ export interface Content {
 }
 
 /** The content of an item that does not exist. */
-export const NOTHING: Content = {
+export const NO_CONTENT: Content = {
   revision: 0,
   contentType: "",
   size: 0,
@@ -49,8 +49,8 @@ export function decode(bytes: Uint8Array, charset = "utf-8"): Pick<Content, "tex
   }
   if (text.includes("\0")) return { lineBreak: "\n" };
   // Mixed line endings stay in the text, because normalizing them would change untouched lines.
-  const isAlike = text.includes("\r\n") && !/(?<!\r)\n|\r(?!\n)/.test(text);
-  return isAlike
+  const isAllCrlf = text.includes("\r\n") && !/(?<!\r)\n|\r(?!\n)/.test(text);
+  return isAllCrlf
     ? { text: text.replaceAll("\r\n", "\n"), lineBreak: "\r\n" }
     : { text, lineBreak: "\n" };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { NOTHING, type Content } from "./content";
+import { NO_CONTENT, type Content } from "./content";
 import { Drafts } from "./drafts";
 
 const YAML = "application/yaml";
@@ -11,25 +11,25 @@ const PUBLISHED: Content = {
   lineBreak: "\n",
 };
 
-function leaving(): boolean {
+function warnsOnUnload(): boolean {
   return !window.dispatchEvent(new Event("beforeunload", { cancelable: true }));
 }
 
 test("warns before unloading only while a draft exists", () => {
   const drafts = new Drafts();
-  expect(leaving()).toBe(false);
+  expect(warnsOnUnload()).toBe(false);
   drafts.write("shop/a.yaml", PUBLISHED, "a: 2\n", YAML);
-  expect(leaving()).toBe(true);
+  expect(warnsOnUnload()).toBe(true);
   drafts.write("shop/a.yaml", PUBLISHED, "a: 1\n", YAML);
   expect(drafts.get("shop/a.yaml")).toBeUndefined();
-  expect(leaving()).toBe(false);
+  expect(warnsOnUnload()).toBe(false);
 });
 
 test("editing a draft clears its validation errors and keeps its message", () => {
   const drafts = new Drafts();
-  drafts.write("new", NOTHING, "a: [", YAML);
-  drafts.note("new", { message: "why", refused: [{ message: "no end" }] });
-  drafts.write("new", NOTHING, "a: []", YAML);
+  drafts.write("new", NO_CONTENT, "a: [", YAML);
+  drafts.update("new", { message: "why", refused: [{ message: "no end" }] });
+  drafts.write("new", NO_CONTENT, "a: []", YAML);
   expect(drafts.get("new")).toMatchObject({ text: "a: []", message: "why" });
   expect(drafts.get("new")?.refused).toBeUndefined();
   drafts.drop("new");
@@ -38,7 +38,7 @@ test("editing a draft clears its validation errors and keeps its message", () =>
 test("drafts survive a reload", () => {
   const before = new Drafts();
   before.write("shop/a.yaml", PUBLISHED, "a: 2\n", YAML);
-  before.note("shop/a.yaml", { message: "why" });
+  before.update("shop/a.yaml", { message: "why" });
   before.save(sessionStorage);
 
   const after = new Drafts();

@@ -16,7 +16,7 @@ export interface Draft {
 }
 
 /** Checks whether a draft equals the published content. */
-export function says(draft: Pick<Draft, "text" | "contentType">, published: Content): boolean {
+export function equalsPublished(draft: Pick<Draft, "text" | "contentType">, published: Content): boolean {
   return (
     published.revision > 0 &&
     draft.text === published.text &&
@@ -24,7 +24,7 @@ export function says(draft: Pick<Draft, "text" | "contentType">, published: Cont
   );
 }
 
-const KEPT = "muster.drafts";
+const STORAGE_KEY = "muster.drafts";
 
 /**
  * Holds unpublished drafts. They survive navigation and reloads, but not closing the tab, so the
@@ -42,7 +42,7 @@ export class Drafts {
   /** Stores a draft, or drops it if the text equals the base. */
   write(key: string, base: Content, text: string, contentType: string): void {
     const before = this.drafts.get(key);
-    if (says({ text, contentType }, base)) {
+    if (equalsPublished({ text, contentType }, base)) {
       this.drop(key);
       return;
     }
@@ -51,14 +51,14 @@ export class Drafts {
   }
 
   /** Updates the message or validation errors of an existing draft. */
-  note(key: string, more: Partial<Pick<Draft, "message" | "refused">>): void {
+  update(key: string, fields: Partial<Pick<Draft, "message" | "refused">>): void {
     const before = this.drafts.get(key);
-    if (before !== undefined) this.put(key, { ...before, ...more });
+    if (before !== undefined) this.put(key, { ...before, ...fields });
   }
 
   drop(key: string): void {
     this.drafts.delete(key);
-    this.tell();
+    this.notifyListeners();
   }
 
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -68,22 +68,22 @@ export class Drafts {
 
   /** Saves all drafts for the next page load in this tab. */
   save(storage: Storage): void {
-    storage.removeItem(KEPT);
-    if (this.drafts.size > 0) storage.setItem(KEPT, JSON.stringify([...this.drafts]));
+    storage.removeItem(STORAGE_KEY);
+    if (this.drafts.size > 0) storage.setItem(STORAGE_KEY, JSON.stringify([...this.drafts]));
   }
 
   /** Loads the drafts that the previous page load saved. */
   restore(storage: Storage): void {
-    const kept = JSON.parse(storage.getItem(KEPT) ?? "[]") as [string, Draft][];
-    for (const [key, draft] of kept) this.put(key, { ...draft, version: ++this.versions });
+    const saved = JSON.parse(storage.getItem(STORAGE_KEY) ?? "[]") as [string, Draft][];
+    for (const [key, draft] of saved) this.put(key, { ...draft, version: ++this.versions });
   }
 
   private put(key: string, draft: Draft): void {
     this.drafts.set(key, draft);
-    this.tell();
+    this.notifyListeners();
   }
 
-  private tell(): void {
+  private notifyListeners(): void {
     if (this.drafts.size > 0) window.addEventListener("beforeunload", warn);
     else window.removeEventListener("beforeunload", warn);
     for (const listener of this.listeners) listener();

@@ -2,13 +2,13 @@ import { Chunk } from "@codemirror/merge";
 import { Text } from "@codemirror/state";
 
 /** Lines that both sides changed differently. */
-export interface Clash {
+export interface Conflict {
   readonly theirs: string;
   readonly mine: string;
 }
 
 /** A merge result: merged text interleaved with conflicts. */
-export type Merged = readonly (string | Clash)[];
+export type Merged = readonly (string | Conflict)[];
 
 /** The resolution of a conflict. */
 export type Choice = "theirs" | "mine" | "both";
@@ -33,7 +33,7 @@ function editsOf(base: string, changed: string): Edit[] {
 }
 
 /** Applies edits to a range of the base. */
-function edited(base: string, from: number, to: number, edits: readonly Edit[]): string {
+function applyEdits(base: string, from: number, to: number, edits: readonly Edit[]): string {
   let text = "";
   let at = from;
   for (const edit of edits) {
@@ -49,10 +49,10 @@ function edited(base: string, from: number, to: number, edits: readonly Edit[]):
  */
 export function merge(base: string, mine: string, theirs: string): Merged {
   // Appends a line break so that the last line needs no special case.
-  const whole = `${base}\n`;
-  const own = editsOf(whole, `${mine}\n`);
-  const others = editsOf(whole, `${theirs}\n`);
-  const merged: (string | Clash)[] = [];
+  const baseText = `${base}\n`;
+  const own = editsOf(baseText, `${mine}\n`);
+  const others = editsOf(baseText, `${theirs}\n`);
+  const merged: (string | Conflict)[] = [];
   let done = 0;
   for (;;) {
     const from = Math.min(own[0]?.from ?? Infinity, others[0]?.from ?? Infinity);
@@ -69,33 +69,33 @@ export function merge(base: string, mine: string, theirs: string): Merged {
     const my: Edit[] = [];
     const their: Edit[] = [];
     while (take(own, my) || take(others, their));
-    merged.push(whole.slice(done, from));
-    const clash = {
-      theirs: edited(whole, from, to, their),
-      mine: edited(whole, from, to, my),
+    merged.push(baseText.slice(done, from));
+    const conflict = {
+      theirs: applyEdits(baseText, from, to, their),
+      mine: applyEdits(baseText, from, to, my),
     };
-    if (their.length === 0) merged.push(clash.mine);
-    else if (my.length === 0 || clash.mine === clash.theirs) merged.push(clash.theirs);
-    else merged.push(...withoutCommon(clash));
+    if (their.length === 0) merged.push(conflict.mine);
+    else if (my.length === 0 || conflict.mine === conflict.theirs) merged.push(conflict.theirs);
+    else merged.push(...splitCommonPrefix(conflict));
     done = to;
   }
-  merged.push(whole.slice(done));
+  merged.push(baseText.slice(done));
   return merged;
 }
 
 /** Moves the lines that both sides start with out of the conflict. */
-function withoutCommon({ theirs, mine }: Clash): Merged {
+function splitCommonPrefix({ theirs, mine }: Conflict): Merged {
   let common = 0;
   for (let end = 0; theirs[end] === mine[end]; end++) if (mine[end] === "\n") common = end + 1;
   return [mine.slice(0, common), { theirs: theirs.slice(common), mine: mine.slice(common) }];
 }
 
-export function clashesOf(merged: Merged): Clash[] {
+export function conflictsOf(merged: Merged): Conflict[] {
   return merged.filter((part) => typeof part !== "string");
 }
 
 /** Returns the text of a resolved conflict. */
-export function chosenOf({ theirs, mine }: Clash, choice: Choice): string {
+export function resolveConflict({ theirs, mine }: Conflict, choice: Choice): string {
   return (choice === "mine" ? "" : theirs) + (choice === "theirs" ? "" : mine);
 }
 
@@ -104,19 +104,19 @@ export function chosenOf({ theirs, mine }: Clash, choice: Choice): string {
  *
  * @param choices the resolution of each conflict, in order
  */
-export function textOf(
+export function mergedText(
   merged: Merged,
   choices: readonly (Choice | undefined)[],
 ): string | undefined {
   let text = "";
-  let clashes = 0;
+  let conflictIndex = 0;
   for (const part of merged) {
     if (typeof part === "string") {
       text += part;
     } else {
-      const choice = choices[clashes++];
+      const choice = choices[conflictIndex++];
       if (choice === undefined) return undefined;
-      text += chosenOf(part, choice);
+      text += resolveConflict(part, choice);
     }
   }
   return text.replace(/\n$/, "");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Release } from "./api";
-import { nameOf } from "./reports";
+import { revisionLabel } from "./reports";
 
 const RELEASES = [
   { release: 4, revision: 50 },
@@ -14,5 +14,5 @@ test.each([
   [30, "release 3"],
   [10, "before release 3"],
 ])("revision %i is shown as %s", (revision, name) => {
-  expect(nameOf(revision, { ofRollout: 60 }, RELEASES)).toBe(name);
+  expect(revisionLabel(revision, { ofRollout: 60 }, RELEASES)).toBe(name);
 });

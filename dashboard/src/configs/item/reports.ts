@@ -1,12 +1,12 @@
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { get, type Schemas } from "../../api/http";
-import { pathOf, segmentOf, type ItemId, type Release } from "./api";
+import { itemPath, segmentOf, type ItemId, type Release } from "./api";
 
 export type ReportPage = Schemas["ReportPage"];
 export type Report = Schemas["ClientReport"];
-export type Reached = ReportPage["revisions"][number];
+export type RevisionDeliveries = ReportPage["revisions"][number];
 
-const PAGE = 100;
+const PAGE_SIZE = 100;
 
 /** Filters delivery reports. An empty field matches all clients. */
 export interface ReportFilter {
@@ -23,8 +23,8 @@ export function useReports(id: ItemId, { revision, only }: ReportFilter) {
     queryFn: ({ signal, pageParam }) => {
       const failed = only === "failed" || undefined;
       const behind = only === "behind" || undefined;
-      const query = { revision, failed, behind, limit: PAGE, cursor: pageParam };
-      return get<ReportPage>(pathOf("reports", id), { signal, query });
+      const query = { revision, failed, behind, limit: PAGE_SIZE, cursor: pageParam };
+      return get<ReportPage>(itemPath("reports", id), { signal, query });
     },
     initialPageParam: undefined as string | undefined,
     getNextPageParam: (page) => page.next,
@@ -40,7 +40,7 @@ export function useReports(id: ItemId, { revision, only }: ReportFilter) {
 }
 
 /** Names a delivered revision in terms of releases, so that a list uses one numbering only. */
-export function nameOf(
+export function revisionLabel(
   revision: number,
   { ofRollout }: Pick<ReportPage, "ofRollout">,
   releases: readonly Release[],

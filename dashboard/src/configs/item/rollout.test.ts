@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { ApiProblem } from "../../api/http";
-import { refusalOf, type Audience } from "./rollout";
+import { fieldErrorOf, type CanaryTarget } from "./rollout";
 
-test.each<[Audience["by"], Record<string, string>, "value" | "where" | undefined]>([
+test.each<[CanaryTarget["by"], Record<string, string>, "value" | "where" | undefined]>([
   ["steps", { parameter: "steps" }, "value"],
   ["steps", { parameter: "where" }, "where"],
   ["where", { parameter: "where" }, "value"],
@@ -15,6 +15,6 @@ test.each<[Audience["by"], Record<string, string>, "value" | "where" | undefined
   ["steps", {}, undefined],
 ])("by %s, a problem with %o is shown at the %s field", (by, body, of) => {
   const problem = new ApiProblem(400, "", "Invalid value.", body);
-  const refusal = refusalOf(problem, { by, value: "", where: "" });
-  expect(refusal).toEqual(of && { of, why: "Invalid value." });
+  const fieldError = fieldErrorOf(problem, { by, value: "", where: "" });
+  expect(fieldError).toEqual(of && { of, why: "Invalid value." });
 });

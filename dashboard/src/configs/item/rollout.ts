@@ -1,8 +1,8 @@
 import { queryOptions, useQuery, useQueryClient } from "@tanstack/react-query";
-import { ApiProblem, call, get, type Options, type Schemas } from "../../api/http";
+import { ApiProblem, call, get, type RequestOptions, type Schemas } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
 import { showWarnings } from "../warnings";
-import { pathOf, segmentOf, type ItemId } from "./api";
+import { itemPath, segmentOf, type ItemId } from "./api";
 import { encode } from "./content";
 import type { Draft } from "./drafts";
 
@@ -13,7 +13,7 @@ export type Report = Schemas["ClientReport"];
 const FAILURES_MAX = 20;
 
 /** Selects the clients that receive a canary. `by` is the name of the API parameter. */
-export interface Audience {
+export interface CanaryTarget {
   readonly by: "steps" | "where" | "clients" | "addresses" | "count";
   readonly value: string;
   /** A label selector that restricts the steps to matching clients; "" for all clients. */
@@ -23,20 +23,20 @@ export interface Audience {
 }
 
 /** A validation error for one field of a canary target. */
-export interface Refusal {
+export interface FieldError {
   readonly of: "value" | "where" | "service";
   readonly why: string;
 }
 
 /** Maps an error response to a field of the canary target. Returns undefined for other errors. */
-export function refusalOf(problem: unknown, { by }: Audience): Refusal | undefined {
+export function fieldErrorOf(problem: unknown, { by }: CanaryTarget): FieldError | undefined {
   if (!(problem instanceof ApiProblem)) return undefined;
   const { parameter, field, limit } = problem.body;
   // Such as `where`, `changes[0].rollout.where` and `rollout.where`.
-  const named = [parameter, field, limit].find((name) => typeof name === "string") ?? "";
-  const name = named.slice(named.lastIndexOf(".") + 1);
+  const path = [parameter, field, limit].find((name) => typeof name === "string") ?? "";
+  const name = path.slice(path.lastIndexOf(".") + 1);
   if (name === "service") return { of: name, why: problem.message };
-  if (name !== by && name !== "where" && !named.includes("rollout.")) return undefined;
+  if (name !== by && name !== "where" && !path.includes("rollout.")) return undefined;
   return {
     of: name === "where" && by !== "where" ? "where" : "value",
     why: problem.message,
@@ -44,12 +44,12 @@ export function refusalOf(problem: unknown, { by }: Audience): Refusal | undefin
 }
 
 /** Converts a stepwise canary target to the rollout plan of a change request. */
-export function planOf({ value, where, service }: Audience): Schemas["PlannedRollout"] {
+export function planOf({ value, where, service }: CanaryTarget): Schemas["PlannedRollout"] {
   return { steps: value, ...(where.trim() !== "" && { where }), ...(service && { service }) };
 }
 
 /** The client in a targeting test. Unknown fields are empty. */
-export interface Asker {
+export interface TestClient {
   readonly client: string;
   /** Such as `zone=a,version=2`. */
   readonly labels: string;
@@ -63,12 +63,12 @@ function watchesOf({ namespace, name }: ItemId) {
   );
 }
 
-function rolloutOf(id: ItemId) {
+function rolloutQuery(id: ItemId) {
   return queryOptions({
     queryKey: ["configs", "rollout", id.namespace, id.name],
     queryFn: async ({ signal }) => {
       try {
-        return await get<Rollout>(pathOf("rollouts", id), { signal });
+        return await get<Rollout>(itemPath("rollouts", id), { signal });
       } catch (problem) {
         if (problem instanceof ApiProblem && problem.status === 404) return null;
         throw problem;
@@ -80,20 +80,20 @@ function rolloutOf(id: ItemId) {
 
 /** Fetches an item's rollout, or null if it has none. */
 export function useRollout(id: ItemId) {
-  return useQuery(rolloutOf(id));
+  return useQuery(rolloutQuery(id));
 }
 
 /** Checks whether a client would receive the canary. Disabled while all fields are empty. */
-export function useVerdict(id: ItemId, asker: Asker) {
+export function useTargeting(id: ItemId, client: TestClient) {
   return useQuery({
-    queryKey: ["configs", "verdict", id.namespace, id.name, asker],
+    queryKey: ["configs", "verdict", id.namespace, id.name, client],
     queryFn: async ({ signal }) => {
-      const labels = asker.labels.replace(/\s*,\s*/g, ",").trim();
-      const query = { ...asker, labels };
-      const { given, why } = await get<Rollout>(pathOf("rollouts", id), { signal, query });
+      const labels = client.labels.replace(/\s*,\s*/g, ",").trim();
+      const query = { ...client, labels };
+      const { given, why } = await get<Rollout>(itemPath("rollouts", id), { signal, query });
       return { given, why };
     },
-    enabled: Object.values(asker).some((known) => known !== ""),
+    enabled: Object.values(client).some((value) => value !== ""),
     meta: { watches: watchesOf(id) },
   });
 }
@@ -105,7 +105,7 @@ export function useFailures(id: ItemId, { failed, rollout }: Rollout) {
     queryFn: async ({ signal }) => {
       const { revision } = rollout;
       const query = { failed: true, revision, limit: FAILURES_MAX };
-      const { reports } = await get<Schemas["ReportPage"]>(pathOf("reports", id), {
+      const { reports } = await get<Schemas["ReportPage"]>(itemPath("reports", id), {
         signal,
         query,
       });
@@ -123,14 +123,14 @@ export function useFailures(id: ItemId, { failed, rollout }: Rollout) {
 /** Returns the write operations on a rollout. */
 export function useRolloutWrites(id: ItemId) {
   const client = useQueryClient();
-  const write = async (method: "PUT" | "POST" | "DELETE", options: Options) => {
-    const { data } = await call(method, pathOf("rollouts", id), options);
+  const write = async (method: "PUT" | "POST" | "DELETE", options: RequestOptions) => {
+    const { data } = await call(method, itemPath("rollouts", id), options);
     showWarnings(data);
-    await client.invalidateQueries({ queryKey: rolloutOf(id).queryKey });
+    await client.invalidateQueries({ queryKey: rolloutQuery(id).queryKey });
   };
   return {
     /** Starts a canary rollout of the draft. */
-    begin: (draft: Draft, { by, value, where, service }: Audience) =>
+    begin: (draft: Draft, { by, value, where, service }: CanaryTarget) =>
       write("PUT", {
         query: {
           base: draft.base.revision,
@@ -143,7 +143,7 @@ export function useRolloutWrites(id: ItemId) {
         body: encode(draft.text, draft.base.lineBreak),
         headers: { "Content-Type": draft.contentType },
       }),
-    change: (query: Options["query"]) =>
+    change: (query: RequestOptions["query"]) =>
       write("POST", { query: { author: AUTHOR.get(), ...query } }),
     drop: () => write("DELETE", {}),
   };

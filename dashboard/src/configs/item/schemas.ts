@@ -1,18 +1,18 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { call, getAll, getBytes, type Schemas } from "../../api/http";
 import { pathIn } from "../../api/namespaces";
-import { pathOf, type ItemId } from "./api";
+import { itemPath, type ItemId } from "./api";
 
-export type SchemaLine = Schemas["SchemaSummary"];
+export type SchemaSummary = Schemas["SchemaSummary"];
 
 const SCHEMAS_MAX = 10_000;
 
-export function covers(schema: SchemaLine, name: string): boolean {
+export function covers(schema: SchemaSummary, name: string): boolean {
   return schema.scope === "prefix" ? name.startsWith(`${schema.target}/`) : name === schema.target;
 }
 
 /** Describes a schema's scope for an item's page. */
-export function scopeText({ scope, target }: Pick<SchemaLine, "scope" | "target">): string {
+export function scopeText({ scope, target }: Pick<SchemaSummary, "scope" | "target">): string {
   return scope === "prefix" ? `all items in ${target}/` : "this item";
 }
 
@@ -21,7 +21,7 @@ export function useSchemas({ namespace, name }: ItemId) {
   return useQuery({
     queryKey: ["configs", "schemas", namespace],
     queryFn: async ({ signal }) => {
-      const all = await getAll<SchemaLine>(pathIn(namespace, "schemas"), "schemas", {
+      const all = await getAll<SchemaSummary>(pathIn(namespace, "schemas"), "schemas", {
         signal,
         max: SCHEMAS_MAX,
       });
@@ -33,13 +33,13 @@ export function useSchemas({ namespace, name }: ItemId) {
 }
 
 /** Fetches the text of a schema. */
-export function useSchema(namespace: string, schema: SchemaLine | undefined) {
+export function useSchema(namespace: string, schema: SchemaSummary | undefined) {
   return useQuery({
     queryKey: ["configs", "schema", namespace, schema?.target, schema?.revision],
     queryFn: async ({ signal }) => {
       if (schema === undefined) return "";
       const id = { namespace, name: schema.target };
-      return new TextDecoder().decode((await getBytes(pathOf("schemas", id), { signal })).data);
+      return new TextDecoder().decode((await getBytes(itemPath("schemas", id), { signal })).data);
     },
     staleTime: Infinity,
   });
@@ -47,7 +47,7 @@ export function useSchema(namespace: string, schema: SchemaLine | undefined) {
 
 export function useSchemaWrites(namespace: string) {
   const client = useQueryClient();
-  const again = () => client.invalidateQueries({ queryKey: ["configs", "schemas", namespace] });
+  const refetch = () => client.invalidateQueries({ queryKey: ["configs", "schemas", namespace] });
   return {
     put: async (
       target: string,
@@ -56,19 +56,19 @@ export function useSchemaWrites(namespace: string) {
       ifRevision: number,
       existing: "check" | "allow",
     ): Promise<void> => {
-      await call("PUT", pathOf("schemas", { namespace, name: target }), {
+      await call("PUT", itemPath("schemas", { namespace, name: target }), {
         ifRevision,
         query: { scope, existing },
         body: text,
         headers: { "Content-Type": "application/schema+json" },
       });
-      await again();
+      await refetch();
     },
-    remove: async (schema: SchemaLine): Promise<void> => {
-      await call("DELETE", pathOf("schemas", { namespace, name: schema.target }), {
+    remove: async (schema: SchemaSummary): Promise<void> => {
+      await call("DELETE", itemPath("schemas", { namespace, name: schema.target }), {
         ifRevision: schema.revision,
       });
-      await again();
+      await refetch();
     },
   };
 }

@@ -2,7 +2,7 @@ import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { ApiProblem } from "../../api/http";
 import { ConfirmByName } from "../../ui/ConfirmByName";
 import { notify } from "../../ui/notices";
-import { counted } from "../../ui/numbers";
+import { formatCount } from "../../ui/numbers";
 import { countNamespace, deleteNamespace } from "./api";
 
 /**
@@ -11,13 +11,13 @@ import { countNamespace, deleteNamespace } from "./api";
 export function DeleteNamespace({ name, onClose }: { name: string; onClose: () => void }) {
   const queries = useQueryClient();
   const queryKey = ["namespaces", "deleted", name];
-  const atOpening = useQuery({
+  const initialCounts = useQuery({
     queryKey,
     queryFn: ({ signal }) => countNamespace(name, signal),
     staleTime: Infinity,
     gcTime: 0,
   });
-  const going = atOpening.data;
+  const counts = initialCounts.data;
   return (
     <ConfirmByName
       title={`Delete ${name}?`}
@@ -25,10 +25,10 @@ export function DeleteNamespace({ name, onClose }: { name: string; onClose: () =
       action="Delete"
       onConfirm={async () => {
         // If the user confirms before the first count arrives, that count is the baseline.
-        const running = { cancelRefetch: false, throwOnError: true };
-        const seen = atOpening.data ?? (await atOpening.refetch(running)).data;
+        const joinInFlight = { cancelRefetch: false, throwOnError: true };
+        const baseline = initialCounts.data ?? (await initialCounts.refetch(joinInFlight)).data;
         const now = await countNamespace(name);
-        if (seen && now && (now.items !== seen.items || now.services !== seen.services)) {
+        if (baseline && now && (now.items !== baseline.items || now.services !== baseline.services)) {
           queries.setQueryData(queryKey, now);
           throw new ApiProblem(
             412,
@@ -43,8 +43,8 @@ export function DeleteNamespace({ name, onClose }: { name: string; onClose: () =
     >
       <p>
         This permanently deletes the namespace and its contents
-        {going &&
-          `: ${counted(going.items, "item")} (including history) and ${counted(going.services, "service")}`}
+        {counts &&
+          `: ${formatCount(counts.items, "item")} (including history) and ${formatCount(counts.services, "service")}`}
         . This cannot be undone. Export the items first if you may need them.
       </p>
     </ConfirmByName>

@@ -34,7 +34,7 @@ export function FirstSteps({
         number={1}
         title="Create a namespace"
         action="Create"
-        does={async () => {
+        run={async () => {
           await saveNamespace(name, 0);
           onNamespace(name);
           await client.invalidateQueries({ queryKey: ["namespaces"] });
@@ -57,7 +57,7 @@ export function FirstSteps({
         number={2}
         title="Publish a configuration"
         action="Publish"
-        does={() => publishSample(namespace)}
+        run={() => publishSample(namespace)}
         isReady={namespace !== "" && can("publish", resourceIn(namespace, "configs", SAMPLE.item))}
         curl={`curl -X PUT ${path}/configs/${SAMPLE.item} --data-binary '${SAMPLE.content.trim()}'`}
         result={<Link to={`${home}/configs/${SAMPLE.item}`}>{SAMPLE.item}</Link>}
@@ -68,7 +68,7 @@ export function FirstSteps({
         number={3}
         title="Register an instance"
         action="Register"
-        does={() => registerSample(namespace)}
+        run={() => registerSample(namespace)}
         isReady={namespace !== "" && can("register", resourceIn(namespace, "services", "cart"))}
         curl={`curl -X PUT ${path}/services/cart/instances/cart-1 -H 'Content-Type: application/json' -d '${JSON.stringify(INSTANCE)}'`}
         result={<Link to={`${home}/services`}>view services</Link>}
@@ -89,7 +89,7 @@ function FirstStep({
   number,
   title,
   action,
-  does,
+  run,
   isDone = false,
   isReady,
   curl,
@@ -100,7 +100,7 @@ function FirstStep({
   number: number;
   title: string;
   action: string;
-  does: () => Promise<unknown>;
+  run: () => Promise<unknown>;
   isDone?: boolean;
   isReady: boolean;
   curl: string;
@@ -109,8 +109,8 @@ function FirstStep({
   result: ReactNode;
   children: ReactNode;
 }) {
-  const doing = useMutation({ mutationFn: does });
-  const done = isDone || doing.isSuccess;
+  const mutation = useMutation({ mutationFn: run });
+  const done = isDone || mutation.isSuccess;
   return (
     <section className="config-step" aria-label={title}>
       <Title headingLevel="h2" size="lg">
@@ -129,16 +129,16 @@ function FirstStep({
             {field}
             <Button
               variant={isReady ? "primary" : "secondary"}
-              isDisabled={!isReady || doing.isPending}
-              isLoading={doing.isPending}
-              onClick={() => doing.mutate()}
+              isDisabled={!isReady || mutation.isPending}
+              isLoading={mutation.isPending}
+              onClick={() => mutation.mutate()}
             >
               {action}
             </Button>
           </>
         )}
       </div>
-      {doing.isError && <ProblemAlert problem={doing.error} />}
+      {mutation.isError && <ProblemAlert problem={mutation.error} />}
     </section>
   );
 }

@@ -2,34 +2,34 @@ import { Button, FormGroup, TextInput } from "@patternfly/react-core";
 import type { Schemas } from "../../api/http";
 
 /** A freeze window as the form edits it, in the browser's time zone. */
-interface Window {
+interface FreezeWindow {
   readonly from: string;
   readonly until: string;
   readonly reason: string;
 }
 
-const NONE: Window = { from: "", until: "", reason: "" };
+const EMPTY_WINDOW: FreezeWindow = { from: "", until: "", reason: "" };
 const MINUTE_MILLIS = 60_000;
 
-function localOf(time: string): string {
+function toLocalTime(time: string): string {
   const date = new Date(time);
   const local = new Date(date.getTime() - date.getTimezoneOffset() * MINUTE_MILLIS);
   return local.toISOString().slice(0, "yyyy-mm-ddThh:mm:ss".length);
 }
 
-export function windowsOf(freezes: readonly Schemas["Freeze"][]): readonly Window[] {
+export function windowsOf(freezes: readonly Schemas["Freeze"][]): readonly FreezeWindow[] {
   return freezes.map(({ from, until, reason }) => ({
-    from: localOf(from),
-    until: localOf(until),
+    from: toLocalTime(from),
+    until: toLocalTime(until),
     reason,
   }));
 }
 
-export function isWhole({ from, until }: Window): boolean {
+export function isComplete({ from, until }: FreezeWindow): boolean {
   return from !== "" && until !== "";
 }
 
-export function freezesOf(windows: readonly Window[]): Schemas["Freeze"][] {
+export function freezesOf(windows: readonly FreezeWindow[]): Schemas["Freeze"][] {
   return windows.map(({ from, until, reason }) => ({
     from: new Date(from).toISOString(),
     until: new Date(until).toISOString(),
@@ -42,14 +42,14 @@ export function Freezes({
   windows,
   onChange,
 }: {
-  windows: readonly Window[];
-  onChange: (windows: readonly Window[]) => void;
+  windows: readonly FreezeWindow[];
+  onChange: (windows: readonly FreezeWindow[]) => void;
 }) {
   return (
     <FormGroup label="Freeze windows" role="group" fieldId="freezes">
       <div className="config-freezes">
         {windows.map((window, index) => {
-          const field = (name: keyof Window, label: string, type: "datetime-local" | "text") => (
+          const field = (name: keyof FreezeWindow, label: string, type: "datetime-local" | "text") => (
             <TextInput
               aria-label={`${label} ${index + 1}`}
               placeholder={label}
@@ -75,7 +75,7 @@ export function Freezes({
             </div>
           );
         })}
-        <Button variant="link" isInline onClick={() => onChange([...windows, NONE])}>
+        <Button variant="link" isInline onClick={() => onChange([...windows, EMPTY_WINDOW])}>
           Add freeze window
         </Button>
       </div>

@@ -12,7 +12,7 @@ import { FormDialog } from "../../ui/FormDialog";
 import { NameField } from "../../ui/NameField";
 import { notify } from "../../ui/notices";
 import { saveNamespace, type CountedNamespace } from "./api";
-import { Freezes, freezesOf, isWhole, windowsOf } from "./Freezes";
+import { Freezes, freezesOf, isComplete, windowsOf } from "./Freezes";
 
 const DEFAULTS = { releasesMax: 100, days: null, deletedDays: 30 } as const;
 
@@ -32,8 +32,8 @@ export function NamespaceForm({
   const [days, setDays] = useState(history.days === null ? "" : String(history.days));
   const [deletedDays, setDeletedDays] = useState(String(history.deletedDays));
   const [approvals, setApprovals] = useState(String(namespace?.approvals ?? 0));
-  const [known] = useState(() => windowsOf(namespace?.freezes ?? []));
-  const [freezes, setFreezes] = useState(known);
+  const [initialFreezes] = useState(() => windowsOf(namespace?.freezes ?? []));
+  const [freezes, setFreezes] = useState(initialFreezes);
   const hadAppNamedLayers = namespace?.appNamedLayers ?? true;
   const [appNamedLayers, setAppNamedLayers] = useState(hadAppNamedLayers);
   const isAdmin = useCan("admin", resourceIn(name));
@@ -50,7 +50,7 @@ export function NamespaceForm({
         // Unchanged fields are omitted, because the audit log records those that are sent.
         approvals:
           Number(approvals) === (namespace?.approvals ?? 0) ? undefined : Number(approvals),
-        freezes: freezes === known ? undefined : freezesOf(freezes),
+        freezes: freezes === initialFreezes ? undefined : freezesOf(freezes),
         appNamedLayers: appNamedLayers === hadAppNamedLayers ? undefined : appNamedLayers,
       }),
     onSuccess: () => {
@@ -68,8 +68,8 @@ export function NamespaceForm({
     <FormDialog
       title={namespace === undefined ? "New namespace" : `Edit ${namespace.name}`}
       action={namespace === undefined ? "Create" : "Save"}
-      isReady={name !== "" && isAdmin && /^\d+$/.test(approvals) && freezes.every(isWhole)}
-      doing={saving}
+      isReady={name !== "" && isAdmin && /^\d+$/.test(approvals) && freezes.every(isComplete)}
+      mutation={saving}
       onSubmit={saving.mutate}
       onClose={onClose}
     >
@@ -78,7 +78,7 @@ export function NamespaceForm({
           id="namespace-name"
           placeholder="shop"
           value={name}
-          fault={
+          validationError={
             name === "" || isAdmin ? "" : "You do not have permission to create this namespace."
           }
           onChange={setName}

@@ -2,13 +2,13 @@ import { Button } from "@patternfly/react-core";
 import { useMemo, useState } from "react";
 import { Link } from "react-router";
 import { resourceIn, useCan, usePermissions } from "../../api/permissions";
-import { Find } from "../../ui/Find";
+import { SearchField } from "../../ui/Find";
 import { Loaded } from "../../ui/Loaded";
 import { NamespaceLabels } from "../../ui/NamespaceLabels";
-import { counted, whole } from "../../ui/numbers";
+import { formatCount, formatNumber } from "../../ui/numbers";
 import { Screen } from "../../ui/Page";
 import { RowActions } from "../../ui/RowActions";
-import { When } from "../../ui/time";
+import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import { VirtualTable, type Column } from "../../ui/VirtualTable";
 import "../configs.css";
@@ -17,62 +17,62 @@ import { DeleteNamespace } from "./DeleteNamespace";
 import { FirstSteps } from "./FirstSteps";
 import { NamespaceForm } from "./NamespaceForm";
 
-type Doing =
-  | { readonly what: "create" }
-  | { readonly what: "edit" | "delete"; readonly namespace: CountedNamespace };
+type OpenDialog =
+  | { readonly kind: "create" }
+  | { readonly kind: "edit" | "delete"; readonly namespace: CountedNamespace };
 
 /** Lists the namespaces, or shows the first steps if there are none. */
 export function NamespacesPage() {
   const [search, setSearch] = useUrlState("search");
   const [steps, setSteps] = useUrlState("first");
-  const [doing, setDoing] = useState<Doing>();
+  const [dialog, setDialog] = useState<OpenDialog>();
   const namespaces = useCountedNamespaces();
   const canCreate = usePermissions().canWithin("admin", "/namespaces");
-  const isFirst = canCreate && (namespaces.data?.length === 0 || steps !== "");
-  const close = () => setDoing(undefined);
+  const showsFirstSteps = canCreate && (namespaces.data?.length === 0 || steps !== "");
+  const close = () => setDialog(undefined);
   return (
     <Screen
       title="Namespaces"
       actions={
         canCreate &&
-        !isFirst && <Button onClick={() => setDoing({ what: "create" })}>New namespace</Button>
+        !showsFirstSteps && <Button onClick={() => setDialog({ kind: "create" })}>New namespace</Button>
       }
     >
       <Loaded query={namespaces}>
         {(all) =>
-          isFirst ? (
+          showsFirstSteps ? (
             <FirstSteps namespace={steps} onNamespace={setSteps} />
           ) : (
             <>
               <div className="config-filters">
-                <Find label="Search namespaces" value={search} onChange={setSearch} />
+                <SearchField label="Search namespaces" value={search} onChange={setSearch} />
               </div>
-              <Namespaces all={all} search={search} onDo={setDoing} />
+              <Namespaces all={all} search={search} onAction={setDialog} />
             </>
           )
         }
       </Loaded>
-      {doing?.what === "create" && <NamespaceForm onClose={close} />}
-      {doing?.what === "edit" && <NamespaceForm namespace={doing.namespace} onClose={close} />}
-      {doing?.what === "delete" && <DeleteNamespace name={doing.namespace.name} onClose={close} />}
+      {dialog?.kind === "create" && <NamespaceForm onClose={close} />}
+      {dialog?.kind === "edit" && <NamespaceForm namespace={dialog.namespace} onClose={close} />}
+      {dialog?.kind === "delete" && <DeleteNamespace name={dialog.namespace.name} onClose={close} />}
     </Screen>
   );
 }
 
 function Actions({
   namespace,
-  onDo,
+  onAction,
 }: {
   namespace: CountedNamespace;
-  onDo: (doing: Doing) => void;
+  onAction: (dialog: OpenDialog) => void;
 }) {
   const isAdmin = useCan("admin", resourceIn(namespace.name));
   return (
     isAdmin && (
       <RowActions
         name={namespace.name}
-        onEdit={() => onDo({ what: "edit", namespace })}
-        onDelete={() => onDo({ what: "delete", namespace })}
+        onEdit={() => onAction({ kind: "edit", namespace })}
+        onDelete={() => onAction({ kind: "delete", namespace })}
       />
     )
   );
@@ -81,11 +81,11 @@ function Actions({
 function Namespaces({
   all,
   search,
-  onDo,
+  onAction,
 }: {
   all: readonly CountedNamespace[];
   search: string;
-  onDo: (doing: Doing) => void;
+  onAction: (dialog: OpenDialog) => void;
 }) {
   const columns = useMemo<Column<CountedNamespace>[]>(() => {
     const path = ({ name }: CountedNamespace, screen: string) =>
@@ -114,14 +114,14 @@ function Namespaces({
       {
         name: "Items",
         width: "6rem",
-        cell: (namespace) => <Link to={path(namespace, "configs")}>{whole(namespace.items)}</Link>,
+        cell: (namespace) => <Link to={path(namespace, "configs")}>{formatNumber(namespace.items)}</Link>,
       },
       {
         name: "Services",
         width: "6rem",
         wideOnly: true,
         cell: (namespace) => (
-          <Link to={path(namespace, "services")}>{whole(namespace.services)}</Link>
+          <Link to={path(namespace, "services")}>{formatNumber(namespace.services)}</Link>
         ),
       },
       {
@@ -129,24 +129,24 @@ function Namespaces({
         width: "minmax(7rem, 11rem)",
         wideOnly: true,
         cell: ({ history }) =>
-          `${counted(history.releasesMax, "release")}${history.days === null ? "" : `, ${counted(history.days, "day")}`}`,
+          `${formatCount(history.releasesMax, "release")}${history.days === null ? "" : `, ${formatCount(history.days, "day")}`}`,
       },
       {
         name: "Last modified",
         width: "9rem",
         wideOnly: true,
-        cell: ({ modified }) => <When at={modified} />,
+        cell: ({ modified }) => <RelativeTime at={modified} />,
       },
       {
         name: "Actions",
         width: "8.5rem",
-        cell: (namespace) => <Actions namespace={namespace} onDo={onDo} />,
+        cell: (namespace) => <Actions namespace={namespace} onAction={onAction} />,
       },
     ];
-  }, [onDo]);
-  const wanted = search.toLowerCase();
+  }, [onAction]);
+  const needle = search.toLowerCase();
   const found = all.filter(({ name, description }) =>
-    `${name} ${description}`.toLowerCase().includes(wanted),
+    `${name} ${description}`.toLowerCase().includes(needle),
   );
   return (
     <VirtualTable label="Namespaces" rows={found} columns={columns} keyOf={({ name }) => name} />

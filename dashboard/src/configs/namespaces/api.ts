@@ -1,13 +1,13 @@
 import { useQuery } from "@tanstack/react-query";
 import { call, encodePath, getAll, type Schemas } from "../../api/http";
 import { pathIn } from "../../api/namespaces";
-import { every } from "../../api/queries";
+import { pollEvery } from "../../api/queries";
 import { AUTHOR } from "../../ui/stored";
 
 /** A namespace with its item and service counts. */
 export type CountedNamespace = Required<Schemas["Namespace"]>;
 
-const POLLED_MILLIS = 5_000;
+const POLL_MILLIS = 5_000;
 const NAMESPACES_MAX = 10_000;
 
 async function countNamespaces(signal?: AbortSignal) {
@@ -23,7 +23,7 @@ export function useCountedNamespaces() {
   return useQuery({
     queryKey: ["namespaces", "counted"],
     queryFn: ({ signal }) => countNamespaces(signal),
-    refetchInterval: every(POLLED_MILLIS),
+    refetchInterval: pollEvery(POLL_MILLIS),
     meta: { watches: ["/muster/namespaces"] },
   });
 }

@@ -1,7 +1,7 @@
 import { Checkbox, FormSelect, FormSelectOption } from "@patternfly/react-core";
 import type { ItemId } from "../item/api";
 import { useRequests, type Request } from "./api";
-import { NEW } from "./useAsk";
+import { NEW_REQUEST } from "./useAsk";
 
 /** Adding a change creates a new version of the request, which resets its approvals. */
 function labelOf({ number, message, approvals }: Request): string {
@@ -9,40 +9,40 @@ function labelOf({ number, message, approvals }: Request): string {
 }
 
 /** Selects whether a change goes into a change request, and into which one. */
-export function AsRequest({
+export function RequestPicker({
   id,
-  isNeeded,
-  chosen,
+  isRequired,
+  selected,
   onChoose,
 }: {
   id: ItemId;
   /** Whether the namespace requires review. */
-  isNeeded: boolean;
-  chosen: number | undefined;
+  isRequired: boolean;
+  selected: number | undefined;
   onChoose: (number: number | undefined) => void;
 }) {
   const requests = useRequests(id.namespace, true).data?.requests ?? [];
   const open = requests.filter(({ state, items }) => state === "open" && !items.includes(id.name));
   return (
     <div className="item-bar">
-      {isNeeded ? (
+      {isRequired ? (
         <span>Review required. Add to:</span>
       ) : (
         <Checkbox
           id="item-request"
           label="Create a change request to review, group or schedule this change"
-          isChecked={chosen !== undefined}
-          onChange={(_, checked) => onChoose(checked ? NEW : undefined)}
+          isChecked={selected !== undefined}
+          onChange={(_, checked) => onChoose(checked ? NEW_REQUEST : undefined)}
         />
       )}
-      {chosen !== undefined && (
+      {selected !== undefined && (
         <FormSelect
           className="item-pick"
           aria-label="Change request"
-          value={chosen}
+          value={selected}
           onChange={(_, number) => onChoose(Number(number))}
         >
-          <FormSelectOption value={NEW} label="New change request" />
+          <FormSelectOption value={NEW_REQUEST} label="New change request" />
           {open.map((request) => (
             <FormSelectOption
               key={request.number}

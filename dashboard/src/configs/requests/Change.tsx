@@ -34,7 +34,7 @@ export function Change({
       </CardTitle>
       {hasEnded && change.rollout && (
         <CardBody>
-          <Planned rollout={change.rollout} />
+          <RolloutPlan rollout={change.rollout} />
         </CardBody>
       )}
       {!hasEnded && (
@@ -58,7 +58,7 @@ export function Change({
               </Alert>
             )
           )}
-          {change.rollout && <Planned rollout={change.rollout} />}
+          {change.rollout && <RolloutPlan rollout={change.rollout} />}
           <Details change={change} />
           {change.secret ? (
             <p className="muster-subtle">The content is hidden because the item is secret.</p>
@@ -66,7 +66,7 @@ export function Change({
             <>
               <UnifiedDiff of={item} text={change.unified} />
               {!change.delete && (
-                <Button variant="link" isInline onClick={() => save(change)}>
+                <Button variant="link" isInline onClick={() => download(change)}>
                   Download proposed content
                 </Button>
               )}
@@ -79,7 +79,7 @@ export function Change({
 }
 
 /** The rollout plan, which is approved along with the content. */
-function Planned({
+function RolloutPlan({
   rollout: { steps, where, failures, service },
 }: {
   rollout: NonNullable<RequestedItem["rollout"]>;
@@ -100,7 +100,7 @@ function Planned({
 }
 
 /** Downloads the proposed content, which a diff cannot always show. */
-function save({ item, content, contentBase64 }: RequestedItem): void {
+function download({ item, content, contentBase64 }: RequestedItem): void {
   const data = content ?? Uint8Array.from(atob(contentBase64 ?? ""), (each) => each.charCodeAt(0));
   const url = URL.createObjectURL(new Blob([data]));
   const link = document.createElement("a");
@@ -112,7 +112,7 @@ function save({ item, content, contentBase64 }: RequestedItem): void {
 
 /** The metadata that changes. */
 function Details({ change }: { change: RequestedItem }) {
-  const becomes: Readonly<Record<string, string | undefined>> = {
+  const newValues: Readonly<Record<string, string | undefined>> = {
     type: change.contentType,
     owner: change.owner,
     description: change.description,
@@ -123,11 +123,11 @@ function Details({ change }: { change: RequestedItem }) {
   // For a new item, list all metadata that is set.
   const names =
     change.base === 0 && !change.delete
-      ? Object.keys(becomes).filter((name) => becomes[name])
+      ? Object.keys(newValues).filter((name) => newValues[name])
       : change.differs;
   return names.map((name) => (
     <p key={name}>
-      New {name}: <b>{becomes[name] || "none"}</b>
+      New {name}: <b>{newValues[name] || "none"}</b>
     </p>
   ));
 }

@@ -1,5 +1,5 @@
 import { Card, CardBody, CardTitle } from "@patternfly/react-core";
-import { When } from "../../ui/time";
+import { RelativeTime } from "../../ui/time";
 import { displayName, type RequestDetail } from "./api";
 
 const VERBS: Readonly<Record<string, string>> = {
@@ -20,7 +20,7 @@ export function Comments({ comments = [] }: { comments: RequestDetail["comments"
             <li key={index}>
               <p className="muster-subtle">
                 <b>{displayName(by)}</b> {VERBS[action] ?? "commented on"} version {version} ·{" "}
-                <When at={at} />
+                <RelativeTime at={at} />
               </p>
               <p className="muster-message">{message}</p>
             </li>

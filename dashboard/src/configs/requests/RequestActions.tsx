@@ -30,20 +30,20 @@ export function RequestActions({
     request.items.every((item) => can(verb, resourceIn(namespace, "configs", item)));
   const isOwn = request.makers.includes(name);
   const hasApproved = request.approvals.some(({ by }) => by === name);
-  const hasMoved = detail.changes.some(({ moved }) => moved);
+  const needsRebase = detail.changes.some(({ moved }) => moved);
   const { advance, withdraw } = useRequestWrites(namespace);
   /** Pins the version on screen, since a new one may arrive while the dialog is open. */
   const [dialog, setDialog] = useState<readonly [Dialog, number]>();
-  const doing = useMutation({ mutationFn: (work: () => Promise<unknown>) => work() });
+  const mutation = useMutation({ mutationFn: (work: () => Promise<unknown>) => work() });
   const close = () => setDialog(undefined);
   const button = (text: string, variant: "primary" | "secondary" | "link", work: () => void) => (
-    <Button variant={variant} isDisabled={doing.isPending} onClick={work}>
+    <Button variant={variant} isDisabled={mutation.isPending} onClick={work}>
       {text}
     </Button>
   );
   const open = (kind: Dialog) => () => setDialog([kind, version]);
   const publish = (force: boolean) => () =>
-    doing.mutate(async () => {
+    mutation.mutate(async () => {
       await advance(number, { action: "publish", version, force: force || undefined });
       notify(`Change request ${number} published`);
     });
@@ -56,7 +56,7 @@ export function RequestActions({
           {button("Reject", "secondary", open("reject"))}
           {hasApproved
             ? button("Withdraw approval", "secondary", open("unapprove"))
-            : !hasMoved &&
+            : !needsRebase &&
               button(
                 "Approve",
                 blocked === REVIEW_NEEDED ? "primary" : "secondary",
@@ -66,9 +66,9 @@ export function RequestActions({
       )}
       {may("publish") && (
         <>
-          {hasMoved &&
+          {needsRebase &&
             button("Rebase", "primary", () =>
-              doing.mutate(() => advance(number, { action: "rebase", version })),
+              mutation.mutate(() => advance(number, { action: "rebase", version })),
             )}
           {(blocked === undefined || blocked === FROZEN) &&
             button(
@@ -83,7 +83,7 @@ export function RequestActions({
           {button("Withdraw request", "link", open("withdraw"))}
         </>
       )}
-      {doing.isError && <ProblemAlert problem={doing.error} />}
+      {mutation.isError && <ProblemAlert problem={mutation.error} />}
       {dialog && dialog[0] !== "schedule" && dialog[0] !== "withdraw" && (
         <ReviewForm
           namespace={namespace}
@@ -102,9 +102,9 @@ export function RequestActions({
           description="This closes the request and discards its changes."
           action="Withdraw"
           isDanger
-          doing={doing}
+          mutation={mutation}
           onSubmit={() =>
-            doing.mutate(async () => {
+            mutation.mutate(async () => {
               await withdraw(number, dialog[1]);
               close();
             })
@@ -131,7 +131,7 @@ function ScheduleForm({
 }) {
   const { advance } = useRequestWrites(namespace);
   const [at, setAt] = useState("");
-  const doing = useMutation({
+  const mutation = useMutation({
     mutationFn: () =>
       advance(number, { action: "publish", version, at: new Date(at).toISOString() }),
     onSuccess: onClose,
@@ -141,8 +141,8 @@ function ScheduleForm({
       title={`Schedule change request ${number}`}
       action="Schedule"
       isReady={at !== ""}
-      doing={doing}
-      onSubmit={doing.mutate}
+      mutation={mutation}
+      onSubmit={mutation.mutate}
       onClose={onClose}
     >
       <FormGroup label="Publish at" fieldId="request-at">

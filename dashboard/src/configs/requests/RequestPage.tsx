@@ -2,7 +2,7 @@ import { Alert } from "@patternfly/react-core";
 import { useParams } from "react-router";
 import { Loaded } from "../../ui/Loaded";
 import { Screen } from "../../ui/Page";
-import { When } from "../../ui/time";
+import { RelativeTime } from "../../ui/time";
 import "../configs.css";
 import { displayName, useRequest, type Request, type RequestDetail } from "./api";
 import { Change } from "./Change";
@@ -20,7 +20,7 @@ export function RequestPage() {
   return (
     <Screen
       title={`Change request ${number}`}
-      trail={[["Change requests", `/ns/${encodeURIComponent(namespace)}/changes`]]}
+      breadcrumbs={[["Change requests", `/ns/${encodeURIComponent(namespace)}/changes`]]}
       labels={detail.data && <RequestState request={detail.data.request} />}
     >
       <Loaded query={detail}>
@@ -74,11 +74,11 @@ function Summary({ request }: { request: Request }) {
       {request.message !== "" && <p className="muster-message">{request.message}</p>}
       <p className="muster-subtle">
         Version {request.version} · {request.author !== "" && <>by {request.author} </>}
-        <When at={request.created} />
+        <RelativeTime at={request.created} />
         {request.approvals.map(({ by, at }) => (
           <span key={by}>
             {" "}
-            · approved by <b>{displayName(by)}</b> <When at={at} />
+            · approved by <b>{displayName(by)}</b> <RelativeTime at={at} />
           </span>
         ))}
         {request.state === "scheduled" && request.at !== undefined && (

@@ -1,8 +1,8 @@
 import { Label } from "@patternfly/react-core";
-import { When } from "../../ui/time";
+import { RelativeTime } from "../../ui/time";
 import type { Request } from "./api";
 
-const COLOURS: Readonly<Record<string, "blue" | "green" | "purple" | "red">> = {
+const COLORS: Readonly<Record<string, "blue" | "green" | "purple" | "red">> = {
   open: "blue",
   scheduled: "purple",
   published: "green",
@@ -13,7 +13,7 @@ const COLOURS: Readonly<Record<string, "blue" | "green" | "purple" | "red">> = {
 export function RequestState({ request }: { request: Request }) {
   return (
     <>
-      <Label isCompact color={COLOURS[request.state] ?? "grey"}>
+      <Label isCompact color={COLORS[request.state] ?? "grey"}>
         {request.state}
       </Label>{" "}
       {request.state === "open" && request.missed !== undefined && (
@@ -21,7 +21,7 @@ export function RequestState({ request }: { request: Request }) {
           schedule missed
         </Label>
       )}
-      {request.state === "scheduled" && request.at !== undefined && <When at={request.at} />}
+      {request.state === "scheduled" && request.at !== undefined && <RelativeTime at={request.at} />}
     </>
   );
 }

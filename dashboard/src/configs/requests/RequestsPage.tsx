@@ -3,10 +3,10 @@ import { useMemo } from "react";
 import { Link, useParams } from "react-router";
 import { requestAddress } from "../../ui/addresses";
 import { Loaded } from "../../ui/Loaded";
-import { whole } from "../../ui/numbers";
+import { formatNumber } from "../../ui/numbers";
 import { Screen } from "../../ui/Page";
-import { Teach } from "../../ui/Teach";
-import { When } from "../../ui/time";
+import { EmptyHelp } from "../../ui/Teach";
+import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import { VirtualTable, type Column } from "../../ui/VirtualTable";
 import "../configs.css";
@@ -29,7 +29,7 @@ export function RequestsPage() {
           </Link>
         ),
       },
-      { name: "Items", width: "5rem", wideOnly: true, cell: ({ items }) => whole(items.length) },
+      { name: "Items", width: "5rem", wideOnly: true, cell: ({ items }) => formatNumber(items.length) },
       {
         name: "State",
         width: "minmax(7rem, 14rem)",
@@ -46,7 +46,7 @@ export function RequestsPage() {
         name: "Updated",
         width: "9rem",
         wideOnly: true,
-        cell: ({ modified }) => <When at={modified} />,
+        cell: ({ modified }) => <RelativeTime at={modified} />,
       },
     ],
     [namespace],
@@ -64,25 +64,25 @@ export function RequestsPage() {
       }
     >
       <Loaded query={requests}>
-        {({ requests: lines, next }) =>
-          lines.length === 0 ? (
-            <Teach
+        {({ requests: rows, next }) =>
+          rows.length === 0 ? (
+            <EmptyHelp
               title={shown === "open" ? "No open change requests" : "No change requests"}
               curl={`curl -X POST '$api/namespaces/${namespace}/change-requests?author=ann' -H 'Content-Type: application/json' -d '{"changes": [{"item": "app.yaml", "content": "a: 1"}]}'`}
             >
               A change request lets you review, group or schedule changes. Create one from an item's
               Publish dialog, or with the API:
-            </Teach>
+            </EmptyHelp>
           ) : (
             <>
               <VirtualTable
                 label="Change requests"
-                rows={lines}
+                rows={rows}
                 columns={columns}
                 keyOf={({ number }) => String(number)}
               />
               {next !== undefined && (
-                <p className="config-count">Showing the newest {whole(lines.length)} requests.</p>
+                <p className="config-count">Showing the newest {formatNumber(rows.length)} requests.</p>
               )}
             </>
           )

@@ -56,7 +56,7 @@ export function ReviewForm({
       action={label}
       isDanger={action === "reject"}
       isReady={name !== undefined && (!needsMessage || message.trim() !== "")}
-      doing={submit}
+      mutation={submit}
       onSubmit={submit.mutate}
       onClose={onClose}
     >

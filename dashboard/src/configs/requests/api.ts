@@ -1,5 +1,5 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { ApiProblem, call, get, type Options, type Schemas } from "../../api/http";
+import { ApiProblem, call, get, type RequestOptions, type Schemas } from "../../api/http";
 import { pathIn, useNamespaces } from "../../api/namespaces";
 import { useMe } from "../../api/me";
 import { AUTHOR, useStored } from "../../ui/stored";
@@ -10,7 +10,7 @@ export type RequestDetail = Schemas["RequestDetail"];
 export type RequestedItem = Schemas["RequestedItem"];
 
 /** A proposed change to one item. */
-export type Wish = Schemas["ProposedChange"];
+export type ProposedChange = Schemas["ProposedChange"];
 
 /** Only the newest requests are listed. */
 const REQUESTS_MAX = 500;
@@ -19,19 +19,19 @@ const REQUESTS_MAX = 500;
 export const FROZEN = "frozen";
 
 /** The end of a freeze produces no event, so it is polled. */
-const FROZEN_POLLED_MILLIS = 15_000;
+const FROZEN_POLL_MILLIS = 15_000;
 
 /** The prefix of names that anonymous users declare themselves. */
 const UNVERIFIED = "said:";
 
-function keyOf(namespace: string) {
+function requestsKey(namespace: string) {
   return ["configs", "requests", namespace] as const;
 }
 
 /** The change requests of a namespace, newest first. */
 export function useRequests(namespace: string, open: boolean) {
   return useQuery({
-    queryKey: [...keyOf(namespace), { open }],
+    queryKey: [...requestsKey(namespace), { open }],
     queryFn: ({ signal }) =>
       get<Schemas["RequestPage"]>(pathIn(namespace, "change-requests"), {
         signal,
@@ -44,13 +44,13 @@ export function useRequests(namespace: string, open: boolean) {
 /** A change request with its diffs against the current items. */
 export function useRequest(namespace: string, number: string) {
   return useQuery({
-    queryKey: [...keyOf(namespace), number],
+    queryKey: [...requestsKey(namespace), number],
     queryFn: ({ signal }) =>
       get<RequestDetail>(pathIn(namespace, `change-requests/${encodeURIComponent(number)}`), {
         signal,
       }),
     refetchInterval: ({ state }) =>
-      state.status !== "error" && state.data?.blocked === FROZEN && FROZEN_POLLED_MILLIS,
+      state.status !== "error" && state.data?.blocked === FROZEN && FROZEN_POLL_MILLIS,
     meta: {
       watches: [
         ...["change-requests", "schemas", "namespaces", "rollouts"].map(
@@ -83,7 +83,7 @@ export function displayName(name: string): string {
 /** Write operations on change requests. Each returns the request number. */
 export function useRequestWrites(namespace: string) {
   const client = useQueryClient();
-  const write = async (method: "PUT" | "POST" | "DELETE", rest: string, options: Options) => {
+  const write = async (method: "PUT" | "POST" | "DELETE", rest: string, options: RequestOptions) => {
     const path = pathIn(namespace, `change-requests${rest}`);
     const query = { author: AUTHOR.get(), ...options.query };
     try {
@@ -92,15 +92,15 @@ export function useRequestWrites(namespace: string) {
       return data.number;
     } finally {
       // Reload after an error too: it may be due to a newer version.
-      await client.invalidateQueries({ queryKey: keyOf(namespace) });
+      await client.invalidateQueries({ queryKey: requestsKey(namespace) });
     }
   };
   return {
-    create: (change: Wish, message: string) =>
+    create: (change: ProposedChange, message: string) =>
       write("POST", "", { query: { message }, body: { changes: [change] } }),
 
     /** Adds an item to an open request and appends the message to the request's own. */
-    add: async (number: number, change: Wish, message: string) => {
+    add: async (number: number, change: ProposedChange, message: string) => {
       const path = pathIn(namespace, `change-requests/${number}`);
       const { request, changes } = await get<RequestDetail>(path);
       if (changes.some(({ item }) => item === change.item)) {
@@ -118,18 +118,18 @@ export function useRequestWrites(namespace: string) {
           version: request.version,
           message: [request.message, message].filter(Boolean).join("; "),
         },
-        body: { changes: [...changes.map(wishOf), change] },
+        body: { changes: [...changes.map(toProposedChange), change] },
       });
     },
 
-    advance: (number: number, query: Options["query"]) => write("POST", `/${number}`, { query }),
+    advance: (number: number, query: RequestOptions["query"]) => write("POST", `/${number}`, { query }),
     /** Fails if the request is no longer at this version. */
     withdraw: (number: number, version: number) =>
       write("DELETE", `/${number}`, { query: { version } }),
   };
 }
 
-function wishOf(change: RequestedItem): Wish {
+function toProposedChange(change: RequestedItem): ProposedChange {
   const { item, base } = change;
   if (change.delete) return { item, base, delete: true };
   const { contentType, content, contentBase64, owner, description, labels, rollout } = change;

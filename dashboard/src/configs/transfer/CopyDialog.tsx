@@ -1,7 +1,7 @@
 import { FormGroup, FormSelect, FormSelectOption, Switch, TextInput } from "@patternfly/react-core";
 import { useState } from "react";
 import { pathIn } from "../../api/namespaces";
-import { useLater } from "../../ui/useLater";
+import { useDebounced } from "../../ui/useLater";
 import { prefixOf } from "../names";
 import { useFolderActions } from "../permissions";
 import { TransferDialog } from "./TransferDialog";
@@ -19,17 +19,17 @@ export function CopyDialog({
   const [target, setTarget] = useState("");
   const [prefix, setPrefix] = useState(prefixOf(folder));
   const [mirror, setMirror] = useState(false);
-  const laterPrefix = useLater(prefix, 400);
+  const debouncedPrefix = useDebounced(prefix, 400);
   const { copyTargets } = useFolderActions(namespace, folder);
-  const order =
+  const request =
     target === ""
       ? undefined
       : {
           path: pathIn(target, "copy"),
-          query: { from: namespace, prefix: laterPrefix, mode: mirror ? "mirror" : undefined },
+          query: { from: namespace, prefix: debouncedPrefix, mode: mirror ? "mirror" : undefined },
         };
   return (
-    <TransferDialog title={`Copy from ${namespace}`} order={order} onClose={onClose}>
+    <TransferDialog title={`Copy from ${namespace}`} request={request} onClose={onClose}>
       <FormGroup label="Destination namespace" fieldId="copy-target">
         <FormSelect id="copy-target" value={target} onChange={(_, value) => setTarget(value)}>
           <FormSelectOption value="" label="Select a namespace" isPlaceholder />

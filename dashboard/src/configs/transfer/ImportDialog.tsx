@@ -8,7 +8,7 @@ import {
 } from "@patternfly/react-core";
 import { useState } from "react";
 import { pathIn } from "../../api/namespaces";
-import { useLater } from "../../ui/useLater";
+import { useDebounced } from "../../ui/useLater";
 import { TransferDialog } from "./TransferDialog";
 
 const FORMATS = [
@@ -41,9 +41,9 @@ export function ImportDialog({
   const [format, setFormat] = useState("auto");
   const [fields, setFields] = useState({ under: folder, root: "", charset: "", environment: "" });
   const [mirror, setMirror] = useState(false);
-  const debounced = useLater(fields, 400);
+  const debounced = useDebounced(fields, 400);
   const mayBeApollo = format === "auto" || format === "apollo";
-  const order = file && {
+  const request = file && {
     path: pathIn(namespace, "import"),
     query: {
       format: format === "auto" ? undefined : format,
@@ -54,7 +54,7 @@ export function ImportDialog({
     file,
   };
   return (
-    <TransferDialog title={`Import into ${namespace}`} order={order} onClose={onClose}>
+    <TransferDialog title={`Import into ${namespace}`} request={request} onClose={onClose}>
       <FormGroup label="Archive" fieldId="import-file" className="config-whole">
         <FileUpload
           id="import-file"

@@ -1,11 +1,11 @@
 import { Alert, Button, Label } from "@patternfly/react-core";
 import { useMemo, useState } from "react";
-import { counted, whole } from "../../ui/numbers";
+import { formatCount, formatNumber } from "../../ui/numbers";
 import { VirtualTable, type Column } from "../../ui/VirtualTable";
 import type { Step, Transfer } from "./api";
 import { UnifiedDiff } from "./UnifiedDiff";
 
-const COLOURS: Readonly<Record<string, "green" | "blue" | "red">> = {
+const COLORS: Readonly<Record<string, "green" | "blue" | "red">> = {
   create: "green",
   replace: "blue",
   delete: "red",
@@ -17,8 +17,8 @@ export function Review({ transfer }: { transfer: Transfer }) {
     () => transfer.steps.filter(({ action }) => action !== "unchanged"),
     [transfer],
   );
-  const [chosen, setChosen] = useState<string>();
-  const shown = steps.find(({ name }) => name === chosen) ?? steps[0];
+  const [selected, setSelected] = useState<string>();
+  const shown = steps.find(({ name }) => name === selected) ?? steps[0];
   const columns = useMemo<Column<Step>[]>(
     () => [
       {
@@ -31,7 +31,7 @@ export function Review({ transfer }: { transfer: Transfer }) {
             aria-pressed={step.name === shown?.name}
             className={step.name === shown?.name ? "config-chosen" : ""}
             title={step.name}
-            onClick={() => setChosen(step.name)}
+            onClick={() => setSelected(step.name)}
           >
             {step.name}
           </Button>
@@ -41,7 +41,7 @@ export function Review({ transfer }: { transfer: Transfer }) {
         name: "Action",
         width: "6.5rem",
         cell: ({ action }) => (
-          <Label isCompact color={COLOURS[action] ?? "grey"}>
+          <Label isCompact color={COLORS[action] ?? "grey"}>
             {action}
           </Label>
         ),
@@ -53,10 +53,10 @@ export function Review({ transfer }: { transfer: Transfer }) {
     <>
       <p className="config-sum" role="status">
         {[
-          `${whole(transfer.created)} new`,
-          `${whole(transfer.replaced)} replaced`,
-          `${whole(transfer.deleted)} deleted`,
-          `${whole(transfer.unchanged)} unchanged`,
+          `${formatNumber(transfer.created)} new`,
+          `${formatNumber(transfer.replaced)} replaced`,
+          `${formatNumber(transfer.deleted)} deleted`,
+          `${formatNumber(transfer.unchanged)} unchanged`,
         ].join(" · ")}
       </p>
       {transfer.warnings.length > 0 && (
@@ -72,7 +72,7 @@ export function Review({ transfer }: { transfer: Transfer }) {
           variant="info"
           component="h2"
           isExpandable
-          title={`${counted(transfer.skipped.length, "file")} skipped`}
+          title={`${formatCount(transfer.skipped.length, "file")} skipped`}
         >
           {transfer.skipped.map(({ file, why }) => (
             <div key={file}>

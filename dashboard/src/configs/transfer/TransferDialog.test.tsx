@@ -16,7 +16,7 @@ function preview(status: number, body: object) {
     <QueryClientProvider client={client}>
       <TransferDialog
         title="Import"
-        order={{ path: "namespaces/shop/import", query: {} }}
+        request={{ path: "namespaces/shop/import", query: {} }}
         onClose={vi.fn()}
       >
         {null}

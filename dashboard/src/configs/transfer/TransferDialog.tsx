@@ -15,45 +15,45 @@ import { useState, type ReactNode } from "react";
 import type { ApiProblem } from "../../api/http";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
-import { counted } from "../../ui/numbers";
+import { formatCount } from "../../ui/numbers";
 import { showWarnings } from "../warnings";
-import { apply, keyOf, plan, type Order, type Transfer } from "./api";
+import { apply, keyOf, plan, type TransferRequest, type Transfer } from "./api";
 import { Review } from "./Review";
 
-function changesOf({ created, replaced, deleted }: Transfer): number {
+function countChanges({ created, replaced, deleted }: Transfer): number {
   return created + replaced + deleted;
 }
 
 /** Previews an import or copy with a dry run, then applies exactly that plan. */
 export function TransferDialog({
   title,
-  order,
+  request,
   children,
   onClose,
 }: {
   title: string;
   /** Undefined while the form is incomplete. */
-  order: Order | undefined;
+  request: TransferRequest | undefined;
   /** The form fields. */
   children: ReactNode;
   onClose: () => void;
 }) {
   const [message, setMessage] = useState("");
   const planned = useQuery({
-    queryKey: ["configs", "plan", ...keyOf(order)],
-    queryFn: () => (order === undefined ? Promise.reject(new Error()) : plan(order)),
-    enabled: order !== undefined,
+    queryKey: ["configs", "plan", ...keyOf(request)],
+    queryFn: () => (request === undefined ? Promise.reject(new Error()) : plan(request)),
+    enabled: request !== undefined,
     staleTime: Infinity,
     gcTime: 0,
   });
-  const doing = useMutation<Transfer>({
+  const mutation = useMutation<Transfer>({
     mutationFn: () => {
-      if (order === undefined || planned.data === undefined)
+      if (request === undefined || planned.data === undefined)
         throw new Error("No preview is available.");
-      return apply(order, planned.data.tag, message);
+      return apply(request, planned.data.tag, message);
     },
     onSuccess: (done) => {
-      notify(`${counted(changesOf(done), "item")} changed in ${done.namespace}`);
+      notify(`${formatCount(countChanges(done), "item")} changed in ${done.namespace}`);
       showWarnings(done);
       onClose();
     },
@@ -61,8 +61,8 @@ export function TransferDialog({
     // reloaded.
     onError: () => void planned.refetch(),
   });
-  const changes = planned.data === undefined ? 0 : changesOf(planned.data.transfer);
-  const ready = changes > 0 && !planned.isFetching && !doing.isPending;
+  const changes = planned.data === undefined ? 0 : countChanges(planned.data.transfer);
+  const ready = changes > 0 && !planned.isFetching && !mutation.isPending;
 
   return (
     <Modal isOpen variant="large" onClose={onClose} aria-label={title}>
@@ -72,7 +72,7 @@ export function TransferDialog({
           className="config-transfer"
           onSubmit={(event) => {
             event.preventDefault();
-            if (ready) doing.mutate();
+            if (ready) mutation.mutate();
           }}
         >
           {children}
@@ -88,15 +88,15 @@ export function TransferDialog({
           )}
         </Form>
         <div className="config-plan">
-          {doing.isError && <Refused problem={doing.error} />}
-          {planned.isError && <Refused problem={planned.error} />}
+          {mutation.isError && <TransferError problem={mutation.error} />}
+          {planned.isError && <TransferError problem={planned.error} />}
           {planned.isLoading && <Skeleton height="6rem" screenreaderText="Comparing" />}
           {!planned.isError && planned.data && <Review transfer={planned.data.transfer} />}
         </div>
       </ModalBody>
       <ModalFooter>
-        <Button isDisabled={!ready} isLoading={doing.isPending} onClick={() => doing.mutate()}>
-          {changes > 0 ? `Change ${counted(changes, "item")}` : "Nothing to change"}
+        <Button isDisabled={!ready} isLoading={mutation.isPending} onClick={() => mutation.mutate()}>
+          {changes > 0 ? `Change ${formatCount(changes, "item")}` : "Nothing to change"}
         </Button>
         <Button variant="link" onClick={onClose}>
           Cancel
@@ -106,7 +106,7 @@ export function TransferDialog({
   );
 }
 
-function Refused({ problem }: { problem: ApiProblem }) {
+function TransferError({ problem }: { problem: ApiProblem }) {
   if (problem.status === 412) {
     return (
       <Alert isInline component="h2" variant="warning" title="Items changed after this preview">
@@ -114,7 +114,7 @@ function Refused({ problem }: { problem: ApiProblem }) {
       </Alert>
     );
   }
-  const faults = (problem.body.problems ?? []) as readonly {
+  const problems = (problem.body.problems ?? []) as readonly {
     readonly file?: string;
     readonly item?: string;
     readonly message?: string;
@@ -122,9 +122,9 @@ function Refused({ problem }: { problem: ApiProblem }) {
   return (
     <>
       <ProblemAlert problem={problem} />
-      {faults.length > 1 && (
+      {problems.length > 1 && (
         <ul className="config-faults" aria-label="Invalid entries">
-          {faults.map(({ file, item, message }, index) => (
+          {problems.map(({ file, item, message }, index) => (
             <li key={index}>
               <code>{item ?? file}</code> {message}
             </li>

@@ -5,7 +5,7 @@ export type Transfer = Schemas["Transfer"];
 export type Step = Schemas["TransferStep"];
 
 /** The parameters of an import or copy, shared by the dry run and the real run. */
-export interface Order {
+export interface TransferRequest {
   readonly path: string;
   readonly query: Readonly<Record<string, string | undefined>>;
   readonly file?: File;
@@ -17,10 +17,10 @@ export interface Plan {
   readonly tag: string;
 }
 
-function send(order: Order, query: Order["query"], headers: Record<string, string> = {}) {
-  const { file } = order;
-  return call<Transfer>("POST", order.path, {
-    query: { ...order.query, ...query },
+function send(request: TransferRequest, query: TransferRequest["query"], headers: Record<string, string> = {}) {
+  const { file } = request;
+  return call<Transfer>("POST", request.path, {
+    query: { ...request.query, ...query },
     headers: { ...headers, ...(file && { "Content-Type": typeOf(file) }) },
     ...(file && { body: file }),
   });
@@ -36,8 +36,8 @@ function typeOf(file: File): string {
  * invalid JSON.
  */
 async function checkFileType(file: File): Promise<void> {
-  const beginning = await file.slice(0, 100).text();
-  if (/^(PK|\s*[[{])/.test(beginning)) return;
+  const head = await file.slice(0, 100).text();
+  if (/^(PK|\s*[[{])/.test(head)) return;
   throw new ApiProblem(
     400,
     "",
@@ -46,21 +46,21 @@ async function checkFileType(file: File): Promise<void> {
 }
 
 /** Performs a dry run. */
-export async function plan(order: Order): Promise<Plan> {
-  if (order.file) await checkFileType(order.file);
-  const { data, headers } = await send(order, { dryRun: "true", diff: "true" });
+export async function plan(request: TransferRequest): Promise<Plan> {
+  if (request.file) await checkFileType(request.file);
+  const { data, headers } = await send(request, { dryRun: "true", diff: "true" });
   return { transfer: data, tag: headers.get("ETag") ?? "" };
 }
 
 /** Applies a previewed transfer. Fails with 412 if the items changed since the preview. */
-export async function apply(order: Order, tag: string, message: string): Promise<Transfer> {
-  const said = { author: AUTHOR.get(), message };
-  return (await send(order, said, { "If-Match": tag })).data;
+export async function apply(request: TransferRequest, tag: string, message: string): Promise<Transfer> {
+  const attribution = { author: AUTHOR.get(), message };
+  return (await send(request, attribution, { "If-Match": tag })).data;
 }
 
 /** Returns the query key of a transfer request. */
-export function keyOf(order: Order | undefined): readonly unknown[] {
-  if (order === undefined) return [];
-  const { path, query, file } = order;
+export function keyOf(request: TransferRequest | undefined): readonly unknown[] {
+  if (request === undefined) return [];
+  const { path, query, file } = request;
   return [path, query, file && [file.name, file.size, file.lastModified]];
 }

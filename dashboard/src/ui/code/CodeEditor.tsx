@@ -4,7 +4,7 @@ import { EditorView } from "@codemirror/view";
 import { useEffect, useEffectEvent, useImperativeHandle, useRef, type Ref } from "react";
 import "./code.css";
 import type { Language } from "./language";
-import { EDITABLE, MIXED_BREAKS, READ_ONLY, shadowOf, shown } from "./setup";
+import { EDITABLE, MIXED_BREAKS, READ_ONLY, shadowOf, baseExtensions } from "./setup";
 
 /** An error marker. Lines and columns start at 1. */
 export interface Mark {
@@ -20,7 +20,7 @@ export interface CodeHandle {
 }
 
 /** Marks a change that came from the `value` prop, so that it does not trigger `onChange`. */
-const given = Annotation.define<boolean>();
+const fromProps = Annotation.define<boolean>();
 
 function positionOf(doc: Text, { line = 1, column = 1 }: Pick<Mark, "line" | "column">): number {
   const found = doc.line(Math.min(Math.max(line, 1), doc.lines));
@@ -61,8 +61,8 @@ export default function CodeEditor({
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
   const editable = onChange !== undefined;
-  const mixed = value.includes("\r");
-  const begin = useEffectEvent(() => value);
+  const hasMixedBreaks = value.includes("\r");
+  const initialValue = useEffectEvent(() => value);
   const changed = useEffectEvent((text: string) => onChange?.(text));
 
   useEffect(() => {
@@ -72,14 +72,14 @@ export default function CodeEditor({
       root,
       parent: root,
       state: EditorState.create({
-        doc: begin(),
+        doc: initialValue(),
         extensions: [
           editable ? [lintGutter(), EDITABLE] : READ_ONLY,
-          shown(language, label),
-          mixed ? MIXED_BREAKS : [],
+          baseExtensions(language, label),
+          hasMixedBreaks ? MIXED_BREAKS : [],
           EditorView.updateListener.of((update) => {
             const typed = update.transactions.some(
-              (transaction) => transaction.docChanged && !transaction.annotation(given),
+              (transaction) => transaction.docChanged && !transaction.annotation(fromProps),
             );
             if (typed) changed(update.state.doc.toString());
           }),
@@ -91,13 +91,13 @@ export default function CodeEditor({
       view.current = null;
       created.destroy();
     };
-  }, [language, label, editable, mixed]);
+  }, [language, label, editable, hasMixedBreaks]);
 
   useEffect(() => {
     const doc = view.current?.state.doc.toString();
     if (doc === undefined || doc === value) return;
-    view.current?.dispatch({ changes: changeOf(doc, value), annotations: given.of(true) });
-  }, [value, language, label, editable, mixed]);
+    view.current?.dispatch({ changes: changeOf(doc, value), annotations: fromProps.of(true) });
+  }, [value, language, label, editable, hasMixedBreaks]);
 
   useEffect(() => {
     if (view.current === null) return;
@@ -106,7 +106,7 @@ export default function CodeEditor({
       .filter((mark) => mark.line !== undefined)
       .map((mark) => diagnosticOf(state.doc, mark));
     view.current.dispatch(setDiagnostics(state, diagnostics));
-  }, [marks, language, label, editable, mixed]);
+  }, [marks, language, label, editable, hasMixedBreaks]);
 
   useImperativeHandle(ref, () => ({
     reveal(mark) {

@@ -4,7 +4,7 @@ import { EditorView } from "@codemirror/view";
 import { useEffect, useEffectEvent, useRef, useSyncExternalStore } from "react";
 import "./code.css";
 import type { Language } from "./language";
-import { EDITABLE, MIXED_BREAKS, READ_ONLY, shadowOf, shown } from "./setup";
+import { EDITABLE, MIXED_BREAKS, READ_ONLY, shadowOf, baseExtensions } from "./setup";
 
 /** Below this width, the diff is unified instead of side by side. */
 const NARROW = matchMedia("(max-width: 900px)");
@@ -15,7 +15,7 @@ function subscribe(listener: () => void): () => void {
 }
 
 /** Limits the diff's effort. Large, dissimilar texts get a coarser result. */
-const COMPARED = { scanLimit: 2_000, timeout: 500 };
+const DIFF_CONFIG = { scanLimit: 2_000, timeout: 500 };
 const COLLAPSED = { margin: 3, minSize: 6 };
 
 export interface Side {
@@ -43,24 +43,24 @@ export default function DiffView({
   const editable = onChange !== undefined;
   const changed = useEffectEvent((text: string) => onChange?.(text));
   const textAfter = useEffectEvent(() => after.text);
-  const mixed = before.text.includes("\r") || after.text.includes("\r");
+  const hasMixedBreaks = before.text.includes("\r") || after.text.includes("\r");
   // Edits come back as `after.text`, and must not recreate the editor.
-  const anew = editable ? after.title : after.text;
+  const resetKey = editable ? after.title : after.text;
 
   useEffect(() => {
     if (host.current === null) return;
     const root = shadowOf(host.current);
-    const tell = EditorView.updateListener.of((update) => {
+    const changeListener = EditorView.updateListener.of((update) => {
       if (update.docChanged) changed(update.state.doc.toString());
     });
-    const breaks = mixed ? MIXED_BREAKS : [];
+    const breaks = hasMixedBreaks ? MIXED_BREAKS : [];
     const extensions: Extension[] = [
       breaks,
-      editable ? [EDITABLE, tell] : READ_ONLY,
-      shown(language, after.title),
+      editable ? [EDITABLE, changeListener] : READ_ONLY,
+      baseExtensions(language, after.title),
       EditorView.lineWrapping,
     ];
-    const shared = { diffConfig: COMPARED, ...(!editable && { collapseUnchanged: COLLAPSED }) };
+    const shared = { diffConfig: DIFF_CONFIG, ...(!editable && { collapseUnchanged: COLLAPSED }) };
     const view = narrow
       ? new EditorView({
           root,
@@ -83,14 +83,14 @@ export default function DiffView({
           parent: root,
           a: {
             doc: before.text,
-            extensions: [breaks, READ_ONLY, shown(language, before.title), EditorView.lineWrapping],
+            extensions: [breaks, READ_ONLY, baseExtensions(language, before.title), EditorView.lineWrapping],
           },
           b: { doc: textAfter(), extensions },
-          ...(editable && { revertControls: "a-to-b" as const, renderRevertControl: takeButton }),
+          ...(editable && { revertControls: "a-to-b" as const, renderRevertControl: revertButton }),
           ...shared,
         });
     return () => view.destroy();
-  }, [before.text, before.title, after.title, anew, language, editable, narrow, mixed]);
+  }, [before.text, before.title, after.title, resetKey, language, editable, narrow, hasMixedBreaks]);
 
   return (
     <div className="muster-diff">
@@ -111,7 +111,7 @@ export default function DiffView({
   );
 }
 
-function takeButton(): HTMLElement {
+function revertButton(): HTMLElement {
   const button = document.createElement("button");
   button.textContent = "→";
   button.title = "Use the left side";

@@ -105,7 +105,7 @@ const THEME = EditorView.theme({
 });
 
 /** Returns the extensions that every editor and diff view uses. */
-export function shown(language: Language, label: string): Extension {
+export function baseExtensions(language: Language, label: string): Extension {
   return [
     lineNumbers(),
     THEME,
@@ -131,7 +131,7 @@ export const READ_ONLY: Extension = [EditorState.readOnly.of(true), EditorView.e
  * Handles typing over a selection. Browsers would copy the replaced text's style into a style
  * attribute, which violates the Content-Security-Policy.
  */
-const TYPED_OVER = EditorView.domEventHandlers({
+const REPLACE_SELECTION = EditorView.domEventHandlers({
   beforeinput(event, view) {
     const { data, inputType } = event;
     if (inputType !== "insertText" || data === null) return false;
@@ -149,7 +149,7 @@ const TYPED_OVER = EditorView.domEventHandlers({
  * The extensions for editing. Escape and then Tab leaves the editor, as the hint in code.css says.
  */
 export const EDITABLE: Extension = [
-  TYPED_OVER,
+  REPLACE_SELECTION,
   EditorView.contentAttributes.of({
     "aria-description": "Press Escape, then Tab to leave the editor",
   }),
@@ -176,6 +176,6 @@ export function shadowOf(host: HTMLElement): ShadowRoot {
 /** Keeps an Escape that the editor handles from closing the surrounding dialog. */
 function keepEscape(event: KeyboardEvent): void {
   const inside = event.composedPath()[0];
-  const writes = inside instanceof HTMLElement && inside.isContentEditable;
-  if (event.key === "Escape" && (writes || event.defaultPrevented)) event.stopPropagation();
+  const isEditing = inside instanceof HTMLElement && inside.isContentEditable;
+  if (event.key === "Escape" && (isEditing || event.defaultPrevented)) event.stopPropagation();
 }
