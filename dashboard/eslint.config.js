@@ -1,21 +1,43 @@
 import js from "@eslint/js";
 import hooks from "eslint-plugin-react-hooks";
 import { defineConfig, globalIgnores } from "eslint/config";
+import { readdirSync } from "node:fs";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import ts from "typescript-eslint";
 
-/** Features know the API, what is shared, and not each other. */
-const features = [
-  "overview",
-  "configs",
-  "effective",
-  "services",
-  "coordination",
-  "tree",
-  "sessions",
-  "clients",
-  "cluster",
-  "events",
-];
+const SRC = join(import.meta.dirname, "src");
+const SHARED = ["api", "ui", "testing"];
+
+/** Every folder in src is a feature, except the shared ones and the shell. */
+const features = readdirSync(SRC, { withFileTypes: true })
+  .filter((entry) => entry.isDirectory() && ![...SHARED, "shell"].includes(entry.name))
+  .map(({ name }) => name);
+
+function folderOf(path) {
+  return relative(SRC, path).split(sep)[0];
+}
+
+/**
+ * Forbids imports between features, and from shared code to a feature or the shell. Paths are
+ * resolved, so the rule works at any depth and tells configs/tree.ts from the tree feature.
+ */
+const boundaries = {
+  create(context) {
+    const from = folderOf(context.filename);
+    const forbidden = SHARED.includes(from) ? [...features, "shell"] : features;
+    const check = ({ source }) => {
+      if (typeof source?.value !== "string" || !source.value.startsWith(".")) return;
+      const to = folderOf(resolve(dirname(context.filename), source.value));
+      if (to !== from && forbidden.includes(to)) {
+        const message = `${from} must not import ${to}. Move shared code to src/api or src/ui.`;
+        context.report({ node: source, message });
+      }
+    };
+    return {
+      "ImportDeclaration, ImportExpression, ExportNamedDeclaration, ExportAllDeclaration": check,
+    };
+  },
+};
 
 export default defineConfig(
   globalIgnores(["dist", "build", "src/api/schema.d.ts"]),
@@ -30,23 +52,13 @@ export default defineConfig(
     },
   },
   {
-    files: ["src/{api,ui}/**"],
-    rules: {
-      "no-restricted-imports": [
-        "error",
-        { patterns: [...features, "shell"].map((name) => `**/${name}/*`) },
-      ],
-    },
+    files: [...SHARED, ...features].map((folder) => `src/${folder}/**`),
+    plugins: { muster: { rules: { boundaries } } },
+    rules: { "muster/boundaries": "error" },
   },
-  ...features.map((feature) => ({
-    files: [`src/${feature}/**`],
-    rules: {
-      "no-restricted-globals": ["error", { name: "fetch", message: "Use src/api." }],
-      "no-restricted-imports": [
-        "error",
-        { patterns: features.filter((name) => name !== feature).map((name) => `../${name}/*`) },
-      ],
-    },
-  })),
+  {
+    files: features.map((feature) => `src/${feature}/**`),
+    rules: { "no-restricted-globals": ["error", { name: "fetch", message: "Use src/api." }] },
+  },
   { files: ["*.js"], extends: [ts.configs.disableTypeChecked] },
 );

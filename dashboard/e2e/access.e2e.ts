@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create();
 
@@ -80,7 +80,7 @@ test("creates, checks and deletes a role, a token and a user", async () => {
     .getByRole("textbox", { name: "Resource", exact: true })
     .fill("/namespaces/shop/services/payment");
   await page.getByText(/alert:\s*Allowed$/).waitFor();
-  await browser.checkAccessibility("access-ask");
+  await browser.checkAccessibility("access-check");
 
   await page.getByRole("tab", { name: "Tokens" }).click();
   await page.getByRole("button", { name: "Delete payment-1" }).click();

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from "vitest";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create();
 const item = "namespaces/shop/configs/checkout.yaml";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { freePort } from "./muster";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create(3);
 

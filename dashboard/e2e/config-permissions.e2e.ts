@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from "vitest";
 import type { BrowserWindow } from "./browser";
 import { confirmDialog, write } from "./editing";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create(1, "-Dmuster.access.tokens-on-loopback=true");
 const ACTIONS =

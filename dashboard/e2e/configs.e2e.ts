@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create();
 const ITEM_COUNT = 3_000;

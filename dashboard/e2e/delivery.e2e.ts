@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create();
 const NAME = "pool.yaml";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { confirmDialog } from "./editing";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
 

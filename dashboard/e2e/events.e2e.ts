@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { NARROW } from "./browser";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create();
 const cart = "namespaces/shop/services/cart/instances";

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from "vitest";
 import { NARROW, WIDE } from "./browser";
 import { confirmDialog, write } from "./editing";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 // A master key of 32 bytes.
 const env = TestEnvironment.create(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
@@ -139,7 +139,7 @@ test("a merge conflict can keep the lines of both sides", async () => {
   expect(await proceed.isDisabled()).toBe(true);
   await dialog.getByRole("radio", { name: "Both" }).check();
   await dialog.getByText("Current release").waitFor();
-  await browser.checkAccessibility("item-clash");
+  await browser.checkAccessibility("item-conflict");
   await proceed.click();
   await dialog.getByLabel("Message").waitFor();
   await confirmDialog(page, "Publish");

@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create();
 const TABS_MAX = 100;

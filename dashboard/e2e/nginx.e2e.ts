@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { beforeAll, expect, test, vi } from "vitest";
 import { freePort } from "./muster";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const ROOT = resolve(import.meta.dirname, "../..");
 const env = TestEnvironment.create(

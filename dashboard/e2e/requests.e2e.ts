@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import type { BrowserWindow } from "./browser";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create();
 

@@ -2,7 +2,7 @@ import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import type { BrowserWindow } from "./browser";
 import { confirmDialog, write } from "./editing";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create();
 const START = "Start canary";
@@ -92,7 +92,7 @@ test("a canary targets clients by label, and targeting can be tested", async () 
   await expect.poll(() => labels.getAttribute("aria-invalid")).toBe("true");
   await labels.fill("version=2, zone=a");
   await expectTargeting(page, /^Targeted \S/);
-  await browser.checkAccessibility("item-given");
+  await browser.checkAccessibility("item-targeting");
   await page.reload();
   await expectTargeting(page, /^Targeted \S/);
   browser.expectNoErrors();

@@ -1,7 +1,7 @@
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 // Lets the server's health checks reach this file's loopback backend.
 process.env.MUSTER_CHECKS_ALLOW = "127.0.0.1/32";

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
-import { TestEnvironment } from "./stage";
+import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
 const CHILDREN = 2_100;

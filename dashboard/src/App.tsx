@@ -5,14 +5,13 @@ import { routes as clients } from "./clients/routes";
 import { routes as cluster } from "./cluster/routes";
 import { routes as configs } from "./configs/routes";
 import { routes as coordination } from "./coordination/routes";
-import { routes as effective } from "./effective/routes";
 import { routes as events } from "./events/routes";
 import { routes as overview } from "./overview/routes";
 import { routes as services } from "./services/routes";
 import { routes as sessions } from "./sessions/routes";
 import { routes as tree } from "./tree/routes";
-import { UnknownRoute } from "./shell/Elsewhere";
-import { ErrorPage } from "./shell/Lost";
+import { UnknownRoute } from "./shell/UnknownRoute";
+import { ErrorPage } from "./shell/ErrorPage";
 import { Shell } from "./shell/Shell";
 
 /**
@@ -31,7 +30,6 @@ export const router = createHashRouter([
           ...overview,
           ...applications,
           ...configs,
-          ...effective,
           ...services,
           ...coordination,
           ...tree,

@@ -8,7 +8,7 @@ import {
   TextInput,
 } from "@patternfly/react-core";
 import { Loaded } from "../ui/Loaded";
-import { useDebounced } from "../ui/useLater";
+import { useDebounced } from "../ui/useDebounced";
 import { useUrlState } from "../ui/useUrlState";
 import { useDecision, useTokens, useUsers, VERBS } from "./api";
 
@@ -28,10 +28,10 @@ export function AccessCheck() {
   const decision = useDecision(token, user, verb, useDebounced(on, DEBOUNCE_MILLIS));
   return (
     <>
-      <Form className="access-ask" onSubmit={(event) => event.preventDefault()}>
-        <FormGroup label="User or token" fieldId="ask-token">
+      <Form className="access-check" onSubmit={(event) => event.preventDefault()}>
+        <FormGroup label="User or token" fieldId="check-identity">
           <FormSelect
-            id="ask-token"
+            id="check-identity"
             value={user === "" ? token : `${USER_PREFIX}${user}`}
             onChange={(_, value) => {
               setToken(value.startsWith(USER_PREFIX) ? "" : value);
@@ -51,16 +51,16 @@ export function AccessCheck() {
             </FormSelectOptionGroup>
           </FormSelect>
         </FormGroup>
-        <FormGroup label="Permission" fieldId="ask-verb">
-          <FormSelect id="ask-verb" value={verb} onChange={(_, value) => setVerb(value)}>
+        <FormGroup label="Permission" fieldId="check-verb">
+          <FormSelect id="check-verb" value={verb} onChange={(_, value) => setVerb(value)}>
             {VERBS.map(([each]) => (
               <FormSelectOption key={each} value={each} label={each} />
             ))}
           </FormSelect>
         </FormGroup>
-        <FormGroup label="Resource" fieldId="ask-on">
+        <FormGroup label="Resource" fieldId="check-resource">
           <TextInput
-            id="ask-on"
+            id="check-resource"
             spellCheck={false}
             autoComplete="off"
             value={on}

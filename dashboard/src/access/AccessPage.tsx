@@ -1,6 +1,6 @@
 import { Alert } from "@patternfly/react-core";
 import { useMe } from "../api/me";
-import { Screen } from "../ui/Page";
+import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
 import "./access.css";
 import { AccessCheck } from "./AccessCheck";

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { FormDialog } from "../ui/FormDialog";
 import { NameField } from "../ui/NameField";
 import { createToken } from "./api";
-import { RolePicker } from "./ChosenRoles";
+import { RolePicker } from "./RolePicker";
 import { CredentialDialog } from "./CredentialDialog";
 
 const DAY_SECONDS = 86_400;

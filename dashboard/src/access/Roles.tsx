@@ -23,7 +23,7 @@ export function Roles() {
         <span className="muster-subtle">
           Users and tokens have the combined permissions of their roles. Everything else is denied.
         </span>
-        <span className="muster-spring" />
+        <span className="muster-spacer" />
         <Button onClick={() => setDialog({ kind: "save" })}>New role</Button>
       </div>
       <Loaded query={roles}>

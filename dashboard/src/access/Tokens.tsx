@@ -3,11 +3,11 @@ import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { useState } from "react";
 import { useMe } from "../api/me";
 import { ConfirmByName } from "../ui/ConfirmByName";
-import { SearchField } from "../ui/Find";
+import { SearchField } from "../ui/SearchField";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { formatTotal } from "../ui/numbers";
-import { EmptyHelp } from "../ui/Teach";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { useNow, RelativeTime } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
 import { deleteToken, useTokens, type Token } from "./api";
@@ -41,7 +41,7 @@ export function Tokens() {
             <>
               <div className="muster-bar access-bar">
                 <SearchField label="Filter by name or role" value={search} onChange={setSearch} />
-                <span className="muster-spring" />
+                <span className="muster-spacer" />
                 {create}
               </div>
               <TokenTable

@@ -6,7 +6,7 @@ import { FormDialog } from "../ui/FormDialog";
 import { NameField } from "../ui/NameField";
 import { notify } from "../ui/notices";
 import { saveUser, useUsers, type User } from "./api";
-import { RolePicker } from "./ChosenRoles";
+import { RolePicker } from "./RolePicker";
 import { CredentialDialog } from "./CredentialDialog";
 
 /** Creates or edits a user, and shows the password if the server generates one. */

@@ -1,7 +1,7 @@
 import { useParams } from "react-router";
-import { useApplications } from "../effective/api";
+import { useApplications } from "./effective/api";
 import { Loaded } from "../ui/Loaded";
-import { Screen } from "../ui/Page";
+import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
 import "./applications.css";
 import { InstancesTab } from "./InstancesTab";

@@ -1,11 +1,11 @@
 import { Alert } from "@patternfly/react-core";
 import { Link, useParams } from "react-router";
 import { encodePath } from "../api/http";
-import { useApplications } from "../effective/api";
-import { SearchField } from "../ui/Find";
+import { useApplications } from "./effective/api";
+import { SearchField } from "../ui/SearchField";
 import { Loaded } from "../ui/Loaded";
-import { Screen } from "../ui/Page";
-import { EmptyHelp } from "../ui/Teach";
+import { Screen } from "../ui/Screen";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import type { Application } from "./api";

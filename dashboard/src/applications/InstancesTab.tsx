@@ -1,11 +1,11 @@
 import { Alert, Label, Skeleton } from "@patternfly/react-core";
 import { Link } from "react-router";
 import { resourceIn, useCan } from "../api/permissions";
-import { useInstances, type Instance } from "../services/api";
-import { InstanceStatusLabel } from "../services/Parts";
+import { useInstances, type Instance } from "../api/instances";
+import { InstanceStatusLabel } from "../ui/StatusLabel";
 import { itemAddress, serviceAddress } from "../ui/addresses";
 import { ProblemAlert } from "../ui/Loaded";
-import { EmptyHelp } from "../ui/Teach";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { RelativeTime } from "../ui/time";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useConfigurations, useDeliveries, type Application } from "./api";

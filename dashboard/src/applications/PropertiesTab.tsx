@@ -1,8 +1,8 @@
 import { Alert, Checkbox, FormSelect, FormSelectOption, Skeleton } from "@patternfly/react-core";
 import { useNamespaces } from "../api/namespaces";
 import { resourceIn, usePermissions } from "../api/permissions";
-import { useApplications, type Configuration } from "../effective/api";
-import { SourceLink } from "../effective/Place";
+import { useApplications, type Configuration } from "./effective/api";
+import { SourceLink } from "./effective/SourceLink";
 import { ProblemAlert } from "../ui/Loaded";
 import { useUrlState } from "../ui/useUrlState";
 import { profileName, useConfigurations, type Application } from "./api";

@@ -11,7 +11,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { useNamespaces } from "../api/namespaces";
 import { resourceIn, usePermissions } from "../api/permissions";
-import { useKeyUsage, type Configuration } from "../effective/api";
+import { useKeyUsage, type Configuration } from "./effective/api";
 import { AuthorField } from "../ui/AuthorField";
 import { FormDialog } from "../ui/FormDialog";
 import { Hint } from "../ui/Hint";

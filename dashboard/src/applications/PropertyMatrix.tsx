@@ -2,10 +2,10 @@ import { Button, Switch } from "@patternfly/react-core";
 import PencilAltIcon from "@patternfly/react-icons/dist/esm/icons/pencil-alt-icon";
 import { useState } from "react";
 import { resourceIn, usePermissions } from "../api/permissions";
-import type { Configuration } from "../effective/api";
-import { SourceLink } from "../effective/Place";
-import { matches } from "../effective/search";
-import { SearchField } from "../ui/Find";
+import type { Configuration } from "./effective/api";
+import { SourceLink } from "./effective/SourceLink";
+import { matches } from "./effective/search";
+import { SearchField } from "../ui/SearchField";
 import { formatCount } from "../ui/numbers";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
@@ -88,7 +88,7 @@ export function PropertyMatrix({
           isChecked={only !== ""}
           onChange={(_, checked) => setOnly(checked ? "differing" : "")}
         />
-        <span className="muster-spring" />
+        <span className="muster-spacer" />
         {editable.length > 0 && (
           <AddProperty columns={editable} onAdd={(key, title) => setEditing({ key, title })} />
         )}

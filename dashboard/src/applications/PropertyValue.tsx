@@ -1,5 +1,5 @@
-import type { Property } from "../effective/api";
-import { Value } from "../effective/Value";
+import type { Property } from "./effective/api";
+import { Value } from "./effective/Value";
 
 /** A property's value, masked if it comes from or refers to a secret. */
 export function PropertyValue({ property }: { property: Property | undefined }) {

@@ -1,11 +1,10 @@
 import { useQueries, useQueryClient } from "@tanstack/react-query";
 import { call, encodePath, get, type Schemas } from "../api/http";
 import { pathIn } from "../api/namespaces";
-import { itemPath, segmentOf } from "../configs/item/api";
-import type { ReportPage } from "../configs/item/reports";
-import { useProposeChange } from "../configs/requests/useAsk";
-import { showWarnings } from "../configs/warnings";
-import type { Configuration } from "../effective/api";
+import { itemPath, segmentOf, type ReportPage } from "../api/items";
+import { useProposeChange } from "../ui/changeRequests";
+import { showWarnings } from "../ui/warnings";
+import type { Configuration } from "./effective/api";
 import { notify } from "../ui/notices";
 import { AUTHOR } from "../ui/stored";
 import { propertiesLine, type Target } from "./targets";

@@ -1,4 +1,4 @@
-import type { Report, ReportPage } from "../configs/item/reports";
+import type { Report, ReportPage } from "../api/items";
 
 /** Most urgent first. */
 export const STATUSES = ["failed", "behind", "canary", "current"] as const;

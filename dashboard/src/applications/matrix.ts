@@ -1,4 +1,4 @@
-import type { Property } from "../effective/api";
+import type { Property } from "./effective/api";
 import type { Scope } from "./api";
 
 export interface Row {

@@ -9,4 +9,8 @@ export const routes: RouteObject[] = [
     path: "ns/:namespace/applications/*",
     lazy: async () => ({ Component: (await import("./ApplicationPage")).ApplicationPage }),
   },
+  {
+    path: "ns/:namespace/effective",
+    lazy: async () => ({ Component: (await import("./effective/EffectivePage")).EffectivePage }),
+  },
 ];

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Keys } from "../effective/api";
+import type { Keys } from "./effective/api";
 import { originOf, overrideOf, propertiesLine, type Cell } from "./targets";
 
 /** A key of cart's prod profile, defined in line 3 of the item. */

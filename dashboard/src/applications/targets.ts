@@ -1,4 +1,4 @@
-import type { Configuration, Keys } from "../effective/api";
+import type { Configuration, Keys } from "./effective/api";
 
 /** A place where a property can be written. */
 export interface Target {

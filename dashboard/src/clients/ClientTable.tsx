@@ -4,7 +4,7 @@ import { formatCount, formatNumber } from "../ui/numbers";
 import { formatDuration } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
 import type { Client } from "./api";
-import { WatchTable } from "./Followed";
+import { WatchTable } from "./WatchTable";
 
 function keyOf(client: Client): string {
   return client.client ?? `${client.address} ${client.agent}`;

@@ -1,10 +1,10 @@
 import { Alert, Switch } from "@patternfly/react-core";
-import { SearchField } from "../ui/Find";
+import { SearchField } from "../ui/SearchField";
 import { Loaded } from "../ui/Loaded";
 import { formatCount, formatNumber } from "../ui/numbers";
-import { Screen } from "../ui/Page";
-import { EmptyHelp } from "../ui/Teach";
-import { useDebounced } from "../ui/useLater";
+import { Screen } from "../ui/Screen";
+import { EmptyHelp } from "../ui/EmptyHelp";
+import { useDebounced } from "../ui/useDebounced";
 import { useUrlState } from "../ui/useUrlState";
 import { useClients } from "./api";
 import "./clients.css";

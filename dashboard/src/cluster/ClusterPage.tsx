@@ -1,9 +1,9 @@
 import { quorumOf, useCluster, type ClusterStatus } from "../api/cluster";
-import { Stat } from "../ui/Figure";
+import { Stat } from "../ui/Stat";
 import { Loaded } from "../ui/Loaded";
 import { formatBytes, formatCount, formatNumber } from "../ui/numbers";
-import { Screen } from "../ui/Page";
-import { ConsistencyCheck } from "./Agreement";
+import { Screen } from "../ui/Screen";
+import { ConsistencyCheck } from "./ConsistencyCheck";
 import { Budget } from "./Budget";
 import "./cluster.css";
 import { Features } from "./Features";
@@ -34,7 +34,7 @@ export function ClusterPage() {
 function ClusterStats({ status }: { status: ClusterStatus }) {
   const quorum = quorumOf(status);
   return (
-    <div className="muster-figures">
+    <div className="muster-stats">
       <Stat
         name="Reachable"
         value={`${quorum.reachable} of ${quorum.members}`}

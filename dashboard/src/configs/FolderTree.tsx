@@ -11,7 +11,7 @@ import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { folderQuery } from "./api";
 import { itemColumns, ListenerStatus, type Entry } from "./cells";
-import type { ListenerCounts } from "./listening";
+import type { ListenerCounts } from "./listenerCounts";
 import { RolloutLink, FolderRollouts } from "./RolloutState";
 import { rowsOf, type TreeRow } from "./tree";
 

@@ -7,7 +7,7 @@ import { formatCount } from "../ui/numbers";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useItems, type Filter, type Item } from "./api";
 import { itemColumns } from "./cells";
-import type { ListenerCounts } from "./listening";
+import type { ListenerCounts } from "./listenerCounts";
 import { splitName } from "./names";
 import { RolloutLink } from "./RolloutState";
 

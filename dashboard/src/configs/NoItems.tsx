@@ -1,6 +1,6 @@
 import { Button } from "@patternfly/react-core";
 import { useQuery } from "@tanstack/react-query";
-import { EmptyHelp } from "../ui/Teach";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { folderQuery } from "./api";
 import { useFolderActions } from "./permissions";
 

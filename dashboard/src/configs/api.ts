@@ -11,7 +11,7 @@ import { pathIn } from "../api/namespaces";
 import { useLiveStream } from "../ui/live";
 import { AUTHOR } from "../ui/stored";
 import { withItem, type ItemPages } from "./pages";
-import { showWarnings } from "./warnings";
+import { showWarnings } from "../ui/warnings";
 
 export type { Item } from "./pages";
 export type Release = Schemas["ReleaseSummary"];

@@ -6,7 +6,7 @@ import { RelativeTime } from "../ui/time";
 import type { Column } from "../ui/VirtualTable";
 import { useLatestRelease, type Item, type Release } from "./api";
 import { formatOf } from "./formats";
-import { countByPrefix, type WatchedItem, type ListenerCounts } from "./listening";
+import { countByPrefix, type WatchedItem, type ListenerCounts } from "./listenerCounts";
 
 /**
  * An item in the list or folder tree. Without `item`, its metadata comes from its latest release.

@@ -1,6 +1,6 @@
 import { useNamespaces } from "../api/namespaces";
 import { resourceIn, useCan, usePermissions } from "../api/permissions";
-import type { ItemId } from "./item/api";
+import type { ItemId } from "../api/items";
 import { useApprovals } from "./requests/api";
 
 /** Whether the user may change the item, directly or through a change request. */

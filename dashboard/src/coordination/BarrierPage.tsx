@@ -9,7 +9,7 @@ import { notify } from "../ui/notices";
 import { RelativeTime } from "../ui/time";
 import { usePrimitive } from "./api";
 import { resourceOf } from "./kinds";
-import { PrimitiveScreen, type PrimitiveId } from "./ThingScreen";
+import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
 
 export function BarrierPage(primitive: PrimitiveId) {
   const barrier = usePrimitive<Schemas["BarrierStatus"]>(primitive.namespace, "barriers", primitive.name);

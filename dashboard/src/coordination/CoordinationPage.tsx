@@ -2,19 +2,19 @@ import { Badge, Button, Tab, Tabs, TabTitleText } from "@patternfly/react-core";
 import { useMemo, useState } from "react";
 import { Link, useHref, useParams } from "react-router";
 import { resourceIn, usePermissions } from "../api/permissions";
-import { SearchField } from "../ui/Find";
-import { scrollTabIntoView } from "../ui/inSight";
+import { SearchField } from "../ui/SearchField";
+import { scrollTabIntoView } from "../ui/scrollTabIntoView";
 import { Loaded } from "../ui/Loaded";
 import { formatNumber } from "../ui/numbers";
-import { Screen } from "../ui/Page";
-import { EmptyHelp } from "../ui/Teach";
+import { Screen } from "../ui/Screen";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useListing } from "./api";
 import { columnsOf, type Named } from "./columns";
-import { CreatePrimitive, isCreatable } from "./CreateThing";
+import { CreatePrimitive, isCreatable } from "./CreatePrimitive";
 import { primitiveAddress, ALL_KINDS, isKind, KINDS, namespaceResource, type PrimitiveKind } from "./kinds";
-import { EXAMPLES } from "./teaching";
+import { EXAMPLES } from "./examples";
 import "./coordination.css";
 
 /** The ID of the panel that the tabs control. */

@@ -18,7 +18,7 @@ import { formatNumber } from "../ui/numbers";
 import { call } from "../api/http";
 import { addToCounter, groupDigits, setCounter, useCounter, type Counter } from "./counters";
 import { resourceOf } from "./kinds";
-import { PrimitiveScreen, type PrimitiveId } from "./ThingScreen";
+import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
 
 export function CounterPage(primitive: PrimitiveId) {
   const counter = useCounter(primitive.namespace, primitive.name);

@@ -7,7 +7,7 @@ import { SessionLink } from "../ui/SessionLink";
 import { RelativeTime } from "../ui/time";
 import { usePrimitive } from "./api";
 import { Note } from "./Section";
-import { PrimitiveScreen, type PrimitiveId } from "./ThingScreen";
+import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
 
 /** Shows which members have entered a double barrier and which are waiting. */
 export function DoubleBarrierPage(primitive: PrimitiveId) {

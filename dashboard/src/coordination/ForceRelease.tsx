@@ -43,7 +43,7 @@ export function ForceRelease({
           ? "The next waiter acquires it immediately. The current holder may keep running, but writes that use its fencing token will be rejected."
           : "The client's pending request fails. Its session stays open."}
       </p>
-      <div className="coordination-why">
+      <div className="coordination-reason">
         <AuthorField />
         <FormGroup label="Reason" fieldId="force-why">
           <TextInput id="force-why" value={message} onChange={(_, value) => setMessage(value)} />

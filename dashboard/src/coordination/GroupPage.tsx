@@ -8,7 +8,7 @@ import { RelativeTime } from "../ui/time";
 import { usePrimitive } from "./api";
 import { Json } from "./Json";
 import { Note } from "./Section";
-import { PrimitiveScreen, type PrimitiveId } from "./ThingScreen";
+import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
 
 const LISTED_MAX = 200;
 

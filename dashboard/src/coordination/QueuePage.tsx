@@ -11,7 +11,7 @@ import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { usePrimitive } from "./api";
 import { treePathOf } from "./kinds";
 import { Note } from "./Section";
-import { PrimitiveScreen, type PrimitiveId } from "./ThingScreen";
+import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
 
 type QueueItem = Schemas["QueueDetail"]["items"][number];
 

@@ -9,14 +9,14 @@ import { formatCount, formatNumber } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
 import { formatDuration } from "../ui/time";
 import { useForcedReleases, usePrimitive } from "./api";
-import { ForcedReleases } from "./Forced";
+import { ForcedReleases } from "./ForcedReleases";
 import { Holders } from "./Holders";
 import { primitiveAddress, KINDS, resourceOf } from "./kinds";
 import { Leader } from "./Leader";
 import { SyncSettings } from "./SyncSettings";
 import { syncOf, type Claim, type Sync, type SyncKind } from "./sync";
 import { ForceRelease } from "./ForceRelease";
-import { PrimitiveScreen, type PrimitiveId } from "./ThingScreen";
+import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
 import { Waiters } from "./Waiters";
 
 type SyncResponse = Schemas["Lock"] | Schemas["Election"] | Schemas["Semaphore"];

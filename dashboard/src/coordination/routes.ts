@@ -7,6 +7,6 @@ export const routes: RouteObject[] = [
   { path: "ns/:namespace/coordination/:kind", lazy: list },
   {
     path: "ns/:namespace/coordination/:kind/:name",
-    lazy: async () => ({ Component: (await import("./ThingPage")).PrimitivePage }),
+    lazy: async () => ({ Component: (await import("./PrimitivePage")).PrimitivePage }),
   },
 ];

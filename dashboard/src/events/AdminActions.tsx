@@ -2,11 +2,11 @@ import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { Link } from "react-router";
 import type { Schemas } from "../api/http";
 import { Loaded } from "../ui/Loaded";
-import { EmptyHelp } from "../ui/Teach";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { RelativeTime } from "../ui/time";
 import { useAdminActions } from "./api";
 import { formatFacts } from "./facts";
-import { LoadOlder } from "./More";
+import { LoadOlder } from "./LoadOlder";
 
 type AuditEvent = Schemas["AuditEvent"];
 

@@ -4,14 +4,14 @@ import { Link } from "react-router";
 import { API, type Schemas } from "../api/http";
 import { itemAddress, requestAddress, rolloutAddress, serviceAddress } from "../ui/addresses";
 import { Loaded, ProblemAlert } from "../ui/Loaded";
-import { EmptyHelp } from "../ui/Teach";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { RelativeTime } from "../ui/time";
 import { UrlTextInput } from "../ui/UrlTextInput";
-import { useDebounced } from "../ui/useLater";
+import { useDebounced } from "../ui/useDebounced";
 import { useUrlState } from "../ui/useUrlState";
 import { useAudit, useAuditCheck } from "./api";
 import { KindFilter } from "./KindFilter";
-import { LoadOlder } from "./More";
+import { LoadOlder } from "./LoadOlder";
 import { OutcomeFilter } from "./OutcomeFilter";
 
 type Entry = Schemas["AuditRecord"];

@@ -1,5 +1,5 @@
 import { useCan } from "../api/permissions";
-import { Screen } from "../ui/Page";
+import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
 import { useReadableNamespaces } from "./api";
 import { Audit } from "./Audit";

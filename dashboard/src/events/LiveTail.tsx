@@ -2,14 +2,14 @@ import { Button, FormSelect, FormSelectOption } from "@patternfly/react-core";
 import PauseIcon from "@patternfly/react-icons/dist/esm/icons/pause-icon";
 import PlayIcon from "@patternfly/react-icons/dist/esm/icons/play-icon";
 import { useCallback, useEffect, useRef } from "react";
-import { SearchField, isTyping } from "../ui/Find";
+import { SearchField, isTyping } from "../ui/SearchField";
 import { formatNumber } from "../ui/numbers";
-import { EmptyHelp } from "../ui/Teach";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { NamespaceFilter } from "./NamespaceFilter";
-import { BRANCHES, type Branch, type TailEntry } from "./stories";
-import { EntryLine, EntryTime } from "./StoryLine";
+import { BRANCHES, type Branch, type TailEntry } from "./entries";
+import { EntryLine, EntryTime } from "./EntryLine";
 import { useTail } from "./useTail";
 
 const NAMES: Readonly<Record<Branch, string>> = {

@@ -4,7 +4,7 @@ import { encodePath, get, type Schemas } from "../api/http";
 import { pathIn, useNamespaces } from "../api/namespaces";
 import { resourceIn, usePermissions } from "../api/permissions";
 import { pollEvery } from "../api/queries";
-import type { EntryDetail, TailEntry } from "./stories";
+import type { EntryDetail, TailEntry } from "./entries";
 
 const PAGE_SIZE = 100;
 

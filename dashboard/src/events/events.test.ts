@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { TreeEvent } from "../api/live";
 import { formatFacts } from "./facts";
-import { addressOf, toEntries } from "./stories";
+import { addressOf, toEntries } from "./entries";
 import { Tail } from "./tail";
 
 function events(revision: number, ...changes: readonly (readonly [TreeEvent["kind"], string])[]) {

@@ -1,4 +1,4 @@
-import type { TailEntry } from "./stories";
+import type { TailEntry } from "./entries";
 
 export interface Filter {
   readonly branch: string;

@@ -2,7 +2,7 @@ import { useEffect, useState, useSyncExternalStore } from "react";
 import { get } from "../api/http";
 import { replay } from "../api/replay";
 import { useLiveStream } from "../ui/live";
-import { toEntries } from "./stories";
+import { toEntries } from "./entries";
 import { Tail, type Filter } from "./tail";
 
 /**

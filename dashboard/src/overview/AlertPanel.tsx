@@ -4,13 +4,13 @@ import WarningIcon from "@patternfly/react-icons/dist/esm/icons/exclamation-tria
 import InfoIcon from "@patternfly/react-icons/dist/esm/icons/info-circle-icon";
 import { Link } from "react-router";
 import { bySeverity, headline, type Alert } from "./alerts";
-import { loadingSources, failedSourceAlerts, type AlertSources } from "./unread";
+import { loadingSources, failedSourceAlerts, type AlertSources } from "./sources";
 
 const ICONS = { danger: DangerIcon, warning: WarningIcon, info: InfoIcon, success: CheckIcon };
 
 function SeverityIcon({ of }: { of: keyof typeof ICONS }) {
   const Icon = ICONS[of];
-  return <Icon className={`overview-sign overview-${of}`} aria-hidden />;
+  return <Icon className={`overview-icon overview-${of}`} aria-hidden />;
 }
 
 /** The alerts of one area under a summary, the most severe first. */

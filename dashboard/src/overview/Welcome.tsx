@@ -1,6 +1,6 @@
 import { Button, Title } from "@patternfly/react-core";
 import { Link } from "react-router";
-import { CurlLine } from "../ui/Teach";
+import { CurlLine } from "../ui/EmptyHelp";
 
 const STEPS = [
   [

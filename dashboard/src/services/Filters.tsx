@@ -1,17 +1,11 @@
-import {
-  Button,
-  FormSelect,
-  FormSelectOption,
-  ToggleGroup,
-  ToggleGroupItem,
-} from "@patternfly/react-core";
+import { Button, FormSelect, FormSelectOption, ToggleGroup, ToggleGroupItem } from "@patternfly/react-core";
 import { useMemo } from "react";
-import { SearchField } from "../ui/Find";
+import { SearchField } from "../ui/SearchField";
 import { formatCount, formatNumber } from "../ui/numbers";
 import { useUrlState } from "../ui/useUrlState";
-import type { Instance } from "./api";
+import { statusOf, type Instance, type InstanceStatus } from "../api/instances";
 import { SelectorField } from "./SelectorField";
-import { distinct, statusOf, STATUSES, type InstanceStatus } from "./traffic";
+import { distinct, STATUSES } from "./traffic";
 
 /** Filters instances by text, status, zone, tag and selector. */
 export function Filters({
@@ -43,7 +37,7 @@ export function Filters({
       </div>
       <div className="muster-bar services-filters">
         <StatusFilter instances={instances} />
-        <span className="muster-spring" />
+        <span className="muster-spacer" />
         <span className="muster-subtle" role="status">
           {shown === instances.length
             ? formatCount(shown, "instance")

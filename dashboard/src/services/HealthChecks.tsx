@@ -2,7 +2,7 @@ import { Title } from "@patternfly/react-core";
 import { RelativeTime } from "../ui/time";
 import type { InstanceDetail } from "./api";
 import { describeCheck, componentName } from "./checks";
-import { StatusLabel } from "./Parts";
+import { StatusLabel } from "../ui/StatusLabel";
 
 /** Lists the components of an instance's health: its lease, self-reported status and checks. */
 export function HealthChecks({ instance }: { instance: InstanceDetail }) {
@@ -19,7 +19,7 @@ export function HealthChecks({ instance }: { instance: InstanceDetail }) {
       <Title headingLevel="h3" size="md">
         Checks
       </Title>
-      <ul className="services-looks" aria-label="Checks">
+      <ul className="services-checks" aria-label="Checks">
         {[...descriptions].map(([name, description]) => {
           const component = components[name];
           return (

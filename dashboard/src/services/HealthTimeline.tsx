@@ -2,7 +2,7 @@ import { Title } from "@patternfly/react-core";
 import { formatDuration, useNow, RelativeTime } from "../ui/time";
 import type { InstanceDetail } from "./api";
 import { componentName } from "./checks";
-import { StatusLabel } from "./Parts";
+import { StatusLabel } from "../ui/StatusLabel";
 
 /** Shows an instance's recent health changes, with their durations and reasons. */
 export function HealthTimeline({ history }: { history: InstanceDetail["history"] }) {

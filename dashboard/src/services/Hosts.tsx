@@ -5,11 +5,11 @@ import { useState } from "react";
 import { useCan } from "../api/permissions";
 import { Loaded } from "../ui/Loaded";
 import { formatCount } from "../ui/numbers";
-import { EmptyHelp } from "../ui/Teach";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { RelativeTime } from "../ui/time";
 import { endMaintenance, type Host } from "./api";
 import { BeginMaintenance } from "./BeginMaintenance";
-import { useAction } from "./Parts";
+import { useAction } from "./useAction";
 
 /** Lists the hosts in maintenance. Maintenance applies to all namespaces. */
 export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
@@ -45,7 +45,7 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
                 <span className="muster-subtle">
                   Instances at these addresses receive no traffic in any namespace.
                 </span>
-                <span className="muster-spring" />
+                <span className="muster-spacer" />
                 {begin}
               </div>
               <Table aria-label="Hosts in maintenance" variant="compact">

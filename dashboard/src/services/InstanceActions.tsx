@@ -5,15 +5,10 @@ import { useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { notify } from "../ui/notices";
 import { formatCount } from "../ui/numbers";
-import {
-  endMaintenance,
-  servicePath,
-  useCanOnService,
-  type InstanceDetail,
-  type ServiceName,
-} from "./api";
+import { endMaintenance, useCanOnService, type InstanceDetail } from "./api";
+import { servicePath, type ServiceName } from "../api/instances";
 import { BeginMaintenance } from "./BeginMaintenance";
-import { useAction } from "./Parts";
+import { useAction } from "./useAction";
 
 /** The drain, maintenance and deregister actions of an instance. */
 export function InstanceActions({

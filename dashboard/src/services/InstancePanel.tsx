@@ -2,12 +2,13 @@ import { Button, Card, CardBody, Label, Title } from "@patternfly/react-core";
 import TimesIcon from "@patternfly/react-icons/dist/esm/icons/times-icon";
 import { Loaded } from "../ui/Loaded";
 import { useSidePanel } from "../ui/useSidePanel";
-import { useInstance, type InstanceDetail, type ServiceName } from "./api";
-import { DrainProgress } from "./DrainProof";
+import { useInstance, type InstanceDetail } from "./api";
+import type { ServiceName } from "../api/instances";
+import { DrainProgress } from "./DrainProgress";
 import { HealthTimeline } from "./HealthTimeline";
 import { InstanceActions } from "./InstanceActions";
 import { HealthChecks } from "./HealthChecks";
-import { InstanceStatusLabel } from "./Parts";
+import { InstanceStatusLabel } from "../ui/StatusLabel";
 import { Registration } from "./Registration";
 
 /** The side panel with an instance's details and actions. */
@@ -43,7 +44,7 @@ export function InstancePanel({
               flapping
             </Label>
           )}
-          <span className="muster-spring" />
+          <span className="muster-spacer" />
           <Button variant="plain" aria-label="Close" icon={<TimesIcon />} onClick={onClose} />
         </div>
         {gone ? (

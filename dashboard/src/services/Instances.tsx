@@ -2,10 +2,10 @@ import { Alert } from "@patternfly/react-core";
 import { useMemo } from "react";
 import { Loaded } from "../ui/Loaded";
 import { formatNumber } from "../ui/numbers";
-import { EmptyHelp } from "../ui/Teach";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable } from "../ui/VirtualTable";
-import { useInstances, type Instance, type ServiceName } from "./api";
+import { useInstances, type Instance, type ServiceName } from "../api/instances";
 import { columnsOf } from "./columns";
 import { Filters } from "./Filters";
 import { InstancePanel } from "./InstancePanel";
@@ -17,7 +17,7 @@ const NONE: readonly Instance[] = [];
 export function Instances({ name }: { name: ServiceName }) {
   const [selected, select] = useUrlState("instance");
   return (
-    <div className={selected === "" ? "services-split" : "services-split services-chosen"}>
+    <div className={selected === "" ? "services-split" : "services-split services-with-panel"}>
       <div className="services-list">
         <List name={name} selected={selected} />
       </div>
@@ -68,7 +68,7 @@ function List({ name, selected }: { name: ServiceName; selected: string }) {
                 keyOf={(instance) => instance.id}
               />
             ) : (
-              <p className="services-nothing">No matching instances.</p>
+              <p className="services-empty">No matching instances.</p>
             )}
           </>
         )}

@@ -5,7 +5,7 @@ import { ConfirmByName } from "../ui/ConfirmByName";
 import { notify } from "../ui/notices";
 import { formatNumber } from "../ui/numbers";
 import { RelativeTime } from "../ui/time";
-import type { Protection } from "./api";
+import type { Protection } from "../api/instances";
 
 /**
  * Confirms ending the protection of a service or zone, which stops traffic to its expired

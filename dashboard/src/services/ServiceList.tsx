@@ -3,14 +3,14 @@ import CubesIcon from "@patternfly/react-icons/dist/esm/icons/cubes-icon";
 import { useDeferredValue, useMemo } from "react";
 import { Link } from "react-router";
 import { serviceAddress } from "../ui/addresses";
-import { SearchField } from "../ui/Find";
+import { SearchField } from "../ui/SearchField";
 import { Loaded } from "../ui/Loaded";
 import { formatCount, formatNumber } from "../ui/numbers";
-import { EmptyHelp } from "../ui/Teach";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useServices, type ServiceSummary } from "./api";
-import { HealthBar } from "./Parts";
+import { HealthBar } from "./HealthBar";
 
 export function ServiceList({ namespace }: { namespace: string }) {
   const services = useServices(namespace);
@@ -62,7 +62,7 @@ function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly S
           isChecked={failing !== ""}
           onChange={(_, on) => setFailing(on ? "true" : "")}
         />
-        <span className="muster-spring" />
+        <span className="muster-spacer" />
         <span className="muster-subtle" role="status">
           {shown.length === rows.length
             ? formatCount(rows.length, "service")
@@ -72,7 +72,7 @@ function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly S
       {shown.length > 0 ? (
         <VirtualTable label="Services" rows={shown} columns={columns} keyOf={(service) => service.name} />
       ) : (
-        <p className="services-nothing">
+        <p className="services-empty">
           {failing && needle === "" ? "No unhealthy services." : "No matching services."}
         </p>
       )}

@@ -1,7 +1,8 @@
 import { useParams } from "react-router";
-import { Screen } from "../ui/Page";
+import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
-import { servicePath, useCanOnService, useInstances, useSettings, type ServiceName } from "./api";
+import { useCanOnService, useSettings } from "./api";
+import { servicePath, useInstances, type ServiceName } from "../api/instances";
 import { Instances } from "./Instances";
 import { ProtectedAlert } from "./Protected";
 import { SettingsTab } from "./SettingsTab";

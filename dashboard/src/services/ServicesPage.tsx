@@ -1,6 +1,6 @@
 import { Label } from "@patternfly/react-core";
 import { useParams } from "react-router";
-import { Screen } from "../ui/Page";
+import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
 import { useHosts, useZones } from "./api";
 import { Hosts } from "./Hosts";

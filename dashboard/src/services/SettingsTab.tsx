@@ -5,14 +5,8 @@ import { ConfirmByName } from "../ui/ConfirmByName";
 import { Hint } from "../ui/Hint";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import {
-  servicePath,
-  useCanOnService,
-  useSaveSettings,
-  useSettings,
-  type ServiceName,
-  type Settings,
-} from "./api";
+import { useCanOnService, useSaveSettings, useSettings, type Settings } from "./api";
+import { servicePath, type ServiceName } from "../api/instances";
 import { SaveBar, useDraft } from "./draft";
 import { readMetadata, writeMetadata } from "./metadata";
 

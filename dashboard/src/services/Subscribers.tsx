@@ -1,10 +1,11 @@
 import { Label } from "@patternfly/react-core";
 import { Loaded } from "../ui/Loaded";
 import { formatCount, formatNumber } from "../ui/numbers";
-import { EmptyHelp } from "../ui/Teach";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
-import { useSubscribers, type ServiceName, type Subscriber } from "./api";
-import { MissingSubscribers } from "./DrainProof";
+import { useSubscribers, type Subscriber } from "./api";
+import type { ServiceName } from "../api/instances";
+import { MissingSubscribers } from "./DrainProgress";
 import { SubscriberName } from "./SubscriberName";
 import { isBehind, subscriberKey } from "./traffic";
 

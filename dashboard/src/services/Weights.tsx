@@ -2,20 +2,11 @@ import { Button } from "@patternfly/react-core";
 import BalanceIcon from "@patternfly/react-icons/dist/esm/icons/balance-scale-icon";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import { EmptyHelp } from "../ui/Teach";
-import {
-  useCanOnService,
-  useInstances,
-  useSelectorMatches,
-  useSaveSettings,
-  useSettings,
-  type Instance,
-  type ServiceName,
-  type Settings,
-  type Weight,
-} from "./api";
+import { EmptyHelp } from "../ui/EmptyHelp";
+import { useCanOnService, useSelectorMatches, useSaveSettings, useSettings, type Settings, type Weight } from "./api";
+import { useInstances, type Instance, type ServiceName } from "../api/instances";
 import { SaveBar, useDraft } from "./draft";
-import { TrafficSplit } from "./Split";
+import { TrafficSplit } from "./TrafficSplit";
 import { countFirstMatches, distinct, isServing, trafficFractions } from "./traffic";
 import { WeightTable } from "./WeightTable";
 

@@ -5,7 +5,7 @@ import { useState } from "react";
 import { useCan } from "../api/permissions";
 import { Loaded } from "../ui/Loaded";
 import { formatNumber } from "../ui/numbers";
-import { EmptyHelp } from "../ui/Teach";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { RelativeTime } from "../ui/time";
 import type { Zone } from "./api";
 import { EndProtection } from "./Protected";

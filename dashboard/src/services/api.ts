@@ -1,54 +1,32 @@
-import {
-  keepPreviousData,
-  queryOptions,
-  useMutation,
-  useQueries,
-  useQuery,
-  useQueryClient,
-} from "@tanstack/react-query";
+import { useMutation, useQueries, useQuery, useQueryClient } from "@tanstack/react-query";
 import { call, get, getAll, type ApiProblem, type Schemas } from "../api/http";
 import { pathIn } from "../api/namespaces";
 import { resourceIn, useCan, type Verb } from "../api/permissions";
 import { pollEvery } from "../api/queries";
+import { servicePath, serviceKey, instancesQuery, type ServiceName } from "../api/instances";
 
 export type ServiceSummary = Schemas["ServiceSummary"];
 export type Settings = Schemas["Service"];
 export type Weight = Schemas["Weight"];
-export type Instance = Schemas["ServiceInstance"];
 export type InstanceDetail = Schemas["InstanceDetail"];
-export type Health = Instance["health"];
-export type Protection = Schemas["Protection"];
 export type Subscriber = Schemas["Subscriber"];
 export type Subscribers = Schemas["SubscriberList"];
 export type Drain = Schemas["DrainStatus"];
 export type Zone = Schemas["Zone"];
 export type Host = Schemas["Host"];
 
-/** Identifies a service. */
-export interface ServiceName {
-  readonly namespace: string;
-  readonly service: string;
-}
 
 const SERVICES_MAX = 100_000;
-const INSTANCES_MAX = 20_000;
 const SUBSCRIBERS_MAX = 1_000;
 const POLL_MILLIS = 3_000;
 const DRAIN_POLL_MILLIS = 1_000;
 
-/** Returns the API path of a service or one of its subresources. */
-export function servicePath({ namespace, service }: ServiceName, ...below: readonly string[]): string {
-  return ["namespaces", namespace, "services", service, ...below].map(encodeURIComponent).join("/");
-}
 
 /** Whether the current user has this permission on the service. */
 export function useCanOnService(verb: Verb, { namespace, service }: ServiceName): boolean {
   return useCan(verb, resourceIn(namespace, "services", service));
 }
 
-function serviceKey({ namespace, service }: ServiceName, ...below: readonly string[]) {
-  return ["services", namespace, service, ...below];
-}
 
 export function useServices(namespace: string) {
   return useQuery({
@@ -90,48 +68,9 @@ export function useSaveSettings(name: ServiceName, ...part: readonly string[]) {
   });
 }
 
-export interface Instances {
-  readonly instances: readonly Instance[];
-  /** False if the list was truncated. */
-  readonly complete: boolean;
-  readonly protected: Protection | undefined;
-}
 
-async function readInstances(
-  name: ServiceName,
-  where: string,
-  signal: AbortSignal,
-): Promise<Instances> {
-  const instances: Instance[] = [];
-  let cursor: string | undefined;
-  let protection: Protection | undefined;
-  do {
-    const page = await get<Schemas["InstancePage"]>(servicePath(name, "instances"), {
-      query: { where, limit: 1000, cursor },
-      signal,
-    });
-    instances.push(...page.instances);
-    protection = page.protected;
-    cursor = page.next;
-  } while (cursor !== undefined && instances.length < INSTANCES_MAX);
-  return { instances, complete: cursor === undefined, protected: protection };
-}
 
-function instancesQuery(name: ServiceName, where: string) {
-  return queryOptions({
-    queryKey: serviceKey(name, "instances", where),
-    queryFn: ({ signal }) => readInstances(name, where, signal),
-    meta: { watches: [`/services/${name.namespace}/${name.service}`] },
-  });
-}
 
-/**
- * Lists the instances that match a selector, or all if it is empty. The previous result stays while
- * it loads.
- */
-export function useInstances(name: ServiceName, where = "") {
-  return useQuery({ ...instancesQuery(name, where), placeholderData: keepPreviousData });
-}
 
 /** Lists the matching instances for each selector. */
 export function useSelectorMatches(name: ServiceName, selectors: readonly string[]) {

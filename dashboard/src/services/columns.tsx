@@ -1,10 +1,9 @@
 import { formatNumber } from "../ui/numbers";
 import { RelativeTime } from "../ui/time";
 import type { Column } from "../ui/VirtualTable";
-import type { Instance } from "./api";
+import { statusOf, type Instance } from "../api/instances";
 import { InstanceLink } from "./InstanceLink";
-import { InstanceStatusLabel } from "./Parts";
-import { statusOf } from "./traffic";
+import { InstanceStatusLabel } from "../ui/StatusLabel";
 
 /** Returns the columns of the instance list. There are fewer while the side panel is open. */
 export function columnsOf(selected: string): readonly Column<Instance>[] {

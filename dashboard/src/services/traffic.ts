@@ -1,7 +1,6 @@
-import type { Health, Instance, Subscriber, Weight } from "./api";
+import type { Subscriber, Weight } from "./api";
+import { statusOf, type Instance, type InstanceStatus } from "../api/instances";
 
-/** An instance's health, unless it is draining or in maintenance. */
-export type InstanceStatus = Health | "draining" | "maintenance";
 
 export const STATUSES: readonly InstanceStatus[] = [
   "passing",
@@ -11,12 +10,6 @@ export const STATUSES: readonly InstanceStatus[] = [
   "maintenance",
 ];
 
-export function statusOf(
-  instance: Pick<Instance, "health" | "draining" | "maintenance">,
-): InstanceStatus {
-  if (instance.maintenance !== undefined) return "maintenance";
-  return instance.draining ? "draining" : instance.health;
-}
 
 /** Checks whether the instance receives new traffic. */
 export function isServing(instance: Instance): boolean {

@@ -12,7 +12,7 @@ import { Link, useParams } from "react-router";
 import { useIsUnknownNamespace } from "../api/namespaces";
 import { Loaded } from "../ui/Loaded";
 import { formatNumber } from "../ui/numbers";
-import { Screen } from "../ui/Page";
+import { Screen } from "../ui/Screen";
 import { formatDuration, RelativeTime } from "../ui/time";
 import { screenOf, treeAddress } from "../ui/treeScreens";
 import { useSession, type SessionDetail } from "./api";

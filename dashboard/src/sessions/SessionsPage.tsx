@@ -1,10 +1,10 @@
 import { useMemo } from "react";
-import { SearchField } from "../ui/Find";
+import { SearchField } from "../ui/SearchField";
 import { Loaded } from "../ui/Loaded";
 import { formatCount, formatNumber } from "../ui/numbers";
-import { Screen } from "../ui/Page";
+import { Screen } from "../ui/Screen";
 import { SessionLink } from "../ui/SessionLink";
-import { EmptyHelp } from "../ui/Teach";
+import { EmptyHelp } from "../ui/EmptyHelp";
 import { formatDuration, RelativeTime } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";

@@ -2,7 +2,7 @@ import { Divider, MenuToggle, Select, SelectList, SelectOption } from "@patternf
 import { useState } from "react";
 import { useLocation, useNavigate } from "react-router";
 import { useNamespaces } from "../api/namespaces";
-import { SearchField } from "../ui/Find";
+import { SearchField } from "../ui/SearchField";
 import { NamespaceLabels } from "../ui/NamespaceLabels";
 
 const SHOWN_MAX = 50;

@@ -1,6 +1,6 @@
 import { Link } from "react-router";
-import { Screen } from "../ui/Page";
-import { EmptyHelp } from "../ui/Teach";
+import { Screen } from "../ui/Screen";
+import { EmptyHelp } from "../ui/EmptyHelp";
 
 /** The page for a URL whose namespace does not exist. */
 export function NoNamespace({ name }: { name: string }) {

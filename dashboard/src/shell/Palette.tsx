@@ -5,7 +5,7 @@ import { useNavigate } from "react-router";
 import { ApiProblem, getAll, type Schemas } from "../api/http";
 import { useNamespaces } from "../api/namespaces";
 import { itemAddress, serviceAddress } from "../ui/addresses";
-import { navPath, useNavGroups } from "./places";
+import { navPath, useNavGroups } from "./navigation";
 
 interface Target {
   readonly name: string;

@@ -31,7 +31,7 @@ import { LiveBadge } from "./LiveBadge";
 import { NamespacePicker } from "./NamespacePicker";
 import { NoNamespace } from "./NoNamespace";
 import { Palette } from "./Palette";
-import { namespaceOf, navPath, useNavGroups } from "./places";
+import { namespaceOf, navPath, useNavGroups } from "./navigation";
 import { isDark, THEME, toggleTheme } from "./theme";
 import { UserMenu } from "./UserMenu";
 
@@ -172,7 +172,7 @@ function TopBar({
               Go to… <kbd>Ctrl K</kbd>
             </span>
           </Button>
-          <span className="muster-spring" />
+          <span className="muster-spacer" />
           <LiveBadge />
           <UserMenu />
           <Button

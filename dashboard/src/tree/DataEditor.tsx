@@ -3,7 +3,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { ProblemAlert } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import { ConcurrentChange } from "../ui/Overtaken";
+import { ConcurrentChange } from "../ui/ConcurrentChange";
 import { useSetData, type NodeData } from "./api";
 import { formatsOf, formatData, textOf } from "./content";
 import { nameOf } from "./folders";

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { useNavigate } from "react-router";
-import { SearchField } from "../ui/Find";
+import { SearchField } from "../ui/SearchField";
 import { treeAddress } from "../ui/treeScreens";
 
 /** Navigates to a node by its absolute or relative path. */

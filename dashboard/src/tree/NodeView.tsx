@@ -1,7 +1,7 @@
 import { Alert, Card, CardBody, CardTitle } from "@patternfly/react-core";
 import { Link } from "react-router";
 import { useIsUnknownNamespace } from "../api/namespaces";
-import { CurlLine } from "../ui/Teach";
+import { CurlLine } from "../ui/EmptyHelp";
 import { isForeign, screenOf } from "../ui/treeScreens";
 import { isReserved, type NodeStat } from "./api";
 import { DataCard } from "./DataCard";
@@ -49,7 +49,7 @@ function Introduction() {
     <Card isCompact>
       <CardTitle component="h2">Hierarchical key-value store</CardTitle>
       <CardBody>
-        <p className="tree-beginning">
+        <p className="tree-intro">
           Each node holds data, can have children and can be watched. Select a node, or create one:
         </p>
         <CurlLine

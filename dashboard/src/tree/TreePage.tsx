@@ -2,7 +2,7 @@ import { Label } from "@patternfly/react-core";
 import { useEffect } from "react";
 import { useLocation } from "react-router";
 import { Loaded } from "../ui/Loaded";
-import { Screen } from "../ui/Page";
+import { Screen } from "../ui/Screen";
 import { treeAddress } from "../ui/treeScreens";
 import { useFolders, useNode } from "./api";
 import { nameOf, parentOf } from "./folders";

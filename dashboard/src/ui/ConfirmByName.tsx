@@ -2,7 +2,7 @@ import { Content, FormGroup, TextInput } from "@patternfly/react-core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useId, useState, type ReactNode } from "react";
 import { FormDialog } from "./FormDialog";
-import { ConcurrentChange } from "./Overtaken";
+import { ConcurrentChange } from "./ConcurrentChange";
 
 /** Confirms a destructive action by having the user type the resource's name. */
 export function ConfirmByName({

@@ -1,6 +1,6 @@
 import { Tab, Tabs, TabTitleText } from "@patternfly/react-core";
 import type { ReactNode } from "react";
-import { scrollTabIntoView } from "./inSight";
+import { scrollTabIntoView } from "./scrollTabIntoView";
 import { useUrlState } from "./useUrlState";
 
 export interface TabSpec {

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, type RefObject } from "react";
-import { isTyping } from "./Find";
+import { isTyping } from "./SearchField";
 
 /**
  * Manages the focus of a side panel. The panel takes the focus when it opens, so that Tab skips the

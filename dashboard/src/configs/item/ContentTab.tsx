@@ -1,19 +1,14 @@
-import {
-  Button,
-  EmptyState,
-  EmptyStateActions,
-  EmptyStateBody,
-  EmptyStateFooter,
-} from "@patternfly/react-core";
+import { Button, EmptyState, EmptyStateActions, EmptyStateBody, EmptyStateFooter } from "@patternfly/react-core";
 import { useEffect, useState } from "react";
 import { Loaded } from "../../ui/Loaded";
-import { EmptyHelp } from "../../ui/Teach";
+import { EmptyHelp } from "../../ui/EmptyHelp";
 import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
-import { hasContent, keyOf, itemPath, useContent, type ItemId, type Release } from "./api";
+import { hasContent, keyOf, useContent, type Release } from "./api";
+import { itemPath, type ItemId } from "../../api/items";
 import { useDraft } from "./drafts";
-import { ItemEditor } from "./Editing";
-import { UneditableContent } from "./Facts";
+import { ItemEditor } from "./ItemEditor";
+import { UneditableContent } from "./UneditableContent";
 import { RollBackDialog } from "./RollBackDialog";
 import { Secret } from "./Secret";
 

@@ -1,11 +1,12 @@
 import { Button, Label, ToggleGroup, ToggleGroupItem } from "@patternfly/react-core";
 import { Loaded } from "../../ui/Loaded";
 import { formatNumber } from "../../ui/numbers";
-import { EmptyHelp } from "../../ui/Teach";
+import { EmptyHelp } from "../../ui/EmptyHelp";
 import { useUrlState } from "../../ui/useUrlState";
-import type { ItemId, Release } from "./api";
-import { DeliverySummary } from "./Reached";
-import { revisionLabel, useReports, type ReportPage } from "./reports";
+import type { Release } from "./api";
+import type { ItemId, ReportPage } from "../../api/items";
+import { DeliverySummary } from "./DeliverySummary";
+import { revisionLabel, useReports } from "./reports";
 import { ReportTable } from "./ReportTable";
 
 /** Shows which revision each client received, and whether it applied it. */

@@ -1,13 +1,4 @@
-import {
-  Button,
-  Card,
-  CardBody,
-  CardTitle,
-  DescriptionList,
-  DescriptionListDescription,
-  DescriptionListGroup,
-  DescriptionListTerm,
-} from "@patternfly/react-core";
+import { Button, Card, CardBody, CardTitle, DescriptionList, DescriptionListDescription, DescriptionListGroup, DescriptionListTerm } from "@patternfly/react-core";
 import { useState, type ReactNode } from "react";
 import { ConfirmByName } from "../../ui/ConfirmByName";
 import { notify } from "../../ui/notices";
@@ -16,14 +7,15 @@ import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
 import { useApprovals } from "../requests/api";
-import { useProposeChange } from "../requests/useAsk";
-import { useDifference, useItemWrites, type ItemId, type Release } from "./api";
+import { useProposeChange } from "../../ui/changeRequests";
+import { useDifference, useItemWrites, type Release } from "./api";
+import type { ItemId } from "../../api/items";
 import { ChangedKeys } from "./ChangedKeys";
-import { ListenerCount } from "./Followers";
+import { ListenerCount } from "./ListenerCount";
 import { MetadataForm } from "./MetadataForm";
 import { SchemasCard } from "./SchemasCard";
 import { Secret } from "./Secret";
-import { ReleaseDescription } from "./Told";
+import { ReleaseDescription } from "./ReleaseDescription";
 
 /** Shows the item's metadata and schemas, and lets the user delete it. */
 export function DetailsTab({

@@ -3,10 +3,11 @@ import { useState } from "react";
 import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
-import { hasContent, type ItemId, type Release } from "./api";
+import { hasContent, type Release } from "./api";
+import type { ItemId } from "../../api/items";
 import { Comparison } from "./Comparison";
 import { RollBackDialog } from "./RollBackDialog";
-import { actionLabel } from "./Told";
+import { actionLabel } from "./ReleaseDescription";
 
 /** Lists the item's releases, compares two of them and offers a rollback. */
 export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Release[] }) {
@@ -45,7 +46,7 @@ export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Re
           <ReleaseSelect label="From" releases={releases} chosen={from} onChoose={setFrom} />
           <span aria-hidden>→</span>
           <ReleaseSelect label="To" releases={releases} chosen={to} onChoose={setTo} />
-          <span className="muster-spring" />
+          <span className="muster-spacer" />
           {canPublish && hasContent(rollbackTarget) && rollbackTarget !== newest && (
             <Button variant="secondary" onClick={() => setTarget(rollbackTarget)}>
               {hasContent(newest) ? "Roll back to" : "Restore"} release {rollbackTarget.release}

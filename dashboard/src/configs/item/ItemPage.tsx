@@ -1,14 +1,15 @@
 import { Label, Tab, Tabs, TabTitleText } from "@patternfly/react-core";
 import { useEffect, type ReactNode } from "react";
 import { useParams } from "react-router";
-import { scrollTabIntoView } from "../../ui/inSight";
+import { scrollTabIntoView } from "../../ui/scrollTabIntoView";
 import { Loaded } from "../../ui/Loaded";
 import { NamespaceStatus } from "../../ui/NamespaceStatus";
 import { notify } from "../../ui/notices";
 import { formatNumber } from "../../ui/numbers";
-import { Screen } from "../../ui/Page";
+import { Screen } from "../../ui/Screen";
 import { useUrlState } from "../../ui/useUrlState";
-import { hasContent, keyOf, useReleases, type ItemId, type Release } from "./api";
+import { hasContent, keyOf, useReleases, type Release } from "./api";
+import type { ItemId } from "../../api/items";
 import { ContentTab } from "./ContentTab";
 import { DeliveryTab } from "./DeliveryTab";
 import { DetailsTab } from "./DetailsTab";
@@ -21,7 +22,7 @@ import { useListeners } from "./listeners";
 import { ListenersTab } from "./ListenersTab";
 import { useRollout } from "./rollout";
 import { RolloutTab } from "./RolloutTab";
-import { ReleaseByline } from "./Told";
+import { ReleaseByline } from "./ReleaseDescription";
 
 /** The page of one configuration item. */
 export function ItemPage() {

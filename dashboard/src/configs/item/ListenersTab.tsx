@@ -1,10 +1,11 @@
 import { Alert, Label } from "@patternfly/react-core";
 import { Loaded } from "../../ui/Loaded";
 import { formatCount, formatNumber } from "../../ui/numbers";
-import { EmptyHelp } from "../../ui/Teach";
+import { EmptyHelp } from "../../ui/EmptyHelp";
 import { formatDuration } from "../../ui/time";
 import { VirtualTable, type Column } from "../../ui/VirtualTable";
-import type { ItemId, Release } from "./api";
+import type { Release } from "./api";
+import type { ItemId } from "../../api/items";
 import { useListeners, type Listeners, type Listener } from "./listeners";
 
 /** Lists the clients that watch the item, and whether each is up to date. */

@@ -11,11 +11,11 @@ import { useState } from "react";
 import { CodeDiff } from "../../ui/code/Code";
 import type { Language } from "../../ui/code/language";
 import type { Release } from "./api";
-import { Conflicts } from "./Clashes";
+import { Conflicts } from "./Conflicts";
 import type { Content } from "./content";
 import type { Draft } from "./drafts";
 import { conflictsOf, merge, mergedText, type Choice } from "./merge";
-import { ReleaseDescription } from "./Told";
+import { ReleaseDescription } from "./ReleaseDescription";
 
 type Version = "merged" | "mine" | "theirs";
 const VERSIONS: readonly (readonly [Version, string])[] = [

@@ -1,20 +1,13 @@
-import {
-  Button,
-  Form,
-  FormGroup,
-  FormHelperText,
-  HelperText,
-  HelperTextItem,
-  TextInput,
-} from "@patternfly/react-core";
+import { Button, Form, FormGroup, FormHelperText, HelperText, HelperTextItem, TextInput } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useId, useState } from "react";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
 import { useCanPublish } from "../permissions";
 import { useApprovals } from "../requests/api";
-import { useProposeRelease } from "../requests/useAsk";
-import { useItemWrites, type ItemId, type Release } from "./api";
+import { useProposeRelease } from "../requests/useProposeRelease";
+import { useItemWrites, type Release } from "./api";
+import type { ItemId } from "../../api/items";
 import { labelsText, parseLabels } from "./labels";
 
 const FIELDS = [

@@ -2,7 +2,7 @@ import { Label, type LabelProps } from "@patternfly/react-core";
 import { ExpandableRowContent, Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
-import type { Report } from "./reports";
+import type { Report } from "../../api/items";
 
 /** Lists each client's latest delivery report. A row expands to its earlier reports. */
 export function ReportTable({

@@ -54,7 +54,7 @@ export function ReviewDialog({
         {children}
         {mutation.isError && <ProblemAlert problem={mutation.error} />}
         <Form
-          className="item-why"
+          className="item-review-form"
           onSubmit={(event) => {
             event.preventDefault();
             confirm();

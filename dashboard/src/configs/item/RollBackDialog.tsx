@@ -1,13 +1,14 @@
 import { useState } from "react";
 import { notify } from "../../ui/notices";
-import { ConcurrentChange } from "../../ui/Overtaken";
+import { ConcurrentChange } from "../../ui/ConcurrentChange";
 import { useApprovals } from "../requests/api";
-import { useProposeRelease } from "../requests/useAsk";
-import { hasContent, useItemWrites, type ItemId, type Release } from "./api";
+import { useProposeRelease } from "../requests/useProposeRelease";
+import { hasContent, useItemWrites, type Release } from "./api";
+import type { ItemId } from "../../api/items";
 import { Comparison } from "./Comparison";
-import { ListenerCount } from "./Followers";
+import { ListenerCount } from "./ListenerCount";
 import { ReviewDialog } from "./ReviewDialog";
-import { ReleaseDescription } from "./Told";
+import { ReleaseDescription } from "./ReleaseDescription";
 
 /** Previews and republishes an old release. If the item is deleted, this restores it. */
 export function RollBackDialog({

@@ -9,8 +9,9 @@ import { languageOf } from "../formats";
 import { useCanPublish } from "../permissions";
 import { useApprovals } from "../requests/api";
 import { explicitTargets, RolloutState } from "../RolloutState";
-import { useContent, type ItemId, type Release } from "./api";
-import { TargetingTest } from "./Given";
+import { useContent, type Release } from "./api";
+import type { ItemId } from "../../api/items";
+import { TargetingTest } from "./TargetingTest";
 import { Secret } from "./Secret";
 import { useFailures, useRolloutWrites, type Rollout } from "./rollout";
 
@@ -42,7 +43,7 @@ export function RolloutTab({ id, newest, detail }: { id: ItemId; newest: Release
           started <RelativeTime at={rollout.begun} />
           {rollout.author !== "" && ` by ${rollout.author}`}
         </span>
-        <span className="muster-spring" />
+        <span className="muster-spacer" />
         {button("Abort", isHalted ? "primary" : "link", async () => {
           await drop();
           notify(`Aborted the rollout of ${id.name}`);

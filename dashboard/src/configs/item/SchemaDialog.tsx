@@ -1,22 +1,12 @@
-import {
-  Button,
-  Checkbox,
-  Form,
-  FormGroup,
-  FormSelect,
-  FormSelectOption,
-  Modal,
-  ModalBody,
-  ModalFooter,
-  ModalHeader,
-} from "@patternfly/react-core";
+import { Button, Checkbox, Form, FormGroup, FormSelect, FormSelectOption, Modal, ModalBody, ModalFooter, ModalHeader } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useId, useState } from "react";
 import { resourceIn, usePermissions } from "../../api/permissions";
 import { Code } from "../../ui/code/Code";
 import { Loaded, ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
-import { problemsOf, type ItemId } from "./api";
+import { problemsOf } from "./api";
+import type { ItemId } from "../../api/items";
 import { scopeText, useSchema, useSchemaWrites, type SchemaSummary } from "./schemas";
 
 const TEMPLATE = `{

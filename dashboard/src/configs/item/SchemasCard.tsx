@@ -4,7 +4,7 @@ import { useState } from "react";
 import { Loaded } from "../../ui/Loaded";
 import { RelativeTime } from "../../ui/time";
 import { useCanPublish } from "../permissions";
-import type { ItemId } from "./api";
+import type { ItemId } from "../../api/items";
 import { SchemaDialog } from "./SchemaDialog";
 import { scopeText, useSchemas, type SchemaSummary } from "./schemas";
 

@@ -1,13 +1,7 @@
-import {
-  Button,
-  EmptyState,
-  EmptyStateActions,
-  EmptyStateBody,
-  EmptyStateFooter,
-} from "@patternfly/react-core";
+import { Button, EmptyState, EmptyStateActions, EmptyStateBody, EmptyStateFooter } from "@patternfly/react-core";
 import { useState, type ReactNode } from "react";
 import { resourceIn, useCan } from "../../api/permissions";
-import type { ItemId } from "./api";
+import type { ItemId } from "../../api/items";
 
 /** Hides secret content until the user reveals it, since others may see the screen. */
 export function Secret({

@@ -1,24 +1,10 @@
-import {
-  queryOptions,
-  useQuery,
-  useQueryClient,
-  keepPreviousData,
-  type QueryClient,
-} from "@tanstack/react-query";
-import {
-  API,
-  ApiProblem,
-  call,
-  encodePath,
-  get,
-  getBytes,
-  type RequestOptions,
-  type Schemas,
-} from "../../api/http";
+import { queryOptions, useQuery, useQueryClient, keepPreviousData, type QueryClient } from "@tanstack/react-query";
+import { API, ApiProblem, call, get, getBytes, type RequestOptions, type Schemas } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
-import { showWarnings } from "../warnings";
+import { showWarnings } from "../../ui/warnings";
 import { decodeItem, EDITABLE_BYTES_MAX, encode, NO_CONTENT, type Content } from "./content";
 import type { Draft } from "./drafts";
+import { itemPath, segmentOf, type ItemId } from "../../api/items";
 
 export type Release = Schemas["ReleaseSummary"];
 export type ChangedKey = Schemas["PropertyDiff"];
@@ -29,10 +15,6 @@ export type Difference = Schemas["Diff"];
 /** A validation error. `item` is set if an existing item violates a new schema. */
 export type Problem = Schemas["ValidationError"] & { readonly item?: string };
 
-export interface ItemId {
-  readonly namespace: string;
-  readonly name: string;
-}
 
 /** Covers the largest history that a namespace can retain. */
 const RELEASES_MAX = 1000;
@@ -41,19 +23,12 @@ export function keyOf({ namespace, name }: ItemId): string {
   return `${namespace}/${name}`;
 }
 
-export function itemPath(resource: string, { namespace, name }: ItemId): string {
-  return `namespaces/${encodeURIComponent(namespace)}/${resource}/${encodePath(name)}`;
-}
 
 /** Returns the download URL of the item's content. */
 export function urlOf(id: ItemId): string {
   return new URL(itemPath("configs", id), API).href;
 }
 
-/** Encodes an item name as a single tree path segment. */
-export function segmentOf(name: string): string {
-  return name.replaceAll("%", "%25").replaceAll("/", "%2F");
-}
 
 /** Returns the validation errors in an error response. */
 export function problemsOf(problem: unknown): readonly Problem[] {

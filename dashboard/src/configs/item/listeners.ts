@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { get, type Schemas } from "../../api/http";
 import { pollEvery } from "../../api/queries";
-import { itemPath, type ItemId } from "./api";
+import { itemPath, type ItemId } from "../../api/items";
 
 export type Listener = Schemas["Listener"];
 export type Listeners = Schemas["ListenerList"];

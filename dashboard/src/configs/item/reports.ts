@@ -1,9 +1,8 @@
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
-import { get, type Schemas } from "../../api/http";
-import { itemPath, segmentOf, type ItemId, type Release } from "./api";
+import { get } from "../../api/http";
+import type { Release } from "./api";
+import { itemPath, segmentOf, type ItemId, type ReportPage } from "../../api/items";
 
-export type ReportPage = Schemas["ReportPage"];
-export type Report = Schemas["ClientReport"];
 export type RevisionDeliveries = ReportPage["revisions"][number];
 
 const PAGE_SIZE = 100;

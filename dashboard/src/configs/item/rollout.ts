@@ -1,13 +1,12 @@
 import { queryOptions, useQuery, useQueryClient } from "@tanstack/react-query";
 import { ApiProblem, call, get, type RequestOptions, type Schemas } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
-import { showWarnings } from "../warnings";
-import { itemPath, segmentOf, type ItemId } from "./api";
+import { showWarnings } from "../../ui/warnings";
+import { itemPath, segmentOf, type ItemId } from "../../api/items";
 import { encode } from "./content";
 import type { Draft } from "./drafts";
 
 export type Rollout = Schemas["RolloutDetail"];
-export type Report = Schemas["ClientReport"];
 
 /** The maximum number of failed clients to list. */
 const FAILURES_MAX = 20;

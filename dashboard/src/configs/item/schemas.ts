@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { call, getAll, getBytes, type Schemas } from "../../api/http";
 import { pathIn } from "../../api/namespaces";
-import { itemPath, type ItemId } from "./api";
+import { itemPath, type ItemId } from "../../api/items";
 
 export type SchemaSummary = Schemas["SchemaSummary"];
 

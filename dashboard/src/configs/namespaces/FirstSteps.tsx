@@ -5,7 +5,7 @@ import { useState, type ReactNode } from "react";
 import { Link } from "react-router";
 import { resourceIn, usePermissions } from "../../api/permissions";
 import { ProblemAlert } from "../../ui/Loaded";
-import { CurlLine } from "../../ui/Teach";
+import { CurlLine } from "../../ui/EmptyHelp";
 import { INSTANCE, publishSample, registerSample, SAMPLE, saveNamespace } from "./api";
 
 /** The getting-started guide. Each step has a command to copy and a button that runs it. */
@@ -121,7 +121,7 @@ function FirstStep({
       </Title>
       <p>{children}</p>
       <CurlLine command={curl} />
-      <div className="config-do">
+      <div className="config-step-action">
         {done ? (
           <span>Done: {result}</span>
         ) : (

@@ -2,7 +2,7 @@ import { Alert, Button, Card, CardBody, CardTitle, Label } from "@patternfly/rea
 import { Link } from "react-router";
 import { itemAddress } from "../../ui/addresses";
 import { UnifiedDiff } from "../transfer/UnifiedDiff";
-import type { RequestedItem } from "./api";
+import type { RequestedItem } from "../../ui/changeRequests";
 
 /** The proposed change to one item. */
 export function Change({

@@ -1,6 +1,7 @@
 import { Card, CardBody, CardTitle } from "@patternfly/react-core";
 import { RelativeTime } from "../../ui/time";
-import { displayName, type RequestDetail } from "./api";
+import { displayName } from "./api";
+import type { RequestDetail } from "../../ui/changeRequests";
 
 const VERBS: Readonly<Record<string, string>> = {
   approve: "approved",

@@ -6,7 +6,8 @@ import { FormDialog } from "../../ui/FormDialog";
 import { Hint } from "../../ui/Hint";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
-import { FROZEN, useReviewerName, useRequestWrites, type RequestDetail } from "./api";
+import { FROZEN, useReviewerName } from "./api";
+import { useRequestWrites, type RequestDetail } from "../../ui/changeRequests";
 import { ReviewForm, type ReviewAction } from "./ReviewForm";
 
 /** The error code for missing approvals. */

@@ -1,10 +1,11 @@
 import { Alert } from "@patternfly/react-core";
 import { useParams } from "react-router";
 import { Loaded } from "../../ui/Loaded";
-import { Screen } from "../../ui/Page";
+import { Screen } from "../../ui/Screen";
 import { RelativeTime } from "../../ui/time";
 import "../configs.css";
-import { displayName, useRequest, type Request, type RequestDetail } from "./api";
+import { displayName, useRequest, type Request } from "./api";
+import type { RequestDetail } from "../../ui/changeRequests";
 import { Change } from "./Change";
 import { Comments } from "./Comments";
 import { RequestActions } from "./RequestActions";

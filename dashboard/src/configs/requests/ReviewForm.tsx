@@ -4,7 +4,8 @@ import { useState } from "react";
 import { AuthorField } from "../../ui/AuthorField";
 import { FormDialog } from "../../ui/FormDialog";
 import { Hint } from "../../ui/Hint";
-import { useReviewerName, useRequestWrites } from "./api";
+import { useReviewerName } from "./api";
+import { useRequestWrites } from "../../ui/changeRequests";
 
 const ACTIONS = {
   approve: {

@@ -1,16 +1,12 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { ApiProblem, call, get, type RequestOptions, type Schemas } from "../../api/http";
+import { useQuery } from "@tanstack/react-query";
+import { get, type Schemas } from "../../api/http";
 import { pathIn, useNamespaces } from "../../api/namespaces";
 import { useMe } from "../../api/me";
 import { AUTHOR, useStored } from "../../ui/stored";
-import { showWarnings } from "../warnings";
+import { requestsKey, type RequestDetail } from "../../ui/changeRequests";
 
 export type Request = Schemas["RequestSummary"];
-export type RequestDetail = Schemas["RequestDetail"];
-export type RequestedItem = Schemas["RequestedItem"];
 
-/** A proposed change to one item. */
-export type ProposedChange = Schemas["ProposedChange"];
 
 /** Only the newest requests are listed. */
 const REQUESTS_MAX = 500;
@@ -24,9 +20,6 @@ const FROZEN_POLL_MILLIS = 15_000;
 /** The prefix of names that anonymous users declare themselves. */
 const UNVERIFIED = "said:";
 
-function requestsKey(namespace: string) {
-  return ["configs", "requests", namespace] as const;
-}
 
 /** The change requests of a namespace, newest first. */
 export function useRequests(namespace: string, open: boolean) {
@@ -80,58 +73,4 @@ export function displayName(name: string): string {
   return name.startsWith(UNVERIFIED) ? `${name.slice(UNVERIFIED.length)} (unverified)` : name;
 }
 
-/** Write operations on change requests. Each returns the request number. */
-export function useRequestWrites(namespace: string) {
-  const client = useQueryClient();
-  const write = async (method: "PUT" | "POST" | "DELETE", rest: string, options: RequestOptions) => {
-    const path = pathIn(namespace, `change-requests${rest}`);
-    const query = { author: AUTHOR.get(), ...options.query };
-    try {
-      const { data } = await call<Schemas["RequestWritten"]>(method, path, { ...options, query });
-      showWarnings(data);
-      return data.number;
-    } finally {
-      // Reload after an error too: it may be due to a newer version.
-      await client.invalidateQueries({ queryKey: requestsKey(namespace) });
-    }
-  };
-  return {
-    create: (change: ProposedChange, message: string) =>
-      write("POST", "", { query: { message }, body: { changes: [change] } }),
 
-    /** Adds an item to an open request and appends the message to the request's own. */
-    add: async (number: number, change: ProposedChange, message: string) => {
-      const path = pathIn(namespace, `change-requests/${number}`);
-      const { request, changes } = await get<RequestDetail>(path);
-      if (changes.some(({ item }) => item === change.item)) {
-        throw new ApiProblem(0, "", `This request already changes ${change.item}.`);
-      }
-      if (changes.some(({ secret }) => secret)) {
-        throw new ApiProblem(
-          0,
-          "",
-          "This request contains a secret and cannot be extended here. Create a new request.",
-        );
-      }
-      return write("PUT", `/${number}`, {
-        query: {
-          version: request.version,
-          message: [request.message, message].filter(Boolean).join("; "),
-        },
-        body: { changes: [...changes.map(toProposedChange), change] },
-      });
-    },
-
-    advance: (number: number, query: RequestOptions["query"]) => write("POST", `/${number}`, { query }),
-    /** Fails if the request is no longer at this version. */
-    withdraw: (number: number, version: number) =>
-      write("DELETE", `/${number}`, { query: { version } }),
-  };
-}
-
-function toProposedChange(change: RequestedItem): ProposedChange {
-  const { item, base } = change;
-  if (change.delete) return { item, base, delete: true };
-  const { contentType, content, contentBase64, owner, description, labels, rollout } = change;
-  return { item, base, contentType, content, contentBase64, owner, description, labels, rollout };
-}

@@ -1,7 +1,7 @@
 import { FormGroup, FormSelect, FormSelectOption, Switch, TextInput } from "@patternfly/react-core";
 import { useState } from "react";
 import { pathIn } from "../../api/namespaces";
-import { useDebounced } from "../../ui/useLater";
+import { useDebounced } from "../../ui/useDebounced";
 import { prefixOf } from "../names";
 import { useFolderActions } from "../permissions";
 import { TransferDialog } from "./TransferDialog";

@@ -8,7 +8,7 @@ import {
 } from "@patternfly/react-core";
 import { useState } from "react";
 import { pathIn } from "../../api/namespaces";
-import { useDebounced } from "../../ui/useLater";
+import { useDebounced } from "../../ui/useDebounced";
 import { TransferDialog } from "./TransferDialog";
 
 const FORMATS = [
@@ -55,7 +55,7 @@ export function ImportDialog({
   };
   return (
     <TransferDialog title={`Import into ${namespace}`} request={request} onClose={onClose}>
-      <FormGroup label="Archive" fieldId="import-file" className="config-whole">
+      <FormGroup label="Archive" fieldId="import-file" className="config-full-width">
         <FileUpload
           id="import-file"
           filename={file?.name ?? ""}

@@ -29,7 +29,7 @@ export function Review({ transfer }: { transfer: Transfer }) {
             variant="link"
             isInline
             aria-pressed={step.name === shown?.name}
-            className={step.name === shown?.name ? "config-chosen" : ""}
+            className={step.name === shown?.name ? "config-selected" : ""}
             title={step.name}
             onClick={() => setSelected(step.name)}
           >

@@ -16,7 +16,7 @@ import type { ApiProblem } from "../../api/http";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
 import { formatCount } from "../../ui/numbers";
-import { showWarnings } from "../warnings";
+import { showWarnings } from "../../ui/warnings";
 import { apply, keyOf, plan, type TransferRequest, type Transfer } from "./api";
 import { Review } from "./Review";
 
@@ -123,7 +123,7 @@ function TransferError({ problem }: { problem: ApiProblem }) {
     <>
       <ProblemAlert problem={problem} />
       {problems.length > 1 && (
-        <ul className="config-faults" aria-label="Invalid entries">
+        <ul className="config-errors" aria-label="Invalid entries">
           {problems.map(({ file, item, message }, index) => (
             <li key={index}>
               <code>{item ?? file}</code> {message}

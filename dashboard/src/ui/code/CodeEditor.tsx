@@ -117,5 +117,5 @@ export default function CodeEditor({
     },
   }));
 
-  return <div ref={host} className={editable ? "muster-code muster-written" : "muster-code"} />;
+  return <div ref={host} className={editable ? "muster-code muster-editable" : "muster-code"} />;
 }

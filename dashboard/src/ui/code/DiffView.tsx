@@ -106,7 +106,7 @@ export default function DiffView({
           </>
         )}
       </div>
-      <div ref={host} className={editable ? "muster-code muster-written" : "muster-code"} />
+      <div ref={host} className={editable ? "muster-code muster-editable" : "muster-code"} />
     </div>
   );
 }

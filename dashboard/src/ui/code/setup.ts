@@ -44,21 +44,21 @@ const HIGHLIGHT = HighlightStyle.define([
   { tag: [tags.number, tags.attributeName], color: "var(--code-number)" },
   { tag: [tags.bool, tags.null, tags.atom, tags.keyword], color: "var(--code-atom)" },
   { tag: [tags.comment, tags.meta], color: "var(--code-comment)" },
-  { tag: tags.invalid, textDecoration: "underline wavy var(--code-gone)" },
+  { tag: tags.invalid, textDecoration: "underline wavy var(--code-removed)" },
 ]);
 
 const CHANGED = {
-  gone: { backgroundColor: "var(--code-gone-line)" },
-  come: { backgroundColor: "var(--code-come-line)" },
-  goneText: { background: "var(--code-gone-text)" },
-  comeText: { background: "var(--code-come-text)" },
+  removed: { backgroundColor: "var(--code-removed-line)" },
+  added: { backgroundColor: "var(--code-added-line)" },
+  removedText: { background: "var(--code-removed-text)" },
+  addedText: { background: "var(--code-added-text)" },
 };
 
 const THEME = EditorView.theme({
   "&": {
     height: "100%",
     color: "var(--pf-t--global--text--color--regular)",
-    backgroundColor: "var(--code-paper)",
+    backgroundColor: "var(--code-background)",
     fontSize: "0.8125rem",
   },
   "&.cm-focused": { outline: "none" },
@@ -67,7 +67,7 @@ const THEME = EditorView.theme({
   ".cm-cursor, .cm-dropCursor": { borderLeftColor: "var(--pf-t--global--text--color--regular)" },
   ".cm-gutters": {
     color: "var(--code-comment)",
-    backgroundColor: "var(--code-paper)",
+    backgroundColor: "var(--code-background)",
     border: "none",
   },
   ".cm-activeLine": { backgroundColor: "var(--code-active)" },
@@ -82,15 +82,15 @@ const THEME = EditorView.theme({
   },
   ".cm-textfield, .cm-button": {
     color: "inherit",
-    background: "var(--code-paper)",
+    background: "var(--code-background)",
     border: "1px solid var(--pf-t--global--border--color--default)",
   },
-  "&.cm-merge-a .cm-changedLine, .cm-deletedChunk": CHANGED.gone,
-  "&.cm-merge-b .cm-changedLine": CHANGED.come,
-  "&.cm-merge-a .cm-changedText, .cm-deletedChunk .cm-deletedText": CHANGED.goneText,
-  "&.cm-merge-b .cm-changedText": CHANGED.comeText,
-  "&.cm-merge-a .cm-changedLineGutter, .cm-deletedLineGutter": { background: "var(--code-gone)" },
-  "&.cm-merge-b .cm-changedLineGutter": { background: "var(--code-come)" },
+  "&.cm-merge-a .cm-changedLine, .cm-deletedChunk": CHANGED.removed,
+  "&.cm-merge-b .cm-changedLine": CHANGED.added,
+  "&.cm-merge-a .cm-changedText, .cm-deletedChunk .cm-deletedText": CHANGED.removedText,
+  "&.cm-merge-b .cm-changedText": CHANGED.addedText,
+  "&.cm-merge-a .cm-changedLineGutter, .cm-deletedLineGutter": { background: "var(--code-removed)" },
+  "&.cm-merge-b .cm-changedLineGutter": { background: "var(--code-added)" },
   ".cm-collapsedLines": {
     color: "var(--code-comment)",
     background: "var(--code-raised)",
@@ -99,8 +99,8 @@ const THEME = EditorView.theme({
   },
   ".cm-merge-revert button": { color: "var(--code-name)" },
   ".cm-deletedChunk button": {
-    "&[name=accept]": { color: "var(--code-paper)", background: "var(--code-come)" },
-    "&[name=reject]": { color: "var(--code-paper)", background: "var(--code-gone)" },
+    "&[name=accept]": { color: "var(--code-background)", background: "var(--code-added)" },
+    "&[name=reject]": { color: "var(--code-background)", background: "var(--code-removed)" },
   },
 });
 

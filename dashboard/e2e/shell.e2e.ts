@@ -1,0 +1,181 @@
+import { createServer, request, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { gzipSync } from "node:zlib";
+import { afterEach, expect, test } from "vitest";
+import { NARROW, WIDE } from "./browser";
+import { TestEnvironment } from "./environment";
+
+const env = TestEnvironment.create();
+const FIRST_LOAD_BYTES_MAX = 350_000;
+let proxy: Server | undefined;
+
+afterEach(() => {
+  proxy?.closeAllConnections();
+  proxy?.close();
+});
+
+/** A proxy that serves Muster under a path prefix and weakens ETags, as nginx does with gzip. */
+async function startProxy(prefix: string): Promise<string> {
+  const server = createServer((incoming, outgoing) => {
+    const path = incoming.url ?? "";
+    if (!path.startsWith(`${prefix}/`)) {
+      outgoing.writeHead(404).end("outside");
+      return;
+    }
+    const url = env.url + path.slice(prefix.length);
+    const upstream = request(
+      url,
+      { method: incoming.method, headers: incoming.headers },
+      (response) => {
+        if (response.headers.etag?.startsWith('"')) response.headers.etag = `W/${response.headers.etag}`;
+        outgoing.writeHead(response.statusCode ?? 502, response.headers);
+        response.pipe(outgoing);
+      },
+    );
+    upstream.on("error", () => outgoing.destroy());
+    outgoing.on("close", () => upstream.destroy());
+    incoming.pipe(upstream);
+  });
+  proxy = server;
+  await new Promise<void>((done) => server.listen(0, "127.0.0.1", done));
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}${prefix}`;
+}
+
+test("it works behind a proxy with a path prefix and weak ETags", async () => {
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await page.goto(`${await startProxy("/ops/muster")}/#/cluster`);
+  await page.getByRole("row", { name: /n1/ }).waitFor();
+  await page.getByText("Live", { exact: true }).waitFor();
+
+  await env.muster.call("PUT", "tree/job", "before");
+  await page.getByRole("link", { name: "Tree" }).click();
+  await page.getByRole("treeitem", { name: "job" }).click();
+  await page.getByRole("button", { name: "Edit" }).click();
+  await page.getByLabel("New data").fill("after");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect.poll(() => env.muster.call("GET", "tree/job")).toBe("after");
+  browser.expectNoErrors();
+});
+
+test("Configs and Services are in the navigation on the first visit", async () => {
+  const browser = await env.openWindow();
+  const menu = browser.page.getByRole("navigation", { name: "Main" });
+  const targets = () =>
+    Promise.all(
+      ["Configs", "Services"].map((name) => menu.getByRole("link", { name }).getAttribute("href")),
+    );
+  await browser.go("/");
+  expect(await targets()).toEqual(["#/namespaces", "#/namespaces"]);
+  await env.muster.call("PUT", "namespaces/first");
+  await expect.poll(targets).toEqual(["#/ns/first/configs", "#/ns/first/services"]);
+
+  await env.muster.call("PUT", "namespaces/second");
+  await env.muster.call("DELETE", "namespaces/first");
+  await expect.poll(targets).toEqual(["#/ns/second/configs", "#/ns/second/services"]);
+  browser.expectNoErrors();
+});
+
+test("the namespace picker marks frozen and review-required namespaces", async () => {
+  const freezeFrom = (from: string) => [{ from, until: "2100-01-01T00:00:00Z", reason: "sale" }];
+  await env.muster.call("PUT", "namespaces/prod", {
+    approvals: 1,
+    freezes: freezeFrom("2020-01-01T00:00:00Z"),
+  });
+  await env.muster.call("PUT", "namespaces/later", {
+    freezes: freezeFrom("2099-01-01T00:00:00Z"),
+  });
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/prod/services");
+  const bar = page.getByRole("banner");
+  await bar.getByText("Frozen").waitFor();
+  await bar.getByRole("button", { name: "prod" }).click();
+  const option = (name: string) => page.getByRole("option", { name }).innerText();
+  expect(await option("prod")).toMatch(/frozen/i);
+  expect(await option("prod")).toMatch(/review required/i);
+  expect(await option("later")).not.toMatch(/frozen|review/i);
+  browser.expectNoErrors();
+});
+
+test("the first load is small", async () => {
+  const { page } = await env.openWindow();
+  const sizes: Promise<readonly [string, number]>[] = [];
+  page.on("response", (response) => {
+    if (!/\/api\/|\/q\//.test(response.url())) {
+      sizes.push(response.body().then((body) => [response.url(), gzipSync(body).length] as const));
+    }
+  });
+  await page.goto(env.url);
+  await page.getByRole("heading", { level: 1 }).waitFor();
+  await page.getByText("Live", { exact: true }).waitFor();
+  const loaded = await Promise.all(sizes);
+  const sum = loaded.reduce((before, [, size]) => before + size, 0);
+  expect(sum, JSON.stringify(loaded, null, 1)).toBeLessThan(FIRST_LOAD_BYTES_MAX);
+});
+
+test("the command palette navigates, and the theme survives a reload", async () => {
+  await env.muster.call("PUT", "namespaces/shop");
+  await env.muster.call("PUT", "namespaces/shop/configs/checkout/limits.json", "{}", {
+    "Content-Type": "application/json",
+  });
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/shop/configs");
+  await page.keyboard.press("Control+k");
+  await page.getByRole("combobox", { name: "Search" }).fill("limits");
+  await page.getByRole("option", { name: /checkout\/limits.json/ }).waitFor();
+  await browser.checkAccessibility("palette");
+  await page.keyboard.press("Enter");
+  await page.waitForURL(/configs\/checkout\/limits.json/);
+
+  await env.muster.call("PUT", "namespaces/shop/services/payment/instances/p1", {
+    address: "10.0.0.1",
+    port: 80,
+  });
+  await page.keyboard.press("Control+k");
+  await page.getByRole("combobox", { name: "Search" }).fill("paym");
+  await page.getByRole("option", { name: /payment/ }).waitFor();
+  await page.goBack();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+
+  await page.getByRole("button", { name: "Dark theme" }).click();
+  await page.reload();
+  await page.getByRole("button", { name: "Light theme" }).waitFor();
+  browser.expectNoErrors();
+});
+
+test("an unknown namespace shows a not-found page until it is created", async () => {
+  await env.muster.call("PUT", "namespaces/shop");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/sohp/services");
+  await page.getByText("Namespace not found").waitFor();
+  await browser.checkAccessibility("no-namespace");
+  expect(await page.getByRole("link", { name: "Configs" }).count()).toBe(0);
+  // Creating the namespace updates the page.
+  await env.muster.call("PUT", "namespaces/sohp");
+  await page.getByText("No services registered").waitFor();
+  browser.expectNoErrors();
+});
+
+test("the page shows that it is not live while the server is down", async () => {
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/cluster");
+  await page.getByText("Live", { exact: true }).waitFor();
+  await env.muster.node(0).kill();
+  await page.getByText(/Not live since/).waitFor();
+  await browser.checkAccessibility("not-live");
+  await page.setViewportSize(NARROW);
+  // The last button of the top bar still fits in the window.
+  const theme = await page.getByRole("button", { name: "Dark theme" }).boundingBox();
+  expect((theme?.x ?? Infinity) + (theme?.width ?? 0)).toBeLessThanOrEqual(NARROW.width);
+  await page.setViewportSize(WIDE);
+  // A page whose code was not loaded yet appears once the server is back.
+  await page.getByRole("link", { name: "Sessions" }).click();
+  env.muster.node(0).start();
+  await env.muster.node(0).ready();
+  await page.getByText("Live", { exact: true }).waitFor();
+  await page.getByRole("heading", { level: 1, name: "Sessions" }).waitFor();
+});

@@ -1,0 +1,42 @@
+import { Alert, AlertActionLink } from "@patternfly/react-core";
+import { useState } from "react";
+import { formatList } from "../../ui/numbers";
+import type { ConfigSelection, Configuration } from "./api";
+import { AppNamedLayersDialog } from "./AppNamedLayersDialog";
+
+/** Lists the files that would become layers if the namespace enabled `appNamedLayers`. */
+export function AppNamedLayers({
+  configuration,
+  selection,
+}: {
+  configuration: Configuration;
+  selection: ConfigSelection;
+}) {
+  const [isOpen, setOpen] = useState(false);
+  const items = new Set(configuration.ignored.filter(({ optIn }) => optIn).map(({ item }) => item));
+  return (
+    <>
+      {items.size > 0 && (
+        <Alert
+          isInline
+          component="p"
+          variant="info"
+          className="effective-opt-in"
+          title="Application-named layers are disabled in this namespace"
+          actionLinks={
+            <AlertActionLink onClick={() => setOpen(true)}>Preview changes</AlertActionLink>
+          }
+        >
+          Enabling them adds {formatList([...items])} to this configuration.
+        </Alert>
+      )}
+      {isOpen && (
+        <AppNamedLayersDialog
+          namespace={configuration.namespace}
+          initial={selection}
+          onClose={() => setOpen(false)}
+        />
+      )}
+    </>
+  );
+}

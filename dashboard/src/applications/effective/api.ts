@@ -1,0 +1,103 @@
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { call, encodePath, get, getAll, type Schemas } from "../../api/http";
+import { pathIn } from "../../api/namespaces";
+import { useDebounced } from "../../ui/useDebounced";
+
+export type Configuration = Schemas["Configuration"];
+export type Property = Schemas["EffectiveProperty"];
+export type Keys = Schemas["Keys"];
+
+/** Selects an effective configuration. */
+export interface ConfigSelection {
+  readonly app: string;
+  readonly profile: string;
+  readonly labels: string;
+}
+
+const ITEMS_MAX = 10_000;
+const DEBOUNCE_MILLIS = 350;
+/** An item labelled `for.zone=a` applies to clients labelled `zone=a`. */
+const CONDITION_PREFIX = "for.";
+
+/** Layers depend on the items and on the namespace's settings. */
+function watchesOf(namespace: string) {
+  return [`/config/${namespace}`, `/muster/namespaces/${namespace}`];
+}
+
+/** Fetches an application's merged configuration. */
+export function useEffective(namespace: string, typed: ConfigSelection | undefined) {
+  const selection = useDebounced(typed, DEBOUNCE_MILLIS);
+  return useQuery({
+    queryKey: ["effective", namespace, selection],
+    queryFn: ({ signal }) =>
+      get<Configuration>(pathIn(namespace, `effective/${encodePath(selection?.app ?? "")}`), {
+        query: { profile: selection?.profile, labels: selection?.labels },
+        signal,
+      }),
+    enabled: selection !== undefined && selection.app !== "",
+    placeholderData: keepPreviousData,
+    meta: { watches: watchesOf(namespace) },
+  });
+}
+
+/** The configuration as it would be with `appNamedLayers` enabled, and the keys that would change. */
+export function useAppNamedLayersPreview(namespace: string, typed: ConfigSelection) {
+  const { app, profile, labels } = useDebounced(typed, DEBOUNCE_MILLIS);
+  return useQuery({
+    queryKey: ["effective", "preview", namespace, app, profile, labels],
+    queryFn: async ({ signal }) => {
+      const path = pathIn(namespace, `effective/${encodePath(app)}`);
+      const query = { profile, labels, diff: true };
+      const body = { appNamedLayers: true };
+      return (await call<Configuration>("POST", path, { query, body, signal })).data;
+    },
+    enabled: app !== "",
+    meta: { watches: watchesOf(namespace) },
+  });
+}
+
+export function enableAppNamedLayers(namespace: string) {
+  return call("PUT", `namespaces/${encodeURIComponent(namespace)}`, {
+    body: { appNamedLayers: true },
+  });
+}
+
+/** The applications of a namespace and their profiles. */
+export function useApplications(namespace: string) {
+  return useQuery({
+    queryKey: ["effective", "applications", namespace],
+    queryFn: ({ signal }) =>
+      get<Schemas["ApplicationList"]>(pathIn(namespace, "applications"), { signal }),
+    meta: { watches: watchesOf(namespace) },
+  });
+}
+
+/** The client labels that select a variant of some layer, such as `zone=a`. */
+export function useVariantLabels(namespace: string) {
+  return useQuery({
+    queryKey: ["effective", "labels", namespace],
+    queryFn: async ({ signal }) => {
+      const items = await getAll<Schemas["Item"]>(pathIn(namespace, "configs"), "items", {
+        query: { search: "application" },
+        signal,
+        max: ITEMS_MAX,
+      });
+      const labels = items.entries
+        .flatMap((item) => Object.entries(item.labels))
+        .filter(([name]) => name.startsWith(CONDITION_PREFIX))
+        .map(([name, value]) => `${name.slice(CONDITION_PREFIX.length)}=${value}`);
+      return [...new Set(labels)].sort();
+    },
+    meta: { watches: watchesOf(namespace) },
+  });
+}
+
+/** Finds a key's definitions, references and the applications that use it. */
+export function useKeyUsage(namespace: string, key: string) {
+  return useQuery({
+    queryKey: ["effective", "key", namespace, key],
+    queryFn: ({ signal }) => get<Keys>(pathIn(namespace, "keys"), { query: { key }, signal }),
+    enabled: key !== "",
+    meta: { watches: watchesOf(namespace) },
+  });
+}

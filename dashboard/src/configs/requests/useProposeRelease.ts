@@ -1,0 +1,22 @@
+import { getBytes } from "../../api/http";
+import type { Metadata, Release } from "../item/api";
+import { itemPath, type ItemId } from "../../api/items";
+import { useProposeChange } from "../../ui/changeRequests";
+
+
+
+/** Like {@link useProposeChange}, with the content of a release: for rollbacks and metadata changes. */
+export function useProposeRelease(id: ItemId) {
+  const propose = useProposeChange(id);
+  return async (
+    release: Release,
+    { owner, description, labels }: Metadata,
+    base: number,
+    message: string,
+  ): Promise<void> => {
+    const { data } = await getBytes(itemPath("configs", id), { query: { release: release.release } });
+    const contentBase64 = btoa(Array.from(data, (byte) => String.fromCharCode(byte)).join(""));
+    const { contentType, secret } = release;
+    await propose({ base, contentType, contentBase64, secret, owner, description, labels }, message);
+  };
+}

@@ -1,0 +1,96 @@
+import { Alert, Progress } from "@patternfly/react-core";
+import { Loaded } from "../ui/Loaded";
+import { formatCount, formatNumber } from "../ui/numbers";
+import { useDrain, type Drain, type Subscribers } from "./api";
+import type { ServiceName } from "../api/instances";
+import { SubscriberName } from "./SubscriberName";
+import { subscriberKey } from "./traffic";
+
+const SHOWN_MAX = 20;
+
+/** Shows which subscribers have confirmed a drain. The instance can stop once all have. */
+export function DrainProgress({ name, id }: { name: ServiceName; id: string }) {
+  const query = useDrain(name, id);
+  return (
+    <Loaded query={query}>
+      {({ drain, all }) => (drain.draining ? <Confirmations drain={drain} all={all} /> : null)}
+    </Loaded>
+  );
+}
+
+function Confirmations({ drain, all }: { drain: Drain; all: Subscribers }) {
+  const missing = drain.unconfirmedTotal ?? 0;
+  const total = Math.max(all.total, missing);
+  if (drain.drained) {
+    return (
+      <Alert component="p" isInline variant="success" title="Drained: safe to stop">
+        {total === 0
+          ? "This service has no subscribers."
+          : `${total === 1 ? "The only subscriber has" : `All ${formatNumber(total)} subscribers have`} confirmed the drain.`}
+      </Alert>
+    );
+  }
+  const unconfirmed = drain.unconfirmed ?? [];
+  const waiting = new Set(unconfirmed.map(subscriberKey));
+  const confirmed = all.subscribers.filter((each) => !waiting.has(subscriberKey(each)));
+  return (
+    <div className="services-drain" role="group" aria-label="Drain progress">
+      <Progress
+        size="sm"
+        title="Draining: subscribers may still send traffic to this instance"
+        value={total - missing}
+        max={Math.max(1, total)}
+        label={`${formatNumber(total - missing)} of ${formatNumber(total)}`}
+        valueText={`${formatNumber(total - missing)} of ${formatCount(total, "subscriber")} confirmed`}
+      />
+      <ul>
+        {unconfirmed.slice(0, SHOWN_MAX).map((each) => (
+          <li key={subscriberKey(each)}>
+            <span className="services-waiting">waiting for</span>{" "}
+            <SubscriberName subscriber={each} />
+          </li>
+        ))}
+        {missing > SHOWN_MAX && <li>and {formatNumber(missing - SHOWN_MAX)} more</li>}
+        {confirmed.slice(0, SHOWN_MAX).map((each) => (
+          <li key={subscriberKey(each)}>
+            <span className="services-confirmed">confirmed</span>{" "}
+            <SubscriberName subscriber={each} />
+          </li>
+        ))}
+      </ul>
+      <MissingSubscribers silentNodes={drain.silentNodes ?? []} notKept={drain.notKept ?? 0} />
+    </div>
+  );
+}
+
+/** Warns that the subscriber list may be incomplete, which keeps a drain from completing. */
+export function MissingSubscribers({
+  silentNodes,
+  notKept,
+}: {
+  silentNodes: readonly string[];
+  notKept: number;
+}) {
+  return (
+    <>
+      {silentNodes.length > 0 && (
+        <Alert
+          component="p"
+          isInline
+          isPlain
+          variant="warning"
+          title={`Subscribers on ${silentNodes.join(", ")} may be missing (node unreachable or started less than a minute ago)`}
+        />
+      )}
+      {notKept > 0 && (
+        <Alert
+          component="p"
+          isInline
+          isPlain
+          variant="warning"
+          title={`${formatCount(notKept, "subscriber")} not tracked: the tracking limit was reached`}
+        />
+      )}
+    </>
+  );
+}

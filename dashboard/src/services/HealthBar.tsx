@@ -1,0 +1,30 @@
+import { formatNumber } from "../ui/numbers";
+
+
+
+
+/** Shows the healthy fraction of a service. Drained instances are not drawn as failures. */
+export function HealthBar({
+  passing,
+  drained,
+  total,
+}: {
+  passing: number;
+  drained: number;
+  total: number;
+}) {
+  const part = (count: number) => ({ width: `${total === 0 ? 0 : (100 * count) / total}%` });
+  return (
+    <span className="services-health">
+      <span className={total === 0 ? "services-bar services-none" : "services-bar"} aria-hidden>
+        <span style={part(passing)} />
+        <span className="services-drained" style={part(drained)} />
+      </span>
+      <span className="services-number">
+        {formatNumber(passing)}/{formatNumber(total)}
+      </span>
+      {drained > 0 && <span className="muster-subtle">{formatNumber(drained)} drained</span>}
+    </span>
+  );
+}
+

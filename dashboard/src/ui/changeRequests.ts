@@ -1,0 +1,91 @@
+import { useQueryClient } from "@tanstack/react-query";
+import { useNavigate } from "react-router";
+import { ApiProblem, call, get, type RequestOptions, type Schemas } from "../api/http";
+import type { ItemId } from "../api/items";
+import { pathIn } from "../api/namespaces";
+import { requestAddress } from "./addresses";
+import { notify } from "./notices";
+import { AUTHOR } from "./stored";
+import { showWarnings } from "./warnings";
+
+export type RequestDetail = Schemas["RequestDetail"];
+
+export type RequestedItem = Schemas["RequestedItem"];
+
+/** A proposed change to one item. */
+export type ProposedChange = Schemas["ProposedChange"];
+
+export function requestsKey(namespace: string) {
+  return ["configs", "requests", namespace] as const;
+}
+
+/** Write operations on change requests. Each returns the request number. */
+export function useRequestWrites(namespace: string) {
+  const client = useQueryClient();
+  const write = async (method: "PUT" | "POST" | "DELETE", rest: string, options: RequestOptions) => {
+    const path = pathIn(namespace, `change-requests${rest}`);
+    const query = { author: AUTHOR.get(), ...options.query };
+    try {
+      const { data } = await call<Schemas["RequestWritten"]>(method, path, { ...options, query });
+      showWarnings(data);
+      return data.number;
+    } finally {
+      // Reload after an error too: it may be due to a newer version.
+      await client.invalidateQueries({ queryKey: requestsKey(namespace) });
+    }
+  };
+  return {
+    create: (change: ProposedChange, message: string) =>
+      write("POST", "", { query: { message }, body: { changes: [change] } }),
+
+    /** Adds an item to an open request and appends the message to the request's own. */
+    add: async (number: number, change: ProposedChange, message: string) => {
+      const path = pathIn(namespace, `change-requests/${number}`);
+      const { request, changes } = await get<RequestDetail>(path);
+      if (changes.some(({ item }) => item === change.item)) {
+        throw new ApiProblem(0, "", `This request already changes ${change.item}.`);
+      }
+      if (changes.some(({ secret }) => secret)) {
+        throw new ApiProblem(
+          0,
+          "",
+          "This request contains a secret and cannot be extended here. Create a new request.",
+        );
+      }
+      return write("PUT", `/${number}`, {
+        query: {
+          version: request.version,
+          message: [request.message, message].filter(Boolean).join("; "),
+        },
+        body: { changes: [...changes.map(toProposedChange), change] },
+      });
+    },
+
+    advance: (number: number, query: RequestOptions["query"]) => write("POST", `/${number}`, { query }),
+    /** Fails if the request is no longer at this version. */
+    withdraw: (number: number, version: number) =>
+      write("DELETE", `/${number}`, { query: { version } }),
+  };
+}
+
+function toProposedChange(change: RequestedItem): ProposedChange {
+  const { item, base } = change;
+  if (change.delete) return { item, base, delete: true };
+  const { contentType, content, contentBase64, owner, description, labels, rollout } = change;
+  return { item, base, contentType, content, contentBase64, owner, description, labels, rollout };
+}
+
+/** The placeholder number of a request that does not exist yet. */
+export const NEW_REQUEST = 0;
+
+/** Returns a function that adds a change to a new or open request and navigates to that request. */
+export function useProposeChange({ namespace, name }: ItemId) {
+  const { create, add } = useRequestWrites(namespace);
+  const navigate = useNavigate();
+  return async (change: Omit<ProposedChange, "item">, message: string, into = NEW_REQUEST): Promise<void> => {
+    const proposed = { item: name, ...change };
+    const number = await (into === NEW_REQUEST ? create(proposed, message) : add(into, proposed, message));
+    notify(`Added ${name} to change request ${number}`);
+    await navigate(requestAddress(namespace, number));
+  };
+}
