@@ -2,7 +2,10 @@ import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { TestEnvironment } from "./environment";
 
-const env = TestEnvironment.create(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
+const env = TestEnvironment.create(
+  1,
+  `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`,
+);
 const DEFAULTS = "timeout: 5\nregion: eu\n";
 const CART = `muster.include: cart/db.yaml
 url: db://cart:\${password}@db1

@@ -73,7 +73,9 @@ export class BrowserWindow {
       await this.page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
       await this.settle();
       if (process.env.SCREENSHOTS) {
-        await this.page.screenshot({ path: join(SCREENSHOTS, `${name}-${size}-${colorScheme}.png`) });
+        await this.page.screenshot({
+          path: join(SCREENSHOTS, `${name}-${size}-${colorScheme}.png`),
+        });
       }
       const found = await this.violations(colorScheme === "dark" ? "color-contrast" : undefined);
       expect(found, `${name}, ${size}, ${colorScheme}`).toEqual([]);

@@ -2,7 +2,10 @@ import { expect, test } from "vitest";
 import { confirmDialog } from "./editing";
 import { TestEnvironment } from "./environment";
 
-const env = TestEnvironment.create(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
+const env = TestEnvironment.create(
+  1,
+  `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`,
+);
 
 const ITEMS: Readonly<Record<string, string>> = {
   "application.yaml": `timeout: 5

@@ -4,7 +4,10 @@ import { confirmDialog, write } from "./editing";
 import { TestEnvironment } from "./environment";
 
 // A master key of 32 bytes.
-const env = TestEnvironment.create(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
+const env = TestEnvironment.create(
+  1,
+  `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`,
+);
 const APPLICATION = `# What all instances of the checkout share.
 server:
   port: 8080

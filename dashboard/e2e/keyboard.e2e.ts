@@ -35,7 +35,7 @@ async function tabTo(page: Page, name: string | RegExp): Promise<void> {
     if (typeof name === "string" ? now === name : name.test(now)) return;
     seen.push(now);
   }
-  throw new Error(`Tab does not lead to ${name}, but to ${seen.join(", ")}`);
+  throw new Error(`Tab never reached ${name}; it visited ${seen.join(", ")}`);
 }
 
 test("a namespace and its first item are made without a mouse", async () => {

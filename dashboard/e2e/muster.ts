@@ -61,7 +61,7 @@ export class Node {
   async ready(): Promise<void> {
     const until = Date.now() + READY_MILLIS;
     while (Date.now() < until) {
-      if (this.process?.exitCode != null) throw new Error(`${this.name} ended: see ${this.log}`);
+      if (this.process?.exitCode != null) throw new Error(`${this.name} exited: see ${this.log}`);
       const response = await fetch(`${this.url}/q/health/ready`).catch(() => undefined);
       if (response?.ok) return;
       await pause(100);
@@ -137,7 +137,7 @@ export class Muster {
       }
       await pause(100);
     }
-    throw new Error(`there is no first token: see ${this.folder}`);
+    throw new Error(`the admin token was not accepted: see ${this.folder}`);
   }
 
   /** Calls the REST API and returns the response body. Throws on an error status. */
@@ -153,7 +153,10 @@ export class Muster {
     });
     const responseText = await response.text();
     if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${responseText}`);
-    return (responseText.startsWith("{") ? JSON.parse(responseText) : responseText) as Record<string, unknown>;
+    return (responseText.startsWith("{") ? JSON.parse(responseText) : responseText) as Record<
+      string,
+      unknown
+    >;
   }
 
   async close(keepLogs = false): Promise<void> {

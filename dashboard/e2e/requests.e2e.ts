@@ -123,11 +123,9 @@ test("a request whose item has changed is rebased, and one can be withdrawn", as
 });
 
 test("a reviewer comments, withdraws an approval and rejects", async () => {
-  const { number } = await env.muster.call(
-    "POST",
-    "namespaces/store/change-requests?author=ann",
-    { changes: [{ item: "limits.yaml", content: "max: 99" }] },
-  );
+  const { number } = await env.muster.call("POST", "namespaces/store/change-requests?author=ann", {
+    changes: [{ item: "limits.yaml", content: "max: 99" }],
+  });
   const browser = await env.openWindow();
   const { page } = browser;
   const review = async (action: string, message: string) => {

@@ -27,7 +27,8 @@ async function startProxy(prefix: string): Promise<string> {
       url,
       { method: incoming.method, headers: incoming.headers },
       (response) => {
-        if (response.headers.etag?.startsWith('"')) response.headers.etag = `W/${response.headers.etag}`;
+        if (response.headers.etag?.startsWith('"'))
+          response.headers.etag = `W/${response.headers.etag}`;
         outgoing.writeHead(response.statusCode ?? 502, response.headers);
         response.pipe(outgoing);
       },

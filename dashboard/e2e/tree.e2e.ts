@@ -1,7 +1,10 @@
 import { beforeAll, expect, test } from "vitest";
 import { TestEnvironment } from "./environment";
 
-const env = TestEnvironment.create(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
+const env = TestEnvironment.create(
+  1,
+  `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`,
+);
 const CHILDREN = 2_100;
 const CONCURRENCY = 25;
 

@@ -25,7 +25,9 @@ export function RolePicker({
               isChecked={selected.includes(role.name)}
               onChange={(_, checked) =>
                 onChange(
-                  checked ? [...selected, role.name] : selected.filter((each) => each !== role.name),
+                  checked
+                    ? [...selected, role.name]
+                    : selected.filter((each) => each !== role.name),
                 )
               }
             />

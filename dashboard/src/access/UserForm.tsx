@@ -25,7 +25,11 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
   const client = useQueryClient();
   const saving = useMutation({
     mutationFn: () =>
-      saveUser(name, user?.revision ?? 0, { roles: [...selected], disabled, drawPassword: resetPassword }),
+      saveUser(name, user?.revision ?? 0, {
+        roles: [...selected],
+        disabled,
+        drawPassword: resetPassword,
+      }),
     onSuccess: ({ password }) => {
       void client.invalidateQueries({ queryKey: ["access"] });
       if (password === undefined) {

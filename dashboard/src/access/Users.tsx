@@ -83,7 +83,13 @@ export function Users() {
   );
 }
 
-function UserTable({ users, onAction }: { users: readonly User[]; onAction: (dialog: OpenDialog) => void }) {
+function UserTable({
+  users,
+  onAction,
+}: {
+  users: readonly User[];
+  onAction: (dialog: OpenDialog) => void;
+}) {
   return (
     <>
       <Table aria-label="Users" variant="compact">

@@ -99,7 +99,9 @@ export interface Lag {
 export function lagOf({ all, members }: ClusterStatus): Lag | undefined {
   if (all === undefined) return undefined;
   // A member may have become unreachable after it responded.
-  const unreachable = new Set(members.filter(({ reachable }) => !reachable).map(({ name }) => name));
+  const unreachable = new Set(
+    members.filter(({ reachable }) => !reachable).map(({ name }) => name),
+  );
   const lags = new Map(
     all.nodes.filter(({ name }) => !unreachable.has(name)).map(({ name, lag }) => [name, lag]),
   );

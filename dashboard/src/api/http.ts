@@ -182,7 +182,10 @@ export async function get<T>(path: string, options: RequestOptions = {}): Promis
 }
 
 /** Sends a GET and returns the raw bytes. The content type is in the headers. */
-export async function getBytes(path: string, options: RequestOptions = {}): Promise<ApiResponse<Uint8Array>> {
+export async function getBytes(
+  path: string,
+  options: RequestOptions = {},
+): Promise<ApiResponse<Uint8Array>> {
   return toApiResponse(
     await send("GET", path, options),
     async (response) => new Uint8Array(await response.arrayBuffer()),

@@ -16,7 +16,10 @@ export interface ServiceName {
 const INSTANCES_MAX = 20_000;
 
 /** Returns the API path of a service or one of its subresources. */
-export function servicePath({ namespace, service }: ServiceName, ...below: readonly string[]): string {
+export function servicePath(
+  { namespace, service }: ServiceName,
+  ...below: readonly string[]
+): string {
   return ["namespaces", namespace, "services", service, ...below].map(encodeURIComponent).join("/");
 }
 

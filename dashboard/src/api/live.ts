@@ -113,7 +113,9 @@ export class LiveStream {
     for (const kind of EVENT_KINDS) {
       source.addEventListener(kind, (event: MessageEvent<string>) => this.onChange(kind, event));
     }
-    source.addEventListener("bookmark", (event: MessageEvent<string>) => this.onRevisionComplete(event));
+    source.addEventListener("bookmark", (event: MessageEvent<string>) =>
+      this.onRevisionComplete(event),
+    );
     source.addEventListener("reset", () => this.reset());
     source.addEventListener("problem", () => this.reconnect());
     source.onerror = () => {

@@ -96,7 +96,7 @@ test.each<[string, TreeEvent, boolean]>([
   ["a data change of an ancestor", event("/config"), false],
   ["the deletion of an ancestor", event("/config", "deleted"), true],
   ["an unrelated change", event("/services/shop"), false],
-])("a query that watches /config/shop is affected by %s", (_, change, expected) => {
+])("a query that watches /config/shop is affected by %s: %s", (_, change, expected) => {
   expect(affectsQuery([change], watching("/config/shop"))).toBe(expected);
 });
 

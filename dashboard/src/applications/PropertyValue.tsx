@@ -3,5 +3,5 @@ import { Value } from "./effective/Value";
 
 /** A property's value, masked if it comes from or refers to a secret. */
 export function PropertyValue({ property }: { property: Property | undefined }) {
-  return property ? <Value name={property.key} of={property} /> : <i>not set</i>;
+  return property ? <Value name={property.key} property={property} /> : <i>not set</i>;
 }

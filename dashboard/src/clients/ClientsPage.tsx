@@ -21,7 +21,11 @@ export function ClientsPage() {
   return (
     <Screen title="Clients">
       <div className="clients-bar">
-        <SearchField label="Search by name, address or user agent" value={search} onChange={setSearch} />
+        <SearchField
+          label="Search by name, address or user agent"
+          value={search}
+          onChange={setSearch}
+        />
         <Switch
           label="Outdated only"
           isChecked={behind}
@@ -67,7 +71,8 @@ export function ClientsPage() {
 }
 
 function NoClients({ searched, behind }: { searched: boolean; behind: boolean }) {
-  if (searched) return <EmptyHelp title="No matching clients">Try a different search or filter.</EmptyHelp>;
+  if (searched)
+    return <EmptyHelp title="No matching clients">Try a different search or filter.</EmptyHelp>;
   if (behind) return <EmptyHelp title="No outdated clients">All clients are up to date.</EmptyHelp>;
   return (
     <EmptyHelp

@@ -37,13 +37,13 @@ export function Budget({ status }: { status: ClusterStatus }) {
         {...(used > WARNING_RATIO && { variant: ProgressVariant.warning })}
       />
       <p className="muster-subtle">
-        {formatBytes(status.dataBytes)} of {formatBytes(status.dataCapacityBytes)} used. At the limit, new data
-        is rejected. Deletes still succeed.
+        {formatBytes(status.dataBytes)} of {formatBytes(status.dataCapacityBytes)} used. At the
+        limit, new data is rejected. Deletes still succeed.
       </p>
       {status.dataCapacityBytes < status.dataBudgetBytes && (
         <p className="muster-subtle">
-          The smallest heap in the cluster cannot hold the budget of {formatBytes(status.dataBudgetBytes)}
-          .
+          The smallest heap in the cluster cannot hold the budget of{" "}
+          {formatBytes(status.dataBudgetBytes)}.
         </p>
       )}
       {isEditing && settings.data && (

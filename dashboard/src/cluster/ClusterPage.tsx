@@ -40,7 +40,11 @@ function ClusterStats({ status }: { status: ClusterStatus }) {
         value={`${quorum.reachable} of ${quorum.members}`}
         note={`${quorum.needed} needed for quorum`}
       />
-      <Stat name="Leader" value={status.leader ?? "none"} note={`term ${formatNumber(status.term)}`} />
+      <Stat
+        name="Leader"
+        value={status.leader ?? "none"}
+        note={`term ${formatNumber(status.term)}`}
+      />
       <Stat name="Revision" value={formatNumber(status.revision)} note="latest applied" />
       <Stat
         name="Data"

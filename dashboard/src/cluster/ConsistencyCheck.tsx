@@ -41,7 +41,9 @@ export function ConsistencyCheck({ status }: { status: ClusterStatus }) {
         Members at the same log index must have identical state. They compare checksums
         continuously, and a member that diverges shuts down.
       </p>
-      {isRequested && <Loaded query={digests}>{(digests) => <DigestComparison digests={digests} />}</Loaded>}
+      {isRequested && (
+        <Loaded query={digests}>{(digests) => <DigestComparison digests={digests} />}</Loaded>
+      )}
     </section>
   );
 }
@@ -72,7 +74,8 @@ function DigestComparison({ digests }: { digests: AllNodes }) {
 }
 
 function describeVerdict(verdict: Verdict, { nodes, silentNodes }: AllNodes): string {
-  const unresponsive = silentNodes.length === 0 ? "" : `; ${formatList(silentNodes)} did not respond`;
+  const unresponsive =
+    silentNodes.length === 0 ? "" : `; ${formatList(silentNodes)} did not respond`;
   const names = formatList(nodes.map(({ name }) => name));
   switch (verdict) {
     case "agree":

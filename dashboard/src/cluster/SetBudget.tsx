@@ -86,7 +86,7 @@ export function SetBudget({ status, settings, onClose }: Props) {
   );
 }
 
-function hintVariant(budgetBytes: number | undefined, used: number) {
+function hintVariant(budgetBytes: number | undefined, usedBytes: number) {
   if (budgetBytes === undefined) return "error";
-  return budgetBytes < used ? "warning" : "default";
+  return budgetBytes < usedBytes ? "warning" : "default";
 }

@@ -26,7 +26,11 @@ export function useSetBudget(base: Schemas["ClusterSettingsInfo"]) {
 /** Changes the members or the leader, and then reloads the cluster's status. */
 export function useMembership() {
   const client = useQueryClient();
-  const change = async (method: "PUT" | "POST" | "DELETE", path: string, options: RequestOptions = {}) => {
+  const change = async (
+    method: "PUT" | "POST" | "DELETE",
+    path: string,
+    options: RequestOptions = {},
+  ) => {
     await call(method, `cluster/${path}`, options);
     void client.invalidateQueries({ queryKey: ["cluster"] });
   };
@@ -67,7 +71,8 @@ export function useDigests(isAutomatic: boolean) {
           timeoutMillis: TIMEOUT_MILLIS,
         });
       let digests = await fetchDigests();
-      for (let attempt = 1; attempt < ATTEMPTS_MAX && shouldRetry(digests); attempt++) digests = await fetchDigests();
+      for (let attempt = 1; attempt < ATTEMPTS_MAX && shouldRetry(digests); attempt++)
+        digests = await fetchDigests();
       return digests;
     },
     enabled: isAutomatic,

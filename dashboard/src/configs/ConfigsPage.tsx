@@ -62,7 +62,8 @@ export function ConfigsPage() {
           <NamespaceStatus name={namespace} />{" "}
           {folderListeners && (
             <span className="muster-subtle">
-              {folder === "" ? "Namespace" : "Folder"} listeners: <ListenerStatus counts={folderListeners} />
+              {folder === "" ? "Namespace" : "Folder"} listeners:{" "}
+              <ListenerStatus counts={folderListeners} />
             </span>
           )}
         </>
@@ -128,7 +129,11 @@ export function ConfigsPage() {
         <FolderTree namespace={namespace} folder={folder} listenerCounts={listenerCounts} />
       )}
       {dialog && (
-        <dialog.Component namespace={namespace} folder={folder} onClose={() => setDialog(undefined)} />
+        <dialog.Component
+          namespace={namespace}
+          folder={folder}
+          onClose={() => setDialog(undefined)}
+        />
       )}
     </Screen>
   );

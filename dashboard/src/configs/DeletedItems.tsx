@@ -62,7 +62,8 @@ export function DeletedItems({ namespace }: { namespace: string }) {
             columns={columns}
             keyOf={({ name }) => name}
             onEnd={() => {
-              if (deletedItems.hasNextPage && !deletedItems.isFetching) void deletedItems.fetchNextPage();
+              if (deletedItems.hasNextPage && !deletedItems.isFetching)
+                void deletedItems.fetchNextPage();
             }}
           />
         )

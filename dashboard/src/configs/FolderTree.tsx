@@ -39,7 +39,10 @@ export function FolderTree({
     queries: shown.map((path) => folderQuery(namespace, path, sizes[path] ?? INITIAL_ENTRIES)),
   });
   const problem = folderQueries[0]?.error;
-  const rows = rowsOf(folder, new Map(shown.map((path, index) => [path, folderQueries[index]?.data])));
+  const rows = rowsOf(
+    folder,
+    new Map(shown.map((path, index) => [path, folderQueries[index]?.data])),
+  );
 
   const columns = useMemo<Column<TreeRow>[]>(() => {
     const toggle = (path: string) =>

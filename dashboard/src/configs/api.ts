@@ -145,7 +145,12 @@ function waitToSettle(signal: AbortSignal): Promise<void> {
 }
 
 /** Fetches an item's latest release. The revision is in the query key, so a change refetches it. */
-export function useLatestRelease(namespace: string, name: string, revision: number, enabled: boolean) {
+export function useLatestRelease(
+  namespace: string,
+  name: string,
+  revision: number,
+  enabled: boolean,
+) {
   return useQuery({
     queryKey: ["configs", "newest", namespace, name, revision],
     queryFn: async ({ signal }) => {
@@ -168,7 +173,11 @@ export function useRollouts(namespace: string): ReadonlyMap<string, RolloutSumma
     queryKey: ["configs", "rollouts", namespace],
     queryFn: async ({ signal }) => {
       const options = { signal, max: ROLLOUTS_MAX };
-      const found = await getAll<RolloutSummary>(pathIn(namespace, "rollouts"), "rollouts", options);
+      const found = await getAll<RolloutSummary>(
+        pathIn(namespace, "rollouts"),
+        "rollouts",
+        options,
+      );
       return new Map(found.entries.map((rollout) => [rollout.name, rollout]));
     },
     meta: { watches: [`/muster/rollouts/${namespace}`] },

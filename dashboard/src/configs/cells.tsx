@@ -62,7 +62,13 @@ export function ListenerStatus({ counts }: { counts: WatchedItem }) {
   );
 }
 
-function ListenersOfItem({ listenerCounts, name }: { listenerCounts: ListenerCounts; name: string }) {
+function ListenersOfItem({
+  listenerCounts,
+  name,
+}: {
+  listenerCounts: ListenerCounts;
+  name: string;
+}) {
   const counts = listenerCounts.items.get(name);
   if (counts !== undefined) return <ListenerStatus counts={counts} />;
   const others = countByPrefix(listenerCounts, name);
@@ -120,7 +126,9 @@ export function itemColumns<T>(
       width: "5rem",
       wideOnly: true,
       cell: (row) =>
-        withMetadata(row, ({ size }) => <span title={formatCount(size, "byte")}>{formatBytes(size)}</span>),
+        withMetadata(row, ({ size }) => (
+          <span title={formatCount(size, "byte")}>{formatBytes(size)}</span>
+        )),
     },
     {
       name: "Release",

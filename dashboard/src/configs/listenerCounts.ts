@@ -47,7 +47,8 @@ export function useListenerCounts(namespace: string, prefix: string): ListenerCo
         }),
       ]);
       const entries = [...above.flat(), ...found.entries];
-      const mapOf = (subset: readonly WatchedItem[]) => new Map(subset.map((entry) => [entry.name, entry]));
+      const mapOf = (subset: readonly WatchedItem[]) =>
+        new Map(subset.map((entry) => [entry.name, entry]));
       return {
         items: mapOf(entries.filter((entry) => !entry.prefix)),
         prefixes: mapOf(entries.filter((entry) => entry.prefix)),

@@ -12,7 +12,11 @@ import { resourceOf } from "./kinds";
 import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
 
 export function BarrierPage(primitive: PrimitiveId) {
-  const barrier = usePrimitive<Schemas["BarrierStatus"]>(primitive.namespace, "barriers", primitive.name);
+  const barrier = usePrimitive<Schemas["BarrierStatus"]>(
+    primitive.namespace,
+    "barriers",
+    primitive.name,
+  );
   const resource = resourceOf(primitive.namespace, "barriers", primitive.name);
   const [lifting, setLifting] = useState(false);
   const raising = useMutation({ mutationFn: () => call("PUT", resource) });
@@ -46,7 +50,8 @@ export function BarrierPage(primitive: PrimitiveId) {
             <p>Clients pass without waiting.</p>
           ) : (
             <p>
-              Clients wait until the barrier is lifted. It was raised <RelativeTime at={sinceMillis} />.
+              Clients wait until the barrier is lifted. It was raised{" "}
+              <RelativeTime at={sinceMillis} />.
             </p>
           )
         }

@@ -6,7 +6,11 @@ import { RelativeTime } from "../ui/time";
 import type { Claim, ReleaseHandler } from "./sync";
 
 /** The owner of a claim, with a link to its session. */
-export function ClaimOwner({ claim: { owner, session } }: { claim: Pick<Claim, "owner" | "session"> }) {
+export function ClaimOwner({
+  claim: { owner, session },
+}: {
+  claim: Pick<Claim, "owner" | "session">;
+}) {
   return (
     <>
       {owner !== "" && <div>{owner}</div>}

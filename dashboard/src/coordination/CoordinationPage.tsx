@@ -11,9 +11,16 @@ import { EmptyHelp } from "../ui/EmptyHelp";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useListing } from "./api";
-import { columnsOf, type Named } from "./columns";
+import { columnsOf, type NamedRow } from "./columns";
 import { CreatePrimitive, isCreatable } from "./CreatePrimitive";
-import { primitiveAddress, ALL_KINDS, isKind, KINDS, namespaceResource, type PrimitiveKind } from "./kinds";
+import {
+  primitiveAddress,
+  ALL_KINDS,
+  isKind,
+  KINDS,
+  namespaceResource,
+  type PrimitiveKind,
+} from "./kinds";
 import { EXAMPLES } from "./examples";
 import "./coordination.css";
 
@@ -94,7 +101,7 @@ function Listing({ namespace, kind }: { namespace: string; kind: PrimitiveKind }
     const needle = search.trim().toLowerCase();
     return (entries ?? []).filter((each) => each.name.toLowerCase().includes(needle));
   }, [entries, search]);
-  const columns: readonly Column<Named>[] = [
+  const columns: readonly Column<NamedRow>[] = [
     {
       name: "Name",
       width: "minmax(8rem, 1fr)",
@@ -116,9 +123,15 @@ function Listing({ namespace, kind }: { namespace: string; kind: PrimitiveKind }
         ) : (
           <>
             <div className="coordination-bar">
-              <SearchField label={`Filter ${name.toLowerCase()}`} value={search} onChange={setSearch} />
+              <SearchField
+                label={`Filter ${name.toLowerCase()}`}
+                value={search}
+                onChange={setSearch}
+              />
               {!complete && (
-                <span className="muster-subtle">Showing the first {formatNumber(entries.length)}.</span>
+                <span className="muster-subtle">
+                  Showing the first {formatNumber(entries.length)}.
+                </span>
               )}
             </div>
             <VirtualTable label={name} rows={found} columns={columns} keyOf={(each) => each.name} />

@@ -40,14 +40,16 @@ export function CounterPage(primitive: PrimitiveId) {
       }
     >
       <Loaded query={counter}>
-        {(shown) => (
+        {(loaded) => (
           <Card isCompact className="coordination-counter">
             <CardTitle component="h2">
-              {shown.revision === 0 ? "Not set" : `Value at revision ${formatNumber(shown.revision)}`}
+              {loaded.revision === 0
+                ? "Not set"
+                : `Value at revision ${formatNumber(loaded.revision)}`}
             </CardTitle>
             <CardBody>
-              <p className="coordination-value">{groupDigits(shown.value)}</p>
-              {canChange && <CounterForm counter={shown} resource={resource} />}
+              <p className="coordination-value">{groupDigits(loaded.value)}</p>
+              {canChange && <CounterForm counter={loaded} resource={resource} />}
             </CardBody>
           </Card>
         )}

@@ -14,7 +14,12 @@ const LISTED_MAX = 200;
 
 /** Lists a group's members and their data. */
 export function GroupPage(primitive: PrimitiveId) {
-  const group = usePrimitive<Schemas["GroupDetail"]>(primitive.namespace, "groups", primitive.name, LISTED_MAX);
+  const group = usePrimitive<Schemas["GroupDetail"]>(
+    primitive.namespace,
+    "groups",
+    primitive.name,
+    LISTED_MAX,
+  );
   return (
     <PrimitiveScreen
       primitive={primitive}

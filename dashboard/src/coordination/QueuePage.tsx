@@ -48,14 +48,21 @@ const COLUMNS: readonly Column<QueueItem>[] = [
 
 /** Lists a queue's items, oldest first, with the sessions that claimed them. */
 export function QueuePage(primitive: PrimitiveId) {
-  const queue = usePrimitive<Schemas["QueueDetail"]>(primitive.namespace, "queues", primitive.name, LISTED_MAX);
+  const queue = usePrimitive<Schemas["QueueDetail"]>(
+    primitive.namespace,
+    "queues",
+    primitive.name,
+    LISTED_MAX,
+  );
   return (
     <PrimitiveScreen
       primitive={primitive}
       kind="queues"
       actions={
         <Allowed verb="admin" on="/">
-          <Link to={treeAddress(`${treePathOf(primitive.namespace, "queues")}/${primitive.name}`)}>View in tree</Link>
+          <Link to={treeAddress(`${treePathOf(primitive.namespace, "queues")}/${primitive.name}`)}>
+            View in tree
+          </Link>
         </Allowed>
       }
       labels={

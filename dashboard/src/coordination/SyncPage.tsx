@@ -56,16 +56,16 @@ export function SyncPage({ kind, ...primitive }: PrimitiveId & { kind: SyncKind 
     >
       <Loaded query={query}>
         {(data) => {
-          const shown = syncOf(data);
+          const loaded = syncOf(data);
           return (
             <>
-              <LockDelays sync={shown} />
+              <LockDelays sync={loaded} />
               {kind === "elections" ? (
-                <Leader leader={shown.holders[0]} onRelease={onRelease} />
+                <Leader leader={loaded.holders[0]} onRelease={onRelease} />
               ) : (
-                <Holders sync={shown} onRelease={onRelease} />
+                <Holders sync={loaded} onRelease={onRelease} />
               )}
-              <Waiters sync={shown} kind={kind} onRelease={onRelease} />
+              <Waiters sync={loaded} kind={kind} onRelease={onRelease} />
             </>
           );
         }}

@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { call, get, getAll, type Schemas } from "../api/http";
 import { useCan } from "../api/permissions";
-import type { Named } from "./columns";
+import type { NamedRow } from "./columns";
 import { listCounters } from "./counters";
 import { namespaceResource, treePathOf, resourceOf, type PrimitiveKind } from "./kinds";
 
@@ -18,13 +18,18 @@ export function useListing(namespace: string, kind: PrimitiveKind) {
       const options = { signal, max: LISTED_MAX };
       return kind === "counters"
         ? listCounters(path, options)
-        : getAll<Named>(path, entries, options);
+        : getAll<NamedRow>(path, entries, options);
     },
     meta: { watches: [treePathOf(namespace, kind)] },
   });
 }
 
-export function usePrimitive<T>(namespace: string, kind: PrimitiveKind, name: string, limit?: number) {
+export function usePrimitive<T>(
+  namespace: string,
+  kind: PrimitiveKind,
+  name: string,
+  limit?: number,
+) {
   return useQuery({
     queryKey: ["coordination", namespace, kind, name],
     queryFn: ({ signal }) =>

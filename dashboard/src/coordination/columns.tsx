@@ -6,13 +6,17 @@ import type { Column } from "../ui/VirtualTable";
 import { groupDigits, type Counter } from "./counters";
 import type { PrimitiveKind } from "./kinds";
 
-export interface Named {
+export interface NamedRow {
   readonly name: string;
 }
 
 const COUNT_WIDTH = "minmax(5.5rem, 8rem)";
 
-function column<T extends Named>(name: string, cell: Column<T>["cell"], width = COUNT_WIDTH): Column<T> {
+function column<T extends NamedRow>(
+  name: string,
+  cell: Column<T>["cell"],
+  width = COUNT_WIDTH,
+): Column<T> {
   return { name, cell, width };
 }
 
@@ -92,7 +96,7 @@ const COLUMNS = {
 };
 
 /** Returns the columns of a kind's list, except for the name. */
-export function columnsOf(kind: PrimitiveKind): readonly Column<Named>[] {
+export function columnsOf(kind: PrimitiveKind): readonly Column<NamedRow>[] {
   // The cast is safe because each kind's listing returns the row type of its columns.
-  return COLUMNS[kind] as unknown as readonly Column<Named>[];
+  return COLUMNS[kind] as unknown as readonly Column<NamedRow>[];
 }

@@ -19,13 +19,16 @@ function asSession(command: string): string {
  * The description and example command for each kind's empty state. `$ns` is the namespace's API
  * URL.
  */
-export const EXAMPLES: Readonly<Record<PrimitiveKind, { readonly description: string; readonly curl: string }>> = {
+export const EXAMPLES: Readonly<
+  Record<PrimitiveKind, { readonly description: string; readonly curl: string }>
+> = {
   locks: {
     description: "A lock gives one session at a time exclusive access. It is created on first use.",
     curl: asSession("$ns/locks/orders/claims/$session"),
   },
   elections: {
-    description: "An election chooses one leader. The next candidate takes over when the leader resigns or its session ends.",
+    description:
+      "An election chooses one leader. The next candidate takes over when the leader resigns or its session ends.",
     curl: asSession(
       `"$ns/elections/scheduler/candidates/$session?stay=true" ${json('{"address": "10.0.0.7:8080"}')}`,
     ),

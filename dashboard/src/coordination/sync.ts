@@ -39,7 +39,9 @@ export interface Sync {
  * Normalizes the three kinds to one shape: an election's leader is its holder, and its candidates
  * are the waiters.
  */
-export function syncOf(response: Schemas["Election"] | Schemas["Lock"] | Schemas["Semaphore"]): Sync {
+export function syncOf(
+  response: Schemas["Election"] | Schemas["Lock"] | Schemas["Semaphore"],
+): Sync {
   if (!("candidates" in response)) return response;
   const { leader, candidates, candidatesTotal, ...rest } = response;
   const holders = leader === undefined ? [] : [{ ...leader, token: leader.term }];

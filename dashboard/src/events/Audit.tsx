@@ -108,10 +108,14 @@ function IntegrityCheck() {
   );
 }
 
-function IntegrityResult({ checked: { nodes, silentNodes } }: { checked: Schemas["CheckedJournals"] }) {
+function IntegrityResult({
+  checked: { nodes, silentNodes },
+}: {
+  checked: Schemas["CheckedJournals"];
+}) {
   const broken = nodes.filter(({ intact }) => !intact);
   const problems = [
-    ...broken.map(({ node, fault: validationError }) => `${node}: ${validationError}`),
+    ...broken.map(({ node, fault }) => `${node}: ${fault}`),
     ...silentNodes.map((node) => `${node} did not respond`),
   ];
   return (
@@ -119,7 +123,9 @@ function IntegrityResult({ checked: { nodes, silentNodes } }: { checked: Schemas
       isInline
       component="p"
       variant={broken.length > 0 ? "danger" : problems.length > 0 ? "warning" : "success"}
-      title={problems.join("; ") || `Audit log verified on ${nodes.map(({ node }) => node).join(", ")}`}
+      title={
+        problems.join("; ") || `Audit log verified on ${nodes.map(({ node }) => node).join(", ")}`
+      }
     />
   );
 }

@@ -22,7 +22,10 @@ export function Diff({ change }: { change: ConfigChange }) {
         ) : (
           <pre className="events-diff" tabIndex={0} aria-label="Diff">
             {linesOf(unified).map((line, index) => (
-              <span key={index} className={LINE_CLASSES[line.charAt(0) as keyof typeof LINE_CLASSES]}>
+              <span
+                key={index}
+                className={LINE_CLASSES[line.charAt(0) as keyof typeof LINE_CLASSES]}
+              >
                 {line}
                 {"\n"}
               </span>

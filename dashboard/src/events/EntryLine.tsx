@@ -4,7 +4,7 @@ import { describeAction } from "../api/changes";
 import type { Schemas } from "../api/http";
 import { RelativeTime } from "../ui/time";
 import { useInstance, useRelease } from "./api";
-import { addressOf, type TailEntry } from "./entries";
+import { entryAddress, type TailEntry } from "./entries";
 
 /** Rows that scroll past within this time fetch no details. */
 const SETTLE_MILLIS = 300;
@@ -23,11 +23,15 @@ export function EntryLine({ entry }: { entry: TailEntry }) {
   const settled = useSettled();
   const release = useRelease(entry, settled).data;
   const instance = useInstance(entry, settled).data;
-  const action = release ? describeAction(release) : instance ? stateOf(instance, entry) : entry.action;
+  const action = release
+    ? describeAction(release)
+    : instance
+      ? stateOf(instance, entry)
+      : entry.action;
   const reason = release?.message ?? (instance && reasonOf(instance));
   return (
     <>
-      <Link to={addressOf(entry)}>{entry.subject}</Link> {action}
+      <Link to={entryAddress(entry)}>{entry.subject}</Link> {action}
       {release && release.author !== "" && ` by ${release.author}`}
       {reason && <span className="muster-subtle">: {reason}</span>}
     </>

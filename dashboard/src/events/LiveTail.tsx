@@ -29,7 +29,12 @@ const COLUMNS: readonly Column<TailEntry>[] = [
     wideOnly: true,
     cell: ({ namespace }) => <span title={namespace}>{namespace}</span>,
   },
-  { name: "Revision", width: "7rem", wideOnly: true, cell: ({ revision }) => formatNumber(revision) },
+  {
+    name: "Revision",
+    width: "7rem",
+    wideOnly: true,
+    cell: ({ revision }) => formatNumber(revision),
+  },
 ];
 
 /** Shows changes as they happen, newest first. */
@@ -37,7 +42,7 @@ export function LiveTail() {
   const [text, setText] = useUrlState("find");
   const [branch, setBranch] = useUrlState("branch");
   const [namespace, setNamespace] = useUrlState("namespace");
-  const { tail, shown: view } = useTail({ branch, namespace, text });
+  const { tail, view } = useTail({ branch, namespace, text });
   const table = useRef<HTMLDivElement>(null);
   const toggle = useCallback(() => {
     if (tail.snapshot().paused) {

@@ -17,7 +17,7 @@ export function NamespaceFilter({
   // A deleted namespace can still be in the URL and in past events.
   const options = value === "" || names.includes(value) ? names : [value, ...names];
   return (
-    <FormSelect aria-label="Namespace" value={value} onChange={(_, chosen) => onChange(chosen)}>
+    <FormSelect aria-label="Namespace" value={value} onChange={(_, selected) => onChange(selected)}>
       {!only && <FormSelectOption value="" label="All namespaces" />}
       {options.map((name) => (
         <FormSelectOption key={name} value={name} label={name} />

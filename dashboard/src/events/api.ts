@@ -115,12 +115,12 @@ export function useDiff({ namespace, name, release }: ConfigChange) {
 
 /** Fetches the metadata of the release that an entry describes. */
 export function useRelease(entry: TailEntry, enabled: boolean) {
-  const detail = entry.detail?.of === "release" ? entry.detail : undefined;
+  const detail = entry.detail?.kind === "release" ? entry.detail : undefined;
   return useQuery({
     queryKey: ["events", "release", entry.namespace, detail?.item, detail?.release],
     enabled: enabled && detail !== undefined,
     queryFn: async ({ signal }) => {
-      const { item, release } = detail as Extract<EntryDetail, { of: "release" }>;
+      const { item, release } = detail as Extract<EntryDetail, { kind: "release" }>;
       const page = await get<Schemas["ReleasePage"]>(
         pathIn(entry.namespace, `history/${encodePath(item)}`),
         { query: { limit: 1, before: release + 1 }, signal },
@@ -134,12 +134,12 @@ export function useRelease(entry: TailEntry, enabled: boolean) {
 
 /** Fetches the instance that an entry describes, or null if it has changed again since. */
 export function useInstance(entry: TailEntry, enabled: boolean) {
-  const detail = entry.detail?.of === "instance" ? entry.detail : undefined;
+  const detail = entry.detail?.kind === "instance" ? entry.detail : undefined;
   return useQuery({
     queryKey: ["events", "instance", entry.namespace, detail?.service, detail?.id, entry.revision],
     enabled: enabled && detail !== undefined,
     queryFn: async ({ signal }) => {
-      const { service, id } = detail as Extract<EntryDetail, { of: "instance" }>;
+      const { service, id } = detail as Extract<EntryDetail, { kind: "instance" }>;
       const segments = [entry.namespace, "services", service, "instances", id];
       const instance = await get<Schemas["InstanceDetail"]>(
         `namespaces/${segments.map(encodeURIComponent).join("/")}`,

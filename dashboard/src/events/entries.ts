@@ -24,11 +24,11 @@ export interface TailEntry {
 }
 
 export type EntryDetail =
-  | { readonly of: "release"; readonly item: string; readonly release: number }
-  | { readonly of: "instance"; readonly service: string; readonly id: string };
+  | { readonly kind: "release"; readonly item: string; readonly release: number }
+  | { readonly kind: "instance"; readonly service: string; readonly id: string };
 
 /** Returns the URL of the page that shows an entry's subject. */
-export function addressOf({ path, to }: Pick<TailEntry, "path" | "to">): string {
+export function entryAddress({ path, to }: Pick<TailEntry, "path" | "to">): string {
   return to ?? screenOf(path)?.to ?? treeAddress(path);
 }
 
@@ -114,7 +114,7 @@ function describeItem(
         : number === 1
           ? "created"
           : "published",
-    detail: { of: "release", item: name, release: number },
+    detail: { kind: "release", item: name, release: number },
   };
 }
 
@@ -143,7 +143,7 @@ function describeService(
     ...base,
     subject: `${service}/${id}`,
     action: INSTANCE_ACTIONS[event.kind],
-    ...(event.kind !== "deleted" && { detail: { of: "instance", service, id } }),
+    ...(event.kind !== "deleted" && { detail: { kind: "instance", service, id } }),
   };
 }
 
@@ -246,7 +246,11 @@ function describeCoordination(
   if (batch.has("deleted", `/muster/coordination/${namespace}`)) return undefined;
   const actions = COORDINATION_ACTIONS[kind]?.find(([prefix]) => part.startsWith(prefix));
   const action =
-    event.kind === "created" ? actions?.[1] : event.kind === "deleted" ? actions?.[2] : actions?.[3];
+    event.kind === "created"
+      ? actions?.[1]
+      : event.kind === "deleted"
+        ? actions?.[2]
+        : actions?.[3];
   return action === undefined
     ? undefined
     : { branch: "coordination", namespace, subject: `${singular(kind)} ${name}`, action };

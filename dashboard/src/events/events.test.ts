@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { TreeEvent } from "../api/live";
 import { formatFacts } from "./facts";
-import { addressOf, toEntries } from "./entries";
+import { entryAddress, toEntries } from "./entries";
 import { Tail } from "./tail";
 
 function events(revision: number, ...changes: readonly (readonly [TreeEvent["kind"], string])[]) {
@@ -23,11 +23,11 @@ test("the tree events of a release become one entry", () => {
   );
   expect(entry).toMatchObject({
     subject: "a/b.yaml",
-    deed: "created",
+    action: "created",
     namespace: "shop",
-    more: { release: 1 },
+    detail: { release: 1 },
   });
-  expect(entry && addressOf(entry)).toBe("/ns/shop/configs/a/b.yaml");
+  expect(entry && entryAddress(entry)).toBe("/ns/shop/configs/a/b.yaml");
   const release = ["created", "/history/shop/a%2Fb.yaml/r0000000007"] as const;
   expect(describeAll(events(5, release, ["changed", "/config/shop/a/b.yaml"]))).toEqual([
     "a/b.yaml published",
@@ -89,10 +89,10 @@ test("pausing freezes the view and counts new entries", () => {
   tail.pause();
   tail.setFilter({ branch: "data", namespace: "", text: "" });
   tail.add(toEntries(events(2, ["created", "/b"], ["created", "/muster/hosts/h"])));
-  expect(tail.snapshot()).toMatchObject({ paused: true, meanwhile: 1 });
+  expect(tail.snapshot()).toMatchObject({ paused: true, newCount: 1 });
   expect(tail.snapshot().entries).toHaveLength(1);
   tail.resume();
-  expect(tail.snapshot()).toMatchObject({ paused: false, meanwhile: 0 });
+  expect(tail.snapshot()).toMatchObject({ paused: false, newCount: 0 });
   expect(tail.snapshot().entries).toHaveLength(2);
 });
 

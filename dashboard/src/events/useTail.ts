@@ -54,5 +54,5 @@ export function useTail({ branch, namespace, text }: Filter) {
 
   useEffect(() => tail.setFilter({ branch, namespace, text }), [tail, branch, namespace, text]);
 
-  return { tail, shown: useSyncExternalStore(tail.subscribe, tail.snapshot) };
+  return { tail, view: useSyncExternalStore(tail.subscribe, tail.snapshot) };
 }

@@ -8,27 +8,27 @@ import { loadingSources, failedSourceAlerts, type AlertSources } from "./sources
 
 const ICONS = { danger: DangerIcon, warning: WarningIcon, info: InfoIcon, success: CheckIcon };
 
-function SeverityIcon({ of }: { of: keyof typeof ICONS }) {
-  const Icon = ICONS[of];
-  return <Icon className={`overview-icon overview-${of}`} aria-hidden />;
+function SeverityIcon({ severity }: { severity: keyof typeof ICONS }) {
+  const Icon = ICONS[severity];
+  return <Icon className={`overview-icon overview-${severity}`} aria-hidden />;
 }
 
 /** The alerts of one area under a summary, the most severe first. */
 export function AlertPanel({
   title,
   note,
-  found,
+  detected,
   sources = {},
   hideIfEmpty = false,
 }: {
   title: string;
   note?: string;
-  found: readonly Alert[];
+  detected: readonly Alert[];
   /** The queries behind the alerts. A failed query is an alert too. */
   sources?: AlertSources;
   hideIfEmpty?: boolean;
 }) {
-  const alerts = bySeverity([...found, ...failedSourceAlerts(sources)]);
+  const alerts = bySeverity([...detected, ...failedSourceAlerts(sources)]);
   if (hideIfEmpty && alerts.length === 0) return null;
   const loading = loadingSources(sources);
   const worst = alerts[0]?.severity ?? "info";
@@ -36,7 +36,7 @@ export function AlertPanel({
   return (
     <section className={`overview-state overview-state-${state}`}>
       <div className="overview-headline" role="status">
-        <SeverityIcon of={state} />
+        <SeverityIcon severity={state} />
         <div>
           <h2>
             {title}: {headline(alerts, loading)}
@@ -48,10 +48,10 @@ export function AlertPanel({
         <ul className="overview-alerts" aria-label={`${title} alerts`}>
           {alerts.map((alert) => (
             <li key={alert.title}>
-              <SeverityIcon of={alert.severity} />
+              <SeverityIcon severity={alert.severity} />
               <div>
                 <strong>{alert.title}</strong>
-                <span>{alert.next}</span>
+                <span>{alert.advice}</span>
               </div>
               {alert.link && <Link to={alert.link.to}>{alert.link.name}</Link>}
             </li>

@@ -9,7 +9,13 @@ import { Screen } from "../ui/Screen";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { AlertPanel } from "./AlertPanel";
 import { clusterAlerts, configAlerts, serviceAlerts } from "./alerts";
-import { useFailingServices, useHosts, useMissedRequests, useStalledRollouts, useZones } from "./api";
+import {
+  useFailingServices,
+  useHosts,
+  useMissedRequests,
+  useStalledRollouts,
+  useZones,
+} from "./api";
 import { Changes } from "./Changes";
 import { OverviewStats } from "./OverviewStats";
 import "./overview.css";
@@ -33,7 +39,7 @@ function Overview() {
               <AlertPanel
                 title="Cluster"
                 note={faultTolerance(status)}
-                found={clusterAlerts(status)}
+                detected={clusterAlerts(status)}
               />
             )}
             <OverviewStats status={status} />
@@ -60,13 +66,13 @@ function AllNamespaces({ isStale }: { isStale: boolean }) {
     <>
       <AlertPanel
         title="Services"
-        found={serviceAlerts(services.data?.services, zones.data, hosts.data, namespace)}
+        detected={serviceAlerts(services.data?.services, zones.data, hosts.data, namespace)}
         sources={{ services, zones, hosts }}
         hideIfEmpty={isStale}
       />
       <AlertPanel
         title="Configuration"
-        found={configAlerts(rollouts.data, requests.data)}
+        detected={configAlerts(rollouts.data, requests.data)}
         sources={{ rollouts, "change requests": requests }}
         hideIfEmpty
       />

@@ -29,7 +29,11 @@ export function OverviewStats({ status }: { status: ClusterStatus }) {
         value={`${quorum.reachable} of ${quorum.members}`}
         note={`${quorum.needed} needed for quorum`}
       />
-      <Stat name="Leader" value={status.leader ?? "none"} note={`term ${formatNumber(status.term)}`} />
+      <Stat
+        name="Leader"
+        value={status.leader ?? "none"}
+        note={`term ${formatNumber(status.term)}`}
+      />
       <Stat name="Replication lag" {...describeLag(status)} />
       <Plot
         name="Writes"

@@ -65,10 +65,10 @@ test("host maintenance is a notice, not an alert", () => {
 test("the severity of unreachable members rises as fault tolerance falls", () => {
   const [one] = clusterAlerts(cluster(["n3"]));
   expect(one).toMatchObject({ severity: "warning", title: "n3 is unreachable" });
-  expect(one?.next).toContain("tolerate 1 more failure");
+  expect(one?.advice).toContain("tolerate 1 more failure");
   const [two] = clusterAlerts(cluster(["n3", "n4"]));
   expect(two).toMatchObject({ severity: "danger", title: "n3 and n4 are unreachable" });
-  expect(two?.next).toContain("One more failure stops all writes");
+  expect(two?.advice).toContain("One more failure stops all writes");
   const lost = cluster(["n3", "n4", "n5"], { leader: null, ready: false });
   expect(titles(lost)).toEqual(["Quorum lost: writes are unavailable"]);
 });
@@ -90,7 +90,7 @@ test("reports lagging members, including the serving node", () => {
   const all = { nodes: [node("n1"), node("n2"), node("n3", { lag: 2_000 })], silentNodes: [] };
   const status = cluster([], { leader: "n2", appliedPosition: 0, members, all });
   expect(titles(status)).toEqual(["n3 lags by 2,000 entries", "n1 (this node) is behind"]);
-  expect(lagOf(status)).toEqual({ most: 2_000, unknown: [] });
+  expect(lagOf(status)).toEqual({ max: 2_000, unknown: [] });
 });
 
 test("an unreported lag is unknown", () => {
@@ -100,7 +100,7 @@ test("an unreported lag is unknown", () => {
   const all = { nodes: [alone], silentNodes: ["n2", "n3", "n4", "n5"] };
   expect(lagOf(cluster([], { all }))).toEqual({ unknown: ["n1", "n2", "n3", "n4", "n5"] });
   const some = { nodes: [node("n1"), node("n2")], silentNodes: ["n3", "n4", "n5"] };
-  expect(lagOf(cluster([], { all: some }))).toEqual({ most: 0, unknown: ["n3", "n4", "n5"] });
+  expect(lagOf(cluster([], { all: some }))).toEqual({ max: 0, unknown: ["n3", "n4", "n5"] });
   const before = { nodes: [node("n1"), node("n2", { lag: 9 })], silentNodes: [] };
   const members = ["n1", "n2"].map((name) => ({
     name,
@@ -108,7 +108,7 @@ test("an unreported lag is unknown", () => {
     leader: false,
     reachable: name === "n1",
   }));
-  expect(lagOf(cluster([], { all: before, members }))).toEqual({ most: 0, unknown: ["n2"] });
+  expect(lagOf(cluster([], { all: before, members }))).toEqual({ max: 0, unknown: ["n2"] });
 });
 
 test("warns before the data budget or a disk is full", () => {
@@ -176,7 +176,7 @@ test("links to stalled rollouts and missed change requests", () => {
     ["Change request 7 in store missed its schedule", "/ns/store/changes/7"],
     ["shop/web/pools.yaml: rollout paused", "/ns/shop/configs/web/pools.yaml?tab=rollout"],
   ]);
-  expect(alerts.map(({ next }) => next.split("Reason: ")[1])).toEqual([
+  expect(alerts.map(({ advice }) => advice.split("Reason: ")[1])).toEqual([
     "1 could not apply it. cart-1: no pool",
     "it has 1 of 2 approvals",
     "shop is frozen",

@@ -8,7 +8,7 @@ export interface Alert {
   readonly severity: "danger" | "warning" | "info";
   readonly title: string;
   /** The suggested next step. */
-  readonly next: string;
+  readonly advice: string;
   readonly link?: { readonly name: string; readonly to: string };
 }
 
@@ -101,7 +101,7 @@ function memberAlerts(cluster: ClusterStatus): Alert[] {
       {
         severity: "danger",
         title: "Quorum lost: writes are unavailable",
-        next: `${unreachableText}; ${quorum.needed} of ${quorum.members} members are needed. ${advice}`,
+        advice: `${unreachableText}; ${quorum.needed} of ${quorum.members} members are needed. ${advice}`,
         link: MEMBERS,
       },
     ];
@@ -111,7 +111,7 @@ function memberAlerts(cluster: ClusterStatus): Alert[] {
     alerts.push({
       severity: "danger",
       title: "No leader: writes are unavailable",
-      next: "An election normally takes a few seconds. If this persists, check the member logs.",
+      advice: "An election normally takes a few seconds. If this persists, check the member logs.",
       link: MEMBERS,
     });
   }
@@ -119,7 +119,7 @@ function memberAlerts(cluster: ClusterStatus): Alert[] {
     alerts.push({
       severity: quorum.failuresTolerated === 0 ? "danger" : "warning",
       title: unreachableText,
-      next:
+      advice:
         quorum.failuresTolerated === 0
           ? `One more failure stops all writes. ${advice}`
           : `The cluster can tolerate ${formatCount(quorum.failuresTolerated, "more failure")}. ${advice}`,
@@ -136,7 +136,7 @@ function lagAlerts(cluster: ClusterStatus): Alert[] {
     .map(({ name, lag = 0 }) => ({
       severity: "warning",
       title: `${name} lags by ${formatNumber(lag)} entries`,
-      next: `Check disk latency and load on ${name}. It catches up automatically.`,
+      advice: `Check disk latency and load on ${name}. It catches up automatically.`,
       link: MEMBERS,
     }));
   const behind = cluster.commitPosition - cluster.appliedPosition;
@@ -144,7 +144,8 @@ function lagAlerts(cluster: ClusterStatus): Alert[] {
     alerts.push({
       severity: "warning",
       title: `${cluster.node} (this node) is behind`,
-      next: "The dashboard may show stale data. Wait for the node to catch up, or use another one.",
+      advice:
+        "The dashboard may show stale data. Wait for the node to catch up, or use another one.",
       link: MEMBERS,
     });
   }
@@ -158,7 +159,7 @@ function budgetAlerts(cluster: ClusterStatus): Alert[] {
     alerts.push({
       severity: used > BUDGET_FULL ? "danger" : "warning",
       title: `${Math.floor(used * 100)}% of the data budget is used`,
-      next: "New data is rejected at 100%. Delete unused data, or raise the budget and the heap.",
+      advice: "New data is rejected at 100%. Delete unused data, or raise the budget and the heap.",
       link: { name: "Data budget", to: "/cluster" },
     });
   }
@@ -173,7 +174,7 @@ function diskAlerts({ name, diskBytes, diskFreeBytes }: Disk): Alert[] {
     {
       severity: stopped ? "danger" : "warning",
       title: `Low disk space on ${name}: ${formatBytes(diskFreeBytes)} free`,
-      next: "Below 256 MiB a node cannot lead or accept writes. Free up disk space.",
+      advice: "Below 256 MiB a node cannot lead or accept writes. Free up disk space.",
       link: MEMBERS,
     },
   ];
@@ -183,7 +184,7 @@ function zoneAlert(zone: Schemas["Zone"]): Alert {
   return {
     severity: "danger",
     title: `Zone ${zone.zone} stopped sending heartbeats`,
-    next: `Discovery still returns ${formatCount(zone.kept, "instance")} from it. Check for a zone outage or network partition.`,
+    advice: `Discovery still returns ${formatCount(zone.kept, "instance")} from it. Check for a zone outage or network partition.`,
   };
 }
 
@@ -232,17 +233,17 @@ function perService(
   services: readonly FailingService[],
   severity: Alert["severity"],
   summary: string,
-  next: string,
+  advice: string,
   detail: (service: FailingService) => string = () => summary,
 ): Alert[] {
   if (services.length > LISTED_MAX) {
     const title = `${formatNumber(services.length)} services: ${summary}`;
-    return [{ severity, title, next: "See the unhealthy services below." }];
+    return [{ severity, title, advice: "See the unhealthy services below." }];
   }
   return services.map((service) => ({
     severity,
     title: `${service.namespace}/${service.name}: ${detail(service)}`,
-    next,
+    advice: advice,
     link: linkTo(service),
   }));
 }
@@ -263,7 +264,7 @@ function pausedAlert({ namespace, rollout: { name, why } }: StalledRollout): Ale
   return {
     severity: "info",
     title: `${namespace}/${name}: rollout paused`,
-    next: withReason("Resume or abort it.", why),
+    advice: withReason("Resume or abort it.", why),
     link: { name, to: rolloutAddress(namespace, name) },
   };
 }
@@ -272,7 +273,7 @@ function haltedAlert({ namespace, rollout: { name, why } }: StalledRollout): Ale
   return {
     severity: "warning",
     title: `${namespace}/${name}: rollout halted`,
-    next: withReason("Clients are back on the current release. Retry or abort the rollout.", why),
+    advice: withReason("Clients are back on the current release. Retry or abort the rollout.", why),
     link: { name, to: rolloutAddress(namespace, name) },
   };
 }
@@ -281,13 +282,13 @@ function requestAlert({ namespace, request: { number, missed } }: MissedRequest)
   return {
     severity: "warning",
     title: `Change request ${number} in ${namespace} missed its schedule`,
-    next: withReason("Reschedule or withdraw it.", missed),
+    advice: withReason("Reschedule or withdraw it.", missed),
     link: { name: `Request ${number}`, to: requestAddress(namespace, number) },
   };
 }
 
-function withReason(next: string, why: string | undefined): string {
-  return why === undefined ? next : `${next} Reason: ${why}`;
+function withReason(advice: string, why: string | undefined): string {
+  return why === undefined ? advice : `${advice} Reason: ${why}`;
 }
 
 /** Keeps the first alerts and replaces the rest with a count. */
@@ -296,14 +297,14 @@ function truncate(alerts: readonly Alert[], noun: string): readonly Alert[] {
   const others = alerts.length - LISTED_MAX;
   if (first === undefined || others <= 0) return alerts;
   const title = formatCount(others, noun);
-  const next = "Resolve the alerts above to see the rest.";
-  return [...alerts.slice(0, LISTED_MAX), { severity: first.severity, title, next }];
+  const advice = "Resolve the alerts above to see the rest.";
+  return [...alerts.slice(0, LISTED_MAX), { severity: first.severity, title, advice }];
 }
 
 function hostAlert({ address, reason }: Schemas["Host"]): Alert {
   return {
     severity: "info",
     title: `${address} is in maintenance${reason === "" ? "" : `: ${reason}`}`,
-    next: "Instances on this host receive no traffic until the maintenance ends.",
+    advice: "Instances on this host receive no traffic until the maintenance ends.",
   };
 }

@@ -23,6 +23,6 @@ test("failed sources raise an alert", () => {
     severity: "warning",
     title: "Failed to load services and zones",
   });
-  expect(alert?.next).toContain("No leader");
+  expect(alert?.advice).toContain("No leader");
   expect(failedSourceAlerts({ hosts: LOADED, zones: LOADING })).toEqual([]);
 });

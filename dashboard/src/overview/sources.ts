@@ -20,7 +20,7 @@ export function failedSourceAlerts(sources: AlertSources): Alert[] {
     {
       severity: "warning",
       title: `Failed to load ${names}`,
-      next: `Alerts may be missing. ${first[1].error?.message ?? ""}`,
+      advice: `Alerts may be missing. ${first[1].error?.message ?? ""}`,
     },
   ];
 }

@@ -1,4 +1,10 @@
-import { Button, FormSelect, FormSelectOption, ToggleGroup, ToggleGroupItem } from "@patternfly/react-core";
+import {
+  Button,
+  FormSelect,
+  FormSelectOption,
+  ToggleGroup,
+  ToggleGroupItem,
+} from "@patternfly/react-core";
 import { useMemo } from "react";
 import { SearchField } from "../ui/SearchField";
 import { formatCount, formatNumber } from "../ui/numbers";

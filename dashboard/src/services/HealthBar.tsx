@@ -1,8 +1,5 @@
 import { formatNumber } from "../ui/numbers";
 
-
-
-
 /** Shows the healthy fraction of a service. Drained instances are not drawn as failures. */
 export function HealthBar({
   passing,
@@ -27,4 +24,3 @@ export function HealthBar({
     </span>
   );
 }
-

@@ -11,7 +11,8 @@ export function HealthChecks({ instance }: { instance: InstanceDetail }) {
   if (ttlSeconds !== undefined) descriptions.set("lease", `TTL ${ttlSeconds} s`);
   for (const check of checks) descriptions.set(`check:${check.id}`, describeCheck(check));
   for (const name of Object.keys(components)) {
-    if (!descriptions.has(name)) descriptions.set(name, name === "heartbeat" ? "self-reported status" : "");
+    if (!descriptions.has(name))
+      descriptions.set(name, name === "heartbeat" ? "self-reported status" : "");
   }
   if (descriptions.size === 0) return null;
   return (
@@ -26,7 +27,8 @@ export function HealthChecks({ instance }: { instance: InstanceDetail }) {
             <li key={name}>
               <StatusLabel status={component?.health ?? "passing"} />
               <div>
-                <strong>{componentName(name)}</strong> <span className="muster-subtle">{description}</span>
+                <strong>{componentName(name)}</strong>{" "}
+                <span className="muster-subtle">{description}</span>
                 {component && (
                   <div>
                     {component.output}{" "}

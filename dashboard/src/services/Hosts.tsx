@@ -13,14 +13,14 @@ import { useAction } from "./useAction";
 
 /** Lists the hosts in maintenance. Maintenance applies to all namespaces. */
 export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
-  const [beginning, setBeginning] = useState(false);
+  const [isStarting, setStarting] = useState(false);
   const ending = useAction(async (address: string) => {
     const { instances } = await endMaintenance(address);
     return `Maintenance ended on ${address} (${formatCount(instances, "instance")})`;
   });
   const canManage = useCan("admin", "/hosts");
-  const begin = canManage && (
-    <Button variant="secondary" onClick={() => setBeginning(true)}>
+  const startButton = canManage && (
+    <Button variant="secondary" onClick={() => setStarting(true)}>
       Start maintenance
     </Button>
   );
@@ -37,7 +37,7 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
                 Maintenance stops traffic to every instance at an address, in all services and
                 namespaces, including instances that register later. They stay registered.
               </p>
-              <p>{begin}</p>
+              <p>{startButton}</p>
             </EmptyHelp>
           ) : (
             <>
@@ -46,7 +46,7 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
                   Instances at these addresses receive no traffic in any namespace.
                 </span>
                 <span className="muster-spacer" />
-                {begin}
+                {startButton}
               </div>
               <Table aria-label="Hosts in maintenance" variant="compact">
                 <Thead>
@@ -89,7 +89,7 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
           )
         }
       </Loaded>
-      {beginning && <BeginMaintenance onClose={() => setBeginning(false)} />}
+      {isStarting && <BeginMaintenance onClose={() => setStarting(false)} />}
     </>
   );
 }

@@ -23,7 +23,7 @@ export function InstancePanel({
 }) {
   const instance = useInstance(name, id);
   const panel = useSidePanel<HTMLDivElement>(onClose);
-  const gone = instance.error?.code === "unknown-instance";
+  const isMissing = instance.error?.code === "unknown-instance";
   return (
     <Card
       ref={panel}
@@ -38,8 +38,8 @@ export function InstancePanel({
           <Title headingLevel="h2" size="lg" className="muster-title">
             {id}
           </Title>
-          {!gone && instance.data && <InstanceStatusLabel instance={instance.data} />}
-          {!gone && instance.data?.flapping && (
+          {!isMissing && instance.data && <InstanceStatusLabel instance={instance.data} />}
+          {!isMissing && instance.data?.flapping && (
             <Label isCompact color="orange">
               flapping
             </Label>
@@ -47,7 +47,7 @@ export function InstancePanel({
           <span className="muster-spacer" />
           <Button variant="plain" aria-label="Close" icon={<TimesIcon />} onClick={onClose} />
         </div>
-        {gone ? (
+        {isMissing ? (
           <p>Instance not found. It was deregistered or its lease expired.</p>
         ) : (
           <Loaded query={instance}>

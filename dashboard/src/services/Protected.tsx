@@ -71,7 +71,8 @@ export function ProtectedAlert({
         }
       >
         This may be a network partition, so discovery keeps returning the last healthy instances
-        until heartbeats resume. Protection ends <RelativeTime at={protection.untilMillis} /> at the latest.
+        until heartbeats resume. Protection ends <RelativeTime at={protection.untilMillis} /> at the
+        latest.
       </Alert>
       {ending && (
         <EndProtection kind="service" name={name} path={path} onClose={() => setEnding(false)} />

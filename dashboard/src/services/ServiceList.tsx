@@ -35,7 +35,13 @@ export function ServiceList({ namespace }: { namespace: string }) {
 }
 
 /** Mirrors the API's `failing` filter. Drained instances count only if no passing one is left. */
-function isFailing({ instances, passing, kept = 0, drained = 0, ...service }: ServiceSummary): boolean {
+function isFailing({
+  instances,
+  passing,
+  kept = 0,
+  drained = 0,
+  ...service
+}: ServiceSummary): boolean {
   return (
     passing - kept + drained < instances ||
     (passing === 0 && drained > 0) ||
@@ -70,7 +76,12 @@ function ServiceTable({ namespace, rows }: { namespace: string; rows: readonly S
         </span>
       </div>
       {shown.length > 0 ? (
-        <VirtualTable label="Services" rows={shown} columns={columns} keyOf={(service) => service.name} />
+        <VirtualTable
+          label="Services"
+          rows={shown}
+          columns={columns}
+          keyOf={(service) => service.name}
+        />
       ) : (
         <p className="services-empty">
           {failing && needle === "" ? "No unhealthy services." : "No matching services."}

@@ -19,7 +19,8 @@ export function TrafficSplit({
   const [oneCount = 0, otherCount = 0] = traffic.counts;
   const fraction = traffic.shares[0];
   const isPair = one && other && weights.length === 2;
-  if (!isPair || traffic.others > 0 || oneCount === 0 || otherCount === 0 || fraction === undefined) return null;
+  if (!isPair || traffic.others > 0 || oneCount === 0 || otherCount === 0 || fraction === undefined)
+    return null;
   const percent = Math.round(100 * fraction);
   return (
     <div className="services-split-traffic">
@@ -33,7 +34,10 @@ export function TrafficSplit({
         aria-label={`Traffic percentage for ${one.where}`}
         value={percent}
         onChange={(event) => {
-          const [first, second] = weightsForPercent(Number(event.target.value), [oneCount, otherCount]);
+          const [first, second] = weightsForPercent(Number(event.target.value), [
+            oneCount,
+            otherCount,
+          ]);
           onChange([
             { ...one, weight: first },
             { ...other, weight: second },

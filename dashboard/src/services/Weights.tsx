@@ -3,7 +3,14 @@ import BalanceIcon from "@patternfly/react-icons/dist/esm/icons/balance-scale-ic
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { EmptyHelp } from "../ui/EmptyHelp";
-import { useCanOnService, useSelectorMatches, useSaveSettings, useSettings, type Settings, type Weight } from "./api";
+import {
+  useCanOnService,
+  useSelectorMatches,
+  useSaveSettings,
+  useSettings,
+  type Settings,
+  type Weight,
+} from "./api";
 import { useInstances, type Instance, type ServiceName } from "../api/instances";
 import { SaveBar, useDraft } from "./draft";
 import { TrafficSplit } from "./TrafficSplit";

@@ -15,18 +15,15 @@ export type Drain = Schemas["DrainStatus"];
 export type Zone = Schemas["Zone"];
 export type Host = Schemas["Host"];
 
-
 const SERVICES_MAX = 100_000;
 const SUBSCRIBERS_MAX = 1_000;
 const POLL_MILLIS = 3_000;
 const DRAIN_POLL_MILLIS = 1_000;
 
-
 /** Whether the current user has this permission on the service. */
 export function useCanOnService(verb: Verb, { namespace, service }: ServiceName): boolean {
   return useCan(verb, resourceIn(namespace, "services", service));
 }
-
 
 export function useServices(namespace: string) {
   return useQuery({
@@ -67,10 +64,6 @@ export function useSaveSettings(name: ServiceName, ...part: readonly string[]) {
     onSuccess: (settings) => queries.setQueryData(serviceKey(name, "settings"), settings),
   });
 }
-
-
-
-
 
 /** Lists the matching instances for each selector. */
 export function useSelectorMatches(name: ServiceName, selectors: readonly string[]) {

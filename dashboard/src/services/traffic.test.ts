@@ -4,13 +4,13 @@ import { statusOf } from "../api/instances";
 
 test("draining and maintenance take precedence over health", () => {
   expect(statusOf({ health: "passing", draining: true })).toBe("draining");
-  expect(statusOf({ health: "critical", draining: true, maintenance: "disk" })).toBe(
-    "maintenance",
-  );
+  expect(statusOf({ health: "critical", draining: true, maintenance: "disk" })).toBe("maintenance");
 });
 
 test("an instance counts for the first selector that matches it", () => {
-  expect(countFirstMatches([new Set(["a"]), new Set(["a", "b", "c"]), new Set(["c"])])).toEqual([1, 2, 0]);
+  expect(countFirstMatches([new Set(["a"]), new Set(["a", "b", "c"]), new Set(["c"])])).toEqual([
+    1, 2, 0,
+  ]);
 });
 
 test("converts a traffic percentage to weights for any instance counts", () => {

@@ -1,7 +1,6 @@
 import type { Subscriber, Weight } from "./api";
 import { statusOf, type Instance, type InstanceStatus } from "../api/instances";
 
-
 export const STATUSES: readonly InstanceStatus[] = [
   "passing",
   "warning",
@@ -9,7 +8,6 @@ export const STATUSES: readonly InstanceStatus[] = [
   "draining",
   "maintenance",
 ];
-
 
 /** Checks whether the instance receives new traffic. */
 export function isServing(instance: Instance): boolean {
@@ -47,9 +45,9 @@ export function sortById(instances: readonly Instance[]): Instance[] {
 /** Returns the sorted, distinct values of an instance attribute. */
 export function distinct(
   instances: readonly Instance[],
-  of: (instance: Instance) => string | readonly string[],
+  valueOf: (instance: Instance) => string | readonly string[],
 ): string[] {
-  return [...new Set(instances.flatMap(of))].sort(ORDER.compare);
+  return [...new Set(instances.flatMap(valueOf))].sort(ORDER.compare);
 }
 
 /**
@@ -83,7 +81,10 @@ function gcd(a: number, b: number): number {
  * Returns the smallest integer weights that send `percent` of the traffic to the first of two
  * groups, given their instance counts.
  */
-export function weightsForPercent(percent: number, counts: readonly [number, number]): [number, number] {
+export function weightsForPercent(
+  percent: number,
+  counts: readonly [number, number],
+): [number, number] {
   const first = percent * Math.max(1, counts[1]);
   const second = (100 - percent) * Math.max(1, counts[0]);
   const common = gcd(first, second);

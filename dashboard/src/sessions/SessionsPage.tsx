@@ -76,7 +76,9 @@ function SessionTable({ sessions, complete }: { sessions: readonly Session[]; co
         <SearchField label="Filter by owner or ID" value={search} onChange={setSearch} />
         <span className="muster-subtle">
           {found.length < sessions.length && `${formatNumber(found.length)} of `}
-          {complete ? formatCount(sessions.length, "session") : `the first ${formatNumber(sessions.length)}`}
+          {complete
+            ? formatCount(sessions.length, "session")
+            : `the first ${formatNumber(sessions.length)}`}
         </span>
       </div>
       <VirtualTable label="Sessions" rows={found} columns={COLUMNS} keyOf={({ id }) => id} />

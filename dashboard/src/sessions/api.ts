@@ -16,7 +16,9 @@ export function useSessions() {
     queryKey: ["sessions"],
     queryFn: ({ signal }) => getAll<Session>("sessions", "sessions", { signal, max: SESSIONS_MAX }),
     refetchInterval: (query) =>
-      pollEvery(Math.max(POLL_MILLIS, (query.state.data?.entries.length ?? 0) * MILLIS_PER_SESSION))(query),
+      pollEvery(
+        Math.max(POLL_MILLIS, (query.state.data?.entries.length ?? 0) * MILLIS_PER_SESSION),
+      )(query),
     staleTime: POLL_MILLIS,
   });
 }

@@ -77,10 +77,11 @@ export function Palette({ namespace, onClose }: { namespace: string; onClose: ()
       kind: "namespace",
       path: `/ns/${encodeURIComponent(name)}/configs`,
     }));
-  const found = [...screens, ...namespaceResults, ...(needle.length > 1 ? (nameResults.data ?? []) : [])].slice(
-    0,
-    RESULTS_MAX,
-  );
+  const found = [
+    ...screens,
+    ...namespaceResults,
+    ...(needle.length > 1 ? (nameResults.data ?? []) : []),
+  ].slice(0, RESULTS_MAX);
   const activeIndex = Math.min(selected, found.length - 1);
 
   const go = (target: Target | undefined) => {

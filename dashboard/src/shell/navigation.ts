@@ -107,7 +107,9 @@ const NAVIGATION: NavGroups = [
 /** The pages that the user may open. In an empty cluster, namespace pages lead to the first steps. */
 export function useNavGroups(namespace: string): NavGroups {
   const isEmpty = useNamespaces().data?.length === 0;
-  const groups = NAVIGATION.filter(([title]) => title !== "Namespace" || namespace !== "" || isEmpty);
+  const groups = NAVIGATION.filter(
+    ([title]) => title !== "Namespace" || namespace !== "" || isEmpty,
+  );
   const { can, canWithin } = usePermissions();
   const isAllowed = ({ needs, readsAnyOf }: NavEntry) => {
     if (readsAnyOf) {

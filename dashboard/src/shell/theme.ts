@@ -5,8 +5,8 @@ export const THEME = new Stored("muster.theme");
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 
 export function isDark(): boolean {
-  const chosen = THEME.get();
-  return chosen === "" ? DARK.matches : chosen === "dark";
+  const selected = THEME.get();
+  return selected === "" ? DARK.matches : selected === "dark";
 }
 
 function apply(): void {

@@ -37,7 +37,9 @@ export function NodeActions({ node }: { node: NodeStat }) {
           name={name}
           action="Delete"
           revision={node.modifiedRevision}
-          changesSince={() => `The node's data changed. Its size is now ${formatBytes(node.bytes)}.`}
+          changesSince={() =>
+            `The node's data changed. Its size is now ${formatBytes(node.bytes)}.`
+          }
           onConfirm={async (revision) => {
             await deleteNode(node, revision);
             notify(`${name} deleted`);

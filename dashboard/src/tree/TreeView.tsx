@@ -40,11 +40,12 @@ export function TreeView({
 
   const row = rows[selectedIndex];
   /** The selected row's temporary index while its siblings load and push it down. */
-  const temporaryIndex = row?.kind === "node" && row.summary === undefined ? selectedIndex : undefined;
+  const temporaryIndex =
+    row?.kind === "node" && row.summary === undefined ? selectedIndex : undefined;
   const hasSelection = selectedIndex >= 0;
   useEffect(() => {
     if (hasSelection) virtualizer.scrollToIndex(selectedIndex);
-    // Scrolls only when the selection changes or loads, not when rows above it are added or removed.
+    // Scrolls only when the selection changes or loads, not when rows above it come and go.
     // eslint-disable-next-line react-hooks/exhaustive-deps
   }, [selected, hasSelection, temporaryIndex]);
 
@@ -93,7 +94,9 @@ export function TreeView({
       aria-label="Nodes"
       tabIndex={0}
       onKeyDown={onKeyDown}
-      {...(visible.some(({ index }) => index === selectedIndex) && { "aria-activedescendant": `tree-${selectedIndex}` })}
+      {...(visible.some(({ index }) => index === selectedIndex) && {
+        "aria-activedescendant": `tree-${selectedIndex}`,
+      })}
     >
       <div
         role="presentation"

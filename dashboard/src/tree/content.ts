@@ -51,7 +51,9 @@ export function hexOf(bytes: Uint8Array): string {
   for (let at = 0; at < bytes.length; at += HEX_COLUMNS) {
     const row = [...bytes.subarray(at, at + HEX_COLUMNS)];
     const hex = row.map((byte) => byte.toString(16).padStart(2, "0")).join(" ");
-    const printable = row.map((byte) => (byte > 31 && byte < 127 ? String.fromCharCode(byte) : "."));
+    const printable = row.map((byte) =>
+      byte > 31 && byte < 127 ? String.fromCharCode(byte) : ".",
+    );
     const offset = at.toString(16).padStart(6, "0");
     lines.push(`${offset}  ${hex.padEnd(HEX_COLUMNS * 3 - 1)}  ${printable.join("")}`);
   }

@@ -147,7 +147,11 @@ export class Folders {
     }
   }
 
-  private async reloadPages(path: string, folder: Folder, names: ReadonlySet<string>): Promise<Page[]> {
+  private async reloadPages(
+    path: string,
+    folder: Folder,
+    names: ReadonlySet<string>,
+  ): Promise<Page[]> {
     const old = folder.pages;
     const affected = new Set([...names].map((name) => pageOf(old, name)));
     const pages: Page[] = [];
@@ -181,7 +185,11 @@ export class Folders {
     return { ...old, children };
   }
 
-  private async whileLoading(path: string, folder: Folder, work: () => Promise<Page[]>): Promise<void> {
+  private async whileLoading(
+    path: string,
+    folder: Folder,
+    work: () => Promise<Page[]>,
+  ): Promise<void> {
     this.put(path, { pages: folder.pages, loading: true });
     try {
       this.put(path, { pages: await work(), loading: false });

@@ -41,7 +41,7 @@ export function ConfirmByName({
 }) {
   const [typed, setTyped] = useState("");
   const [baseRevision, setBaseRevision] = useState(revision);
-  const field = useId();
+  const fieldId = useId();
   const queries = useQueryClient();
   const mutation = useMutation({
     mutationFn: () => onConfirm(baseRevision),
@@ -83,9 +83,9 @@ export function ConfirmByName({
           {isDeleted ? "It has already been deleted." : changesSince?.(baseRevision)}
         </ConcurrentChange>
       )}
-      <FormGroup label={`Type ${name} to confirm`} fieldId={field}>
+      <FormGroup label={`Type ${name} to confirm`} fieldId={fieldId}>
         <TextInput
-          id={field}
+          id={fieldId}
           value={typed}
           onChange={(_, value) => setTyped(value)}
           autoComplete="off"

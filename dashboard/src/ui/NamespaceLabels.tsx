@@ -21,7 +21,11 @@ export function NamespaceLabels({ namespace: { freezes, approvals } }: { namespa
         </Label>
       )}{" "}
       {approvals > 0 && (
-        <Label isCompact color="purple" title={`Changes need ${formatCount(approvals, "approval")}`}>
+        <Label
+          isCompact
+          color="purple"
+          title={`Changes need ${formatCount(approvals, "approval")}`}
+        >
           Review required
         </Label>
       )}

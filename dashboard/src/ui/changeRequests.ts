@@ -22,7 +22,11 @@ export function requestsKey(namespace: string) {
 /** Write operations on change requests. Each returns the request number. */
 export function useRequestWrites(namespace: string) {
   const client = useQueryClient();
-  const write = async (method: "PUT" | "POST" | "DELETE", rest: string, options: RequestOptions) => {
+  const write = async (
+    method: "PUT" | "POST" | "DELETE",
+    rest: string,
+    options: RequestOptions,
+  ) => {
     const path = pathIn(namespace, `change-requests${rest}`);
     const query = { author: AUTHOR.get(), ...options.query };
     try {
@@ -61,7 +65,8 @@ export function useRequestWrites(namespace: string) {
       });
     },
 
-    advance: (number: number, query: RequestOptions["query"]) => write("POST", `/${number}`, { query }),
+    advance: (number: number, query: RequestOptions["query"]) =>
+      write("POST", `/${number}`, { query }),
     /** Fails if the request is no longer at this version. */
     withdraw: (number: number, version: number) =>
       write("DELETE", `/${number}`, { query: { version } }),
@@ -82,9 +87,15 @@ export const NEW_REQUEST = 0;
 export function useProposeChange({ namespace, name }: ItemId) {
   const { create, add } = useRequestWrites(namespace);
   const navigate = useNavigate();
-  return async (change: Omit<ProposedChange, "item">, message: string, into = NEW_REQUEST): Promise<void> => {
+  return async (
+    change: Omit<ProposedChange, "item">,
+    message: string,
+    into = NEW_REQUEST,
+  ): Promise<void> => {
     const proposed = { item: name, ...change };
-    const number = await (into === NEW_REQUEST ? create(proposed, message) : add(into, proposed, message));
+    const number = await (into === NEW_REQUEST
+      ? create(proposed, message)
+      : add(into, proposed, message));
     notify(`Added ${name} to change request ${number}`);
     await navigate(requestAddress(namespace, number));
   };

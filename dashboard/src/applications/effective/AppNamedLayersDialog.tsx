@@ -92,7 +92,7 @@ function Changes({ preview: { changes = [], problemBefore } }: { preview: Config
   const cell = (name: string, property: Property | undefined) => (
     <Td modifier="breakWord">
       {property ? (
-        <Value name={name} of={property} />
+        <Value name={name} property={property} />
       ) : (
         <span className="muster-subtle">not set</span>
       )}

@@ -84,13 +84,24 @@ export function EffectivePage() {
           onChange={changeLeft}
         />
         {isComparing && (
-          <SelectionFields groupLabel="Right" selection={rightSelection} namespace={namespace} onChange={changeRight} />
+          <SelectionFields
+            groupLabel="Right"
+            selection={rightSelection}
+            namespace={namespace}
+            onChange={changeRight}
+          />
         )}
       </div>
-      {leftSelection.app !== "" && left.data && <AppNamedLayers configuration={left.data} selection={leftSelection} />}
+      {leftSelection.app !== "" && left.data && (
+        <AppNamedLayers configuration={left.data} selection={leftSelection} />
+      )}
       <div className={key === "" ? "" : "effective-beside"}>
         {leftSelection.app === "" ? (
-          <ApplicationPrompt namespace={namespace} onApp={(app) => changeLeft("app", app)} onKey={setKey} />
+          <ApplicationPrompt
+            namespace={namespace}
+            onApp={(app) => changeLeft("app", app)}
+            onKey={setKey}
+          />
         ) : (
           <Results
             left={left}
@@ -107,7 +118,9 @@ export function EffectivePage() {
             namespace={namespace}
             name={key}
             property={
-              leftSelection.app === "" ? undefined : left.data?.properties.find((each) => each.key === key)
+              leftSelection.app === ""
+                ? undefined
+                : left.data?.properties.find((each) => each.key === key)
             }
             onClose={() => setKey("")}
           />
@@ -131,7 +144,7 @@ function Results({
   right: EffectiveQuery | undefined;
   names: readonly [string, string];
   search: string;
-  onSearch: (words: string) => void;
+  onSearch: (search: string) => void;
   onKey: (key: string) => void;
 }) {
   // The previous result stays, dimmed, while the new one loads.

@@ -33,10 +33,10 @@ export function KeyPanel({
       {property && (
         <PanelSection title="Effective value" hint="">
           <li>
-            <Value name={name} of={property} />
+            <Value name={name} property={property} />
             {property.raw !== undefined && (
               <span>
-                Raw: <Value name={`raw ${name}`} of={{ ...property, value: property.raw }} />
+                Raw: <Value name={`raw ${name}`} property={{ ...property, value: property.raw }} />
               </span>
             )}
           </li>
@@ -47,7 +47,7 @@ export function KeyPanel({
           {property.overrides.map((override, index) => (
             <li key={index}>
               <SourceLink namespace={namespace} item={override.item} line={override.line} />
-              <Value name={`${name} in ${override.item}`} of={override} />
+              <Value name={`${name} in ${override.item}`} property={override} />
             </li>
           ))}
         </PanelSection>
@@ -99,7 +99,15 @@ export function KeyPanel({
 }
 
 /** A titled list. If it is empty, it shows the hint, or nothing without one. */
-function PanelSection({ title, hint, children }: { title: string; hint: string; children: ReactNode }) {
+function PanelSection({
+  title,
+  hint,
+  children,
+}: {
+  title: string;
+  hint: string;
+  children: ReactNode;
+}) {
   const empty = Array.isArray(children) && children.length === 0;
   if (empty && hint === "") return null;
   return (

@@ -58,7 +58,7 @@ export function Layers({ configuration }: { configuration: Configuration }) {
             <div key={`${key} ${reference}`}>
               <Value
                 name={`reference in ${key}`}
-                of={{ value: `\${${reference}}`, secret: secretKeys.has(key) }}
+                property={{ value: `\${${reference}}`, secret: secretKeys.has(key) }}
               />{" "}
               in <code>{key}</code>, <SourceLink namespace={namespace} item={item} line={line} />
             </div>

@@ -50,7 +50,7 @@ export function Properties({
                 unresolved
               </Label>
             )}{" "}
-            <Value name={property.key} of={property} />
+            <Value name={property.key} property={property} />
           </>
         ),
       },
@@ -120,20 +120,20 @@ export function Differences({
             </Label>
           ),
       },
-      { name: left, width: "minmax(6rem, 1fr)", cell: (row) => <Side row={row} of="left" /> },
-      { name: right, width: "minmax(6rem, 1fr)", cell: (row) => <Side row={row} of="right" /> },
+      { name: left, width: "minmax(6rem, 1fr)", cell: (row) => <Side row={row} side="left" /> },
+      { name: right, width: "minmax(6rem, 1fr)", cell: (row) => <Side row={row} side="right" /> },
     ],
     [left, right, onKey],
   );
   return <VirtualTable label="Comparison" rows={rows} columns={columns} keyOf={({ key }) => key} />;
 }
 
-function Side({ row, of }: { row: ComparisonRow; of: "left" | "right" }) {
-  const property = row[of];
+function Side({ row, side }: { row: ComparisonRow; side: "left" | "right" }) {
+  const property = row[side];
   if (property === undefined) return <span className="muster-subtle">–</span>;
   return (
     <span className={row.kind === "same" ? "muster-subtle" : "effective-differs"}>
-      <Value name={`${row.key} (${of})`} of={property} />
+      <Value name={`${row.key} (${side})`} property={property} />
     </span>
   );
 }

@@ -4,10 +4,10 @@ import { SecretValue } from "./SecretValue";
 /** The value of a property or override, masked if it is secret. */
 export function Value({
   name,
-  of: { value, kind, secret },
+  property: { value, kind, secret },
 }: {
   name: string;
-  of: Pick<Property, "value" | "secret"> & { kind?: string };
+  property: Pick<Property, "value" | "secret"> & { kind?: string };
 }) {
   if (secret) return <SecretValue name={name} value={value} />;
   if (value === "") {

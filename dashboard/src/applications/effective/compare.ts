@@ -15,13 +15,16 @@ function kindOf(left: Property | undefined, right: Property | undefined): Compar
 }
 
 /** Compares two configurations key by key, sorted by key. */
-export function compareProperties(left: readonly Property[], right: readonly Property[]): ComparisonRow[] {
-  const ofLeft = new Map(left.map((property) => [property.key, property]));
-  const ofRight = new Map(right.map((property) => [property.key, property]));
-  const keys = [...new Set([...ofLeft.keys(), ...ofRight.keys()])];
+export function compareProperties(
+  left: readonly Property[],
+  right: readonly Property[],
+): ComparisonRow[] {
+  const leftByKey = new Map(left.map((property) => [property.key, property]));
+  const rightByKey = new Map(right.map((property) => [property.key, property]));
+  const keys = [...new Set([...leftByKey.keys(), ...rightByKey.keys()])];
   keys.sort((one, other) => (one < other ? -1 : 1));
   return keys.map((key) => {
-    const [one, other] = [ofLeft.get(key), ofRight.get(key)];
+    const [one, other] = [leftByKey.get(key), rightByKey.get(key)];
     return { key, kind: kindOf(one, other), left: one, right: other };
   });
 }

@@ -60,7 +60,8 @@ export function CanaryFields({
   isRequested: boolean;
   onChange: (target: CanaryTarget | undefined) => void;
 }) {
-  const errorOf = (part: FieldError["of"]) => (fieldError?.of === part ? fieldError.why : undefined);
+  const errorOf = (part: FieldError["field"]) =>
+    fieldError?.field === part ? fieldError.why : undefined;
   return (
     <div className="item-bar item-canary">
       <Checkbox
@@ -76,7 +77,9 @@ export function CanaryFields({
               className="item-pick"
               aria-label="Canary strategy"
               value={target.by}
-              onChange={(_, by) => onChange({ ...target, ...initialTarget(by as CanaryTarget["by"]) })}
+              onChange={(_, by) =>
+                onChange({ ...target, ...initialTarget(by as CanaryTarget["by"]) })
+              }
             >
               {Object.entries(STRATEGIES).map(([by, { name }]) => (
                 <FormSelectOption key={by} value={by} label={name} />

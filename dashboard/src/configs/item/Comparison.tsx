@@ -1,7 +1,14 @@
 import { CodeDiff } from "../../ui/code/Code";
 import { Loaded } from "../../ui/Loaded";
 import { formatBytes } from "../../ui/numbers";
-import { hasContent, useContent, useDifference, type ChangedKey, type Metadata, type Release } from "./api";
+import {
+  hasContent,
+  useContent,
+  useDifference,
+  type ChangedKey,
+  type Metadata,
+  type Release,
+} from "./api";
 import type { ItemId } from "../../api/items";
 import { ChangedKeys } from "./ChangedKeys";
 import type { Content } from "./content";

@@ -47,7 +47,8 @@ export function DeliverySummary({
                 <rect className="item-failed" x={applied} width={failed} height={1} />
               </svg>
               <span>
-                {formatNumber(received)} received{applied > 0 && ` · ${formatNumber(applied)} applied`}
+                {formatNumber(received)} received
+                {applied > 0 && ` · ${formatNumber(applied)} applied`}
                 {failed > 0 && (
                   <>
                     {" · "}

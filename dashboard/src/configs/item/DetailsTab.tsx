@@ -1,4 +1,13 @@
-import { Button, Card, CardBody, CardTitle, DescriptionList, DescriptionListDescription, DescriptionListGroup, DescriptionListTerm } from "@patternfly/react-core";
+import {
+  Button,
+  Card,
+  CardBody,
+  CardTitle,
+  DescriptionList,
+  DescriptionListDescription,
+  DescriptionListGroup,
+  DescriptionListTerm,
+} from "@patternfly/react-core";
 import { useState, type ReactNode } from "react";
 import { ConfirmByName } from "../../ui/ConfirmByName";
 import { notify } from "../../ui/notices";
@@ -78,7 +87,7 @@ export function DetailsTab({
           changesSince={(since) => (
             <ChangesSince
               id={id}
-              seen={releases.find((each) => each.revision === since)}
+              base={releases.find((each) => each.revision === since)}
               newest={newest}
             />
           )}
@@ -93,7 +102,9 @@ export function DetailsTab({
           }}
           onClose={() => setDeleting(false)}
         >
-          {requiresReview && <p>This namespace requires review, so this creates a change request.</p>}
+          {requiresReview && (
+            <p>This namespace requires review, so this creates a change request.</p>
+          )}
           <p>The item can be restored until its retention period ends.</p>
           <ListenerCount id={id} />
         </ConfirmByName>
@@ -103,12 +114,20 @@ export function DetailsTab({
 }
 
 /** Shows what changed since the release that the user saw. */
-function ChangesSince({ id, seen, newest }: { id: ItemId; seen: Release | undefined; newest: Release }) {
-  const difference = useDifference(id, seen?.release ?? 0, newest.release);
+function ChangesSince({
+  id,
+  base,
+  newest,
+}: {
+  id: ItemId;
+  base: Release | undefined;
+  newest: Release;
+}) {
+  const difference = useDifference(id, base?.release ?? 0, newest.release);
   return (
     <>
       <ReleaseDescription release={newest} />
-      <Secret id={id} isSecret={seen?.secret === true || newest.secret === true}>
+      <Secret id={id} isSecret={base?.secret === true || newest.secret === true}>
         <ChangedKeys keys={difference.data?.keys} />
       </Secret>
     </>

@@ -43,9 +43,9 @@ export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Re
       </ol>
       <div className="item-stack">
         <div className="item-bar">
-          <ReleaseSelect label="From" releases={releases} chosen={from} onChoose={setFrom} />
+          <ReleaseSelect label="From" releases={releases} selected={from} onChoose={setFrom} />
           <span aria-hidden>→</span>
-          <ReleaseSelect label="To" releases={releases} chosen={to} onChoose={setTo} />
+          <ReleaseSelect label="To" releases={releases} selected={to} onChoose={setTo} />
           <span className="muster-spacer" />
           {canPublish && hasContent(rollbackTarget) && rollbackTarget !== newest && (
             <Button variant="secondary" onClick={() => setTarget(rollbackTarget)}>
@@ -86,22 +86,22 @@ function ReleaseEntry({ release, isNewest }: { release: Release; isNewest: boole
 function ReleaseSelect({
   label,
   releases,
-  chosen,
+  selected: selected,
   onChoose,
 }: {
   label: string;
   releases: readonly Release[];
-  chosen: Release | undefined;
+  selected: Release | undefined;
   onChoose: (release: string) => void;
 }) {
   return (
     <FormSelect
       className="item-pick"
       aria-label={label}
-      value={chosen?.release ?? ""}
+      value={selected?.release ?? ""}
       onChange={(_, release) => onChoose(release)}
     >
-      {chosen === undefined && <FormSelectOption value="" label="none" />}
+      {selected === undefined && <FormSelectOption value="" label="none" />}
       {releases.map(({ release, action }) => (
         <FormSelectOption
           key={release}

@@ -1,4 +1,11 @@
-import { Alert, AlertActionLink, Button, FormSelect, FormSelectOption, Label } from "@patternfly/react-core";
+import {
+  Alert,
+  AlertActionLink,
+  Button,
+  FormSelect,
+  FormSelectOption,
+  Label,
+} from "@patternfly/react-core";
 import { lazy, Suspense, useEffect, useRef, useState } from "react";
 import { Code } from "../../ui/code/Code";
 import type { CodeHandle } from "../../ui/code/CodeEditor";
@@ -167,7 +174,7 @@ export function ItemEditor({
         <Suspense>
           <MergeDialog
             theirs={merging}
-            by={newest}
+            theirRelease={newest}
             draft={draft}
             language={language}
             onMerged={(text) => {

@@ -27,7 +27,7 @@ const VERSIONS: readonly (readonly [Version, string])[] = [
 /** Merges a draft with a concurrent release, showing that release beside the editable result. */
 export default function MergeDialog({
   theirs,
-  by,
+  theirRelease,
   draft,
   language,
   onMerged,
@@ -35,7 +35,7 @@ export default function MergeDialog({
 }: {
   theirs: Content;
   /** The concurrent release. */
-  by: Release | undefined;
+  theirRelease: Release | undefined;
   draft: Draft;
   language: Language;
   onMerged: (text: string) => void;
@@ -50,14 +50,15 @@ export default function MergeDialog({
   const resolved = mergedText(merged, choices);
   // Edits are kept per version, so that switching between versions does not lose them.
   const [edited, setEdited] = useState<{ [key in Version]?: string | undefined }>({});
-  const text = edited[version] ?? { merged: resolved, mine: draft.text, theirs: theirText }[version];
+  const text =
+    edited[version] ?? { merged: resolved, mine: draft.text, theirs: theirText }[version];
   const title = "Merge changes";
   return (
     <Modal isOpen variant="large" onClose={onClose} aria-label={title}>
       <ModalHeader
         title={title}
         titleIconVariant="warning"
-        description={by && <ReleaseDescription release={by} />}
+        description={theirRelease && <ReleaseDescription release={theirRelease} />}
       />
       <ModalBody className="item-review item-stack">
         {!isDeleted && ( // A deleted item has nothing to merge with.
@@ -79,7 +80,9 @@ export default function MergeDialog({
             // Changing a choice would discard the manual edits.
             isDisabled={edited.merged !== undefined && edited.merged !== resolved}
             onChoose={(conflict, choice) => {
-              setChoices(conflicts.map((_, index) => (index === conflict ? choice : choices[index])));
+              setChoices(
+                conflicts.map((_, index) => (index === conflict ? choice : choices[index])),
+              );
               setEdited((before) => ({ ...before, merged: undefined }));
             }}
           />

@@ -1,4 +1,12 @@
-import { Button, Form, FormGroup, FormHelperText, HelperText, HelperTextItem, TextInput } from "@patternfly/react-core";
+import {
+  Button,
+  Form,
+  FormGroup,
+  FormHelperText,
+  HelperText,
+  HelperTextItem,
+  TextInput,
+} from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useId, useState } from "react";
 import { ProblemAlert } from "../../ui/Loaded";
@@ -72,7 +80,7 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
             onChange={(_, text) =>
               setTyped((before) => ({
                 ...before,
-                [key]: { text, over: before[key]?.base ?? stored[key] },
+                [key]: { text, base: before[key]?.base ?? stored[key] },
               }))
             }
           />

@@ -16,7 +16,13 @@ import { CanaryFields } from "./CanaryFields";
 import { ListenerCount } from "./ListenerCount";
 import { Problems } from "./Problems";
 import { ReviewDialog } from "./ReviewDialog";
-import { planOf, fieldErrorOf, useRolloutWrites, type CanaryTarget, type FieldError } from "./rollout";
+import {
+  planOf,
+  fieldErrorOf,
+  useRolloutWrites,
+  type CanaryTarget,
+  type FieldError,
+} from "./rollout";
 
 /** Previews a draft and publishes it directly, as a canary or through a change request. */
 export function PublishDialog({
@@ -141,7 +147,12 @@ export function PublishDialog({
         />
       )}
       {(canary === undefined || canary.by === "steps") && (
-        <RequestPicker id={id} isRequired={requiresReview} selected={request} onChoose={setSelected} />
+        <RequestPicker
+          id={id}
+          isRequired={requiresReview}
+          selected={request}
+          onChoose={setSelected}
+        />
       )}
     </ReviewDialog>
   );

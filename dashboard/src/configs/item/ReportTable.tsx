@@ -54,7 +54,7 @@ export function ReportTable({
                 </span>
               </Td>
               <Td dataLabel="Result" modifier="breakWord">
-                <Result of={report} />
+                <Result report={report} />
               </Td>
               <Td dataLabel="Reported" modifier="nowrap">
                 <RelativeTime at={reported} />
@@ -67,7 +67,7 @@ export function ReportTable({
                     <ol className="item-earlier" aria-label={`Earlier deliveries to ${client}`}>
                       {earlier.map((each, age) => (
                         <li key={age}>
-                          {labelOf(each.revision)} <Result of={each} />{" "}
+                          {labelOf(each.revision)} <Result report={each} />{" "}
                           <span className="muster-subtle">
                             <RelativeTime at={each.reported} />
                           </span>
@@ -88,7 +88,7 @@ export function ReportTable({
 const COLORS: Readonly<Record<string, LabelProps["color"]>> = { applied: "green", failed: "red" };
 
 /** The result of a delivery, with the failure message if there is one. */
-function Result({ of: { result, failure } }: { of: Pick<Report, "result" | "failure"> }) {
+function Result({ report: { result, failure } }: { report: Pick<Report, "result" | "failure"> }) {
   return (
     <span>
       <Label isCompact color={COLORS[result] ?? "grey"}>

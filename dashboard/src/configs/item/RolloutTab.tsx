@@ -16,7 +16,15 @@ import { Secret } from "./Secret";
 import { useFailures, useRolloutWrites, type Rollout } from "./rollout";
 
 /** Shows a canary rollout's progress and failures, with the actions that control it. */
-export function RolloutTab({ id, newest, detail }: { id: ItemId; newest: Release; detail: Rollout }) {
+export function RolloutTab({
+  id,
+  newest,
+  detail,
+}: {
+  id: ItemId;
+  newest: Release;
+  detail: Rollout;
+}) {
   const { rollout, applied, failed } = detail;
   const { change, drop } = useRolloutWrites(id);
   const canPublish = useCanPublish(id);
@@ -29,7 +37,11 @@ export function RolloutTab({ id, newest, detail }: { id: ItemId; newest: Release
     work: () => Promise<void>,
   ) =>
     canPublish && (
-      <Button variant={variant} isDisabled={mutation.isPending} onClick={() => mutation.mutate(work)}>
+      <Button
+        variant={variant}
+        isDisabled={mutation.isPending}
+        onClick={() => mutation.mutate(work)}
+      >
         {text}
       </Button>
     );

@@ -1,4 +1,15 @@
-import { Button, Checkbox, Form, FormGroup, FormSelect, FormSelectOption, Modal, ModalBody, ModalFooter, ModalHeader } from "@patternfly/react-core";
+import {
+  Button,
+  Checkbox,
+  Form,
+  FormGroup,
+  FormSelect,
+  FormSelectOption,
+  Modal,
+  ModalBody,
+  ModalFooter,
+  ModalHeader,
+} from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useId, useState } from "react";
 import { resourceIn, usePermissions } from "../../api/permissions";
@@ -30,14 +41,14 @@ function targetsOf(name: string): readonly Pick<SchemaSummary, "target" | "scope
 export function SchemaDialog({
   id,
   schema,
-  taken,
+  existingSchemas,
   onClose,
 }: {
   id: ItemId;
   /** Undefined for a new schema. */
   schema: SchemaSummary | undefined;
   /** The existing schemas. A target can have only one. */
-  taken: readonly SchemaSummary[];
+  existingSchemas: readonly SchemaSummary[];
   onClose: () => void;
 }) {
   const stored = useSchema(id.namespace, schema);
@@ -48,7 +59,7 @@ export function SchemaDialog({
   const targets = schema
     ? [schema]
     : targetsOf(id.name).filter(
-        ({ target }) => canEdit(target) && !taken.some((each) => each.target === target),
+        ({ target }) => canEdit(target) && !existingSchemas.some((each) => each.target === target),
       );
   const [selected, setSelected] = useState(0);
   const [typed, setTyped] = useState<string>();

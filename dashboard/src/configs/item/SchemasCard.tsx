@@ -71,7 +71,7 @@ export function SchemasCard({ id }: { id: ItemId }) {
         <SchemaDialog
           id={id}
           schema={open === "new" ? undefined : open}
-          taken={schemas.data ?? []}
+          existingSchemas={schemas.data ?? []}
           onClose={() => setOpen(undefined)}
         />
       )}

@@ -1,4 +1,10 @@
-import { Button, EmptyState, EmptyStateActions, EmptyStateBody, EmptyStateFooter } from "@patternfly/react-core";
+import {
+  Button,
+  EmptyState,
+  EmptyStateActions,
+  EmptyStateBody,
+  EmptyStateFooter,
+} from "@patternfly/react-core";
 import { formatBytes } from "../../ui/numbers";
 import { urlOf } from "./api";
 import type { ItemId } from "../../api/items";
@@ -14,8 +20,8 @@ export function UneditableContent({ id, content }: { id: ItemId; content: Conten
       variant="sm"
     >
       <EmptyStateBody>
-        {isTooLarge ? `Content larger than ${formatBytes(EDITABLE_BYTES_MAX)}` : "Binary content"} cannot be edited in
-        the dashboard. Use the API to publish a new release.
+        {isTooLarge ? `Content larger than ${formatBytes(EDITABLE_BYTES_MAX)}` : "Binary content"}{" "}
+        cannot be edited in the dashboard. Use the API to publish a new release.
       </EmptyStateBody>
       <EmptyStateFooter>
         <EmptyStateActions>

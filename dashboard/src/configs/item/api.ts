@@ -1,5 +1,19 @@
-import { queryOptions, useQuery, useQueryClient, keepPreviousData, type QueryClient } from "@tanstack/react-query";
-import { API, ApiProblem, call, get, getBytes, type RequestOptions, type Schemas } from "../../api/http";
+import {
+  queryOptions,
+  useQuery,
+  useQueryClient,
+  keepPreviousData,
+  type QueryClient,
+} from "@tanstack/react-query";
+import {
+  API,
+  ApiProblem,
+  call,
+  get,
+  getBytes,
+  type RequestOptions,
+  type Schemas,
+} from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
 import { showWarnings } from "../../ui/warnings";
 import { decodeItem, EDITABLE_BYTES_MAX, encode, NO_CONTENT, type Content } from "./content";
@@ -15,7 +29,6 @@ export type Difference = Schemas["Diff"];
 /** A validation error. `item` is set if an existing item violates a new schema. */
 export type Problem = Schemas["ValidationError"] & { readonly item?: string };
 
-
 /** Covers the largest history that a namespace can retain. */
 const RELEASES_MAX = 1000;
 
@@ -23,12 +36,10 @@ export function keyOf({ namespace, name }: ItemId): string {
   return `${namespace}/${name}`;
 }
 
-
 /** Returns the download URL of the item's content. */
 export function urlOf(id: ItemId): string {
   return new URL(itemPath("configs", id), API).href;
 }
-
 
 /** Returns the validation errors in an error response. */
 export function problemsOf(problem: unknown): readonly Problem[] {

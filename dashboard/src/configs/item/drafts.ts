@@ -16,7 +16,10 @@ export interface Draft {
 }
 
 /** Checks whether a draft equals the published content. */
-export function equalsPublished(draft: Pick<Draft, "text" | "contentType">, published: Content): boolean {
+export function equalsPublished(
+  draft: Pick<Draft, "text" | "contentType">,
+  published: Content,
+): boolean {
   return (
     published.revision > 0 &&
     draft.text === published.text &&

@@ -12,10 +12,12 @@ const LISTENERS_MAX = 1000;
 
 /** Polls the number of an item's listeners, or the full list. */
 export function useListeners(id: ItemId, mode: "count" | "all") {
-  const [limit, pollMillis] = mode === "all" ? [LISTENERS_MAX, LIST_POLL_MILLIS] : [1, COUNT_POLL_MILLIS];
+  const [limit, pollMillis] =
+    mode === "all" ? [LISTENERS_MAX, LIST_POLL_MILLIS] : [1, COUNT_POLL_MILLIS];
   return useQuery({
     queryKey: ["configs", "listeners", id.namespace, id.name, limit],
-    queryFn: ({ signal }) => get<Listeners>(itemPath("listeners", id), { signal, query: { limit } }),
+    queryFn: ({ signal }) =>
+      get<Listeners>(itemPath("listeners", id), { signal, query: { limit } }),
     refetchInterval: pollEvery(pollMillis),
     staleTime: 0,
   });

@@ -47,9 +47,9 @@ test("an edit that overlaps several others is one conflict", () => {
 });
 
 test("texts without a last line break, and empty ones, are merged, too", () => {
-  expect(mergedText(merge("a: 1\nb: 1\nc: 1", "a: 2\nb: 1\nc: 1", "a: 1\nb: 1\nc: 1\nd: 1"), [])).toBe(
-    "a: 2\nb: 1\nc: 1\nd: 1",
-  );
+  expect(
+    mergedText(merge("a: 1\nb: 1\nc: 1", "a: 2\nb: 1\nc: 1", "a: 1\nb: 1\nc: 1\nd: 1"), []),
+  ).toBe("a: 2\nb: 1\nc: 1\nd: 1");
   const empty = merge("", "a: 1", "b: 1");
   expect(mergedText(empty, ["mine"])).toBe("a: 1");
   expect(mergedText(empty, ["both"])).toBe("b: 1\na: 1");

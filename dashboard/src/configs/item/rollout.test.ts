@@ -13,8 +13,8 @@ test.each<[CanaryTarget["by"], Record<string, string>, "value" | "where" | undef
   ["steps", { field: "changes[0].content" }, undefined],
   ["steps", { limit: "request.bytes" }, undefined],
   ["steps", {}, undefined],
-])("by %s, a problem with %o is shown at the %s field", (by, body, of) => {
+])("by %s, a problem with %o is shown at the %s field", (by, body, field) => {
   const problem = new ApiProblem(400, "", "Invalid value.", body);
   const fieldError = fieldErrorOf(problem, { by, value: "", where: "" });
-  expect(fieldError).toEqual(of && { of, why: "Invalid value." });
+  expect(fieldError).toEqual(field && { field, why: "Invalid value." });
 });

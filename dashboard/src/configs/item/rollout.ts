@@ -23,7 +23,7 @@ export interface CanaryTarget {
 
 /** A validation error for one field of a canary target. */
 export interface FieldError {
-  readonly of: "value" | "where" | "service";
+  readonly field: "value" | "where" | "service";
   readonly why: string;
 }
 
@@ -34,10 +34,10 @@ export function fieldErrorOf(problem: unknown, { by }: CanaryTarget): FieldError
   // Such as `where`, `changes[0].rollout.where` and `rollout.where`.
   const path = [parameter, field, limit].find((name) => typeof name === "string") ?? "";
   const name = path.slice(path.lastIndexOf(".") + 1);
-  if (name === "service") return { of: name, why: problem.message };
+  if (name === "service") return { field: name, why: problem.message };
   if (name !== by && name !== "where" && !path.includes("rollout.")) return undefined;
   return {
-    of: name === "where" && by !== "where" ? "where" : "value",
+    field: name === "where" && by !== "where" ? "where" : "value",
     why: problem.message,
   };
 }

@@ -28,7 +28,11 @@ export function DeleteNamespace({ name, onClose }: { name: string; onClose: () =
         const joinInFlight = { cancelRefetch: false, throwOnError: true };
         const baseline = initialCounts.data ?? (await initialCounts.refetch(joinInFlight)).data;
         const now = await countNamespace(name);
-        if (baseline && now && (now.items !== baseline.items || now.services !== baseline.services)) {
+        if (
+          baseline &&
+          now &&
+          (now.items !== baseline.items || now.services !== baseline.services)
+        ) {
           queries.setQueryData(queryKey, now);
           throw new ApiProblem(
             412,

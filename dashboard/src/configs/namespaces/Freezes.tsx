@@ -49,7 +49,11 @@ export function Freezes({
     <FormGroup label="Freeze windows" role="group" fieldId="freezes">
       <div className="config-freezes">
         {windows.map((window, index) => {
-          const field = (name: keyof FreezeWindow, label: string, type: "datetime-local" | "text") => (
+          const field = (
+            name: keyof FreezeWindow,
+            label: string,
+            type: "datetime-local" | "text",
+          ) => (
             <TextInput
               aria-label={`${label} ${index + 1}`}
               placeholder={label}

@@ -35,7 +35,9 @@ export function NamespacesPage() {
       title="Namespaces"
       actions={
         canCreate &&
-        !showsFirstSteps && <Button onClick={() => setDialog({ kind: "create" })}>New namespace</Button>
+        !showsFirstSteps && (
+          <Button onClick={() => setDialog({ kind: "create" })}>New namespace</Button>
+        )
       }
     >
       <Loaded query={namespaces}>
@@ -54,7 +56,9 @@ export function NamespacesPage() {
       </Loaded>
       {dialog?.kind === "create" && <NamespaceForm onClose={close} />}
       {dialog?.kind === "edit" && <NamespaceForm namespace={dialog.namespace} onClose={close} />}
-      {dialog?.kind === "delete" && <DeleteNamespace name={dialog.namespace.name} onClose={close} />}
+      {dialog?.kind === "delete" && (
+        <DeleteNamespace name={dialog.namespace.name} onClose={close} />
+      )}
     </Screen>
   );
 }
@@ -114,7 +118,9 @@ function Namespaces({
       {
         name: "Items",
         width: "6rem",
-        cell: (namespace) => <Link to={path(namespace, "configs")}>{formatNumber(namespace.items)}</Link>,
+        cell: (namespace) => (
+          <Link to={path(namespace, "configs")}>{formatNumber(namespace.items)}</Link>
+        ),
       },
       {
         name: "Services",

@@ -64,7 +64,7 @@ export function Change({
             <p className="muster-subtle">The content is hidden because the item is secret.</p>
           ) : (
             <>
-              <UnifiedDiff of={item} text={change.unified} />
+              <UnifiedDiff itemName={item} text={change.unified} />
               {!change.delete && (
                 <Button variant="link" isInline onClick={() => download(change)}>
                   Download proposed content

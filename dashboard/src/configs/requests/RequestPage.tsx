@@ -25,7 +25,7 @@ export function RequestPage() {
       labels={detail.data && <RequestState request={detail.data.request} />}
     >
       <Loaded query={detail}>
-        {(shown) => <RequestView namespace={namespace} detail={shown} />}
+        {(loaded) => <RequestView namespace={namespace} detail={loaded} />}
       </Loaded>
     </Screen>
   );

@@ -21,7 +21,9 @@ export function RequestState({ request }: { request: Request }) {
           schedule missed
         </Label>
       )}
-      {request.state === "scheduled" && request.at !== undefined && <RelativeTime at={request.at} />}
+      {request.state === "scheduled" && request.at !== undefined && (
+        <RelativeTime at={request.at} />
+      )}
     </>
   );
 }

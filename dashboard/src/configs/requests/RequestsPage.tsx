@@ -16,8 +16,8 @@ import { RequestState } from "./RequestState";
 /** The change requests of a namespace. */
 export function RequestsPage() {
   const { namespace = "" } = useParams();
-  const [shown, setShown] = useUrlState("shown", "open");
-  const requests = useRequests(namespace, shown === "open");
+  const [stateFilter, setStateFilter] = useUrlState("shown", "open");
+  const requests = useRequests(namespace, stateFilter === "open");
   const columns = useMemo<Column<Request>[]>(
     () => [
       {
@@ -29,7 +29,12 @@ export function RequestsPage() {
           </Link>
         ),
       },
-      { name: "Items", width: "5rem", wideOnly: true, cell: ({ items }) => formatNumber(items.length) },
+      {
+        name: "Items",
+        width: "5rem",
+        wideOnly: true,
+        cell: ({ items }) => formatNumber(items.length),
+      },
       {
         name: "State",
         width: "minmax(7rem, 14rem)",
@@ -58,8 +63,8 @@ export function RequestsPage() {
         <Switch
           id="requests-ended"
           label="Show closed requests"
-          isChecked={shown !== "open"}
-          onChange={(_, checked) => setShown(checked ? "all" : "open")}
+          isChecked={stateFilter !== "open"}
+          onChange={(_, checked) => setStateFilter(checked ? "all" : "open")}
         />
       }
     >
@@ -67,7 +72,7 @@ export function RequestsPage() {
         {({ requests: rows, next }) =>
           rows.length === 0 ? (
             <EmptyHelp
-              title={shown === "open" ? "No open change requests" : "No change requests"}
+              title={stateFilter === "open" ? "No open change requests" : "No change requests"}
               curl={`curl -X POST '$api/namespaces/${namespace}/change-requests?author=ann' -H 'Content-Type: application/json' -d '{"changes": [{"item": "app.yaml", "content": "a: 1"}]}'`}
             >
               A change request lets you review, group or schedule changes. Create one from an item's
@@ -82,7 +87,9 @@ export function RequestsPage() {
                 keyOf={({ number }) => String(number)}
               />
               {next !== undefined && (
-                <p className="config-count">Showing the newest {formatNumber(rows.length)} requests.</p>
+                <p className="config-count">
+                  Showing the newest {formatNumber(rows.length)} requests.
+                </p>
               )}
             </>
           )

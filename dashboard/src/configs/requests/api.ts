@@ -7,7 +7,6 @@ import { requestsKey, type RequestDetail } from "../../ui/changeRequests";
 
 export type Request = Schemas["RequestSummary"];
 
-
 /** Only the newest requests are listed. */
 const REQUESTS_MAX = 500;
 
@@ -19,7 +18,6 @@ const FROZEN_POLL_MILLIS = 15_000;
 
 /** The prefix of names that anonymous users declare themselves. */
 const UNVERIFIED = "said:";
-
 
 /** The change requests of a namespace, newest first. */
 export function useRequests(namespace: string, open: boolean) {
@@ -72,5 +70,3 @@ export function useReviewerName(): string | undefined {
 export function displayName(name: string): string {
   return name.startsWith(UNVERIFIED) ? `${name.slice(UNVERIFIED.length)} (unverified)` : name;
 }
-
-

@@ -3,8 +3,6 @@ import type { Metadata, Release } from "../item/api";
 import { itemPath, type ItemId } from "../../api/items";
 import { useProposeChange } from "../../ui/changeRequests";
 
-
-
 /** Like {@link useProposeChange}, with the content of a release: for rollbacks and metadata changes. */
 export function useProposeRelease(id: ItemId) {
   const propose = useProposeChange(id);
@@ -14,9 +12,14 @@ export function useProposeRelease(id: ItemId) {
     base: number,
     message: string,
   ): Promise<void> => {
-    const { data } = await getBytes(itemPath("configs", id), { query: { release: release.release } });
+    const { data } = await getBytes(itemPath("configs", id), {
+      query: { release: release.release },
+    });
     const contentBase64 = btoa(Array.from(data, (byte) => String.fromCharCode(byte)).join(""));
     const { contentType, secret } = release;
-    await propose({ base, contentType, contentBase64, secret, owner, description, labels }, message);
+    await propose(
+      { base, contentType, contentBase64, secret, owner, description, labels },
+      message,
+    );
   };
 }

@@ -62,7 +62,7 @@ export function ImportDialog({
           filenamePlaceholder="Drop a zip archive or a Consul JSON export"
           browseButtonText="Browse"
           hideDefaultPreview
-          onFileInputChange={(_, chosen) => setFile(chosen)}
+          onFileInputChange={(_, selected) => setFile(selected)}
           onClearClick={() => setFile(undefined)}
         />
       </FormGroup>

@@ -92,7 +92,7 @@ export function Review({ transfer }: { transfer: Transfer }) {
           {shown.secret ? (
             <p className="muster-subtle">This item is stored as a secret. Its content is hidden.</p>
           ) : (
-            <UnifiedDiff of={shown.name} text={shown.unified} />
+            <UnifiedDiff itemName={shown.name} text={shown.unified} />
           )}
         </div>
       )}

@@ -95,7 +95,11 @@ export function TransferDialog({
         </div>
       </ModalBody>
       <ModalFooter>
-        <Button isDisabled={!ready} isLoading={mutation.isPending} onClick={() => mutation.mutate()}>
+        <Button
+          isDisabled={!ready}
+          isLoading={mutation.isPending}
+          onClick={() => mutation.mutate()}
+        >
           {changes > 0 ? `Change ${formatCount(changes, "item")}` : "Nothing to change"}
         </Button>
         <Button variant="link" onClick={onClose}>

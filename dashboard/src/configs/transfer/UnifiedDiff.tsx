@@ -8,11 +8,11 @@ function kindOf(line: string): string {
 }
 
 /** Renders a diff in the `diff -u` format. */
-export function UnifiedDiff({ of, text }: { of: string; text: string | undefined }) {
+export function UnifiedDiff({ itemName, text }: { itemName: string; text: string | undefined }) {
   // Skips the two header lines with the file names.
   const lines = (text ?? "").replace(/\n$/, "").split("\n").slice(2);
   return (
-    <div className="config-diff" role="region" aria-label={`Changes of ${of}`} tabIndex={0}>
+    <div className="config-diff" role="region" aria-label={`Changes of ${itemName}`} tabIndex={0}>
       {lines.length === 0 ? (
         <p className="muster-subtle">
           {text === undefined

@@ -17,7 +17,11 @@ export interface Plan {
   readonly tag: string;
 }
 
-function send(request: TransferRequest, query: TransferRequest["query"], headers: Record<string, string> = {}) {
+function send(
+  request: TransferRequest,
+  query: TransferRequest["query"],
+  headers: Record<string, string> = {},
+) {
   const { file } = request;
   return call<Transfer>("POST", request.path, {
     query: { ...request.query, ...query },
@@ -53,7 +57,11 @@ export async function plan(request: TransferRequest): Promise<Plan> {
 }
 
 /** Applies a previewed transfer. Fails with 412 if the items changed since the preview. */
-export async function apply(request: TransferRequest, tag: string, message: string): Promise<Transfer> {
+export async function apply(
+  request: TransferRequest,
+  tag: string,
+  message: string,
+): Promise<Transfer> {
   const attribution = { author: AUTHOR.get(), message };
   return (await send(request, attribution, { "If-Match": tag })).data;
 }

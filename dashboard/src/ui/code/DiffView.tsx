@@ -83,14 +83,28 @@ export default function DiffView({
           parent: root,
           a: {
             doc: before.text,
-            extensions: [breaks, READ_ONLY, baseExtensions(language, before.title), EditorView.lineWrapping],
+            extensions: [
+              breaks,
+              READ_ONLY,
+              baseExtensions(language, before.title),
+              EditorView.lineWrapping,
+            ],
           },
           b: { doc: textAfter(), extensions },
           ...(editable && { revertControls: "a-to-b" as const, renderRevertControl: revertButton }),
           ...shared,
         });
     return () => view.destroy();
-  }, [before.text, before.title, after.title, resetKey, language, editable, narrow, hasMixedBreaks]);
+  }, [
+    before.text,
+    before.title,
+    after.title,
+    resetKey,
+    language,
+    editable,
+    narrow,
+    hasMixedBreaks,
+  ]);
 
   return (
     <div className="muster-diff">

@@ -89,7 +89,9 @@ const THEME = EditorView.theme({
   "&.cm-merge-b .cm-changedLine": CHANGED.added,
   "&.cm-merge-a .cm-changedText, .cm-deletedChunk .cm-deletedText": CHANGED.removedText,
   "&.cm-merge-b .cm-changedText": CHANGED.addedText,
-  "&.cm-merge-a .cm-changedLineGutter, .cm-deletedLineGutter": { background: "var(--code-removed)" },
+  "&.cm-merge-a .cm-changedLineGutter, .cm-deletedLineGutter": {
+    background: "var(--code-removed)",
+  },
   "&.cm-merge-b .cm-changedLineGutter": { background: "var(--code-added)" },
   ".cm-collapsedLines": {
     color: "var(--code-comment)",
