@@ -37,7 +37,7 @@
     <zookeeper.version>3.9.6</zookeeper.version>
     <kerby.version>2.0.3</kerby.version>
     <curator.version>5.9.0</curator.version>
-    <!-- ZooKeeper's server needs it and snappy; its own pom leaves them to whoever runs one. -->
+    <!-- ZooKeeper's server needs Dropwizard Metrics and Snappy, but its POM does not bring them in. -->
     <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
     <dnsjava.version>3.6.3</dnsjava.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
@@ -46,7 +46,7 @@
     <jspecify.version>1.0.0</jspecify.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <archunit.version>1.4.1</archunit.version>
-    <!-- The version that the BOM names is not to be had everywhere. -->
+    <!-- The BOM's version is missing from some repositories. -->
     <certmanager-model.version>7.5.2</certmanager-model.version>
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.12.10</nullaway.version>
@@ -72,12 +72,12 @@
     <!-- The tag of tests that start the server in their own JVM. -->
     <tests.of-application>io.quarkus.test.junit.QuarkusTest</tests.of-application>
     <tests.of-application.phase>test</tests.of-application.phase>
-    <!-- JVMs that live for seconds or minutes: what the better compiler gives comes too late for them. -->
+    <!-- Test JVMs exit before the optimizing compiler pays off. -->
     <!-- Skipping bytecode verification shortens every start. PackageIT and MemoryIT run with it. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
     <argLine>${tests.jvm} -Xms1g -XX:ReservedCodeCacheSize=240m</argLine>
 
-    <!-- Newer compilers warn of more: only the oldest one that builds this project may refuse. -->
+    <!-- Newer compilers add warnings, so only the oldest supported JDK fails on them. -->
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
   </properties>
 
@@ -197,13 +197,13 @@
       <artifactId>dnsjava</artifactId>
       <version>${dnsjava.version}</version>
     </dependency>
-    <!-- The records of ZooKeeper's wire protocol, which its own makers keep. -->
+    <!-- The official record classes of ZooKeeper's wire protocol. -->
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper-jute</artifactId>
       <version>${zookeeper.version}</version>
     </dependency>
-    <!-- Argon2id, for the passwords of users. -->
+    <!-- Argon2id password hashing. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
@@ -232,7 +232,7 @@
       <groupId>jakarta.validation</groupId>
       <artifactId>jakarta.validation-api</artifactId>
     </dependency>
-    <!-- Annotations that only the builder of native images reads. -->
+    <!-- Annotations for the native image builder. -->
     <dependency>
       <groupId>org.graalvm.sdk</groupId>
       <artifactId>nativeimage</artifactId>
@@ -244,7 +244,7 @@
       <version>${jspecify.version}</version>
     </dependency>
 
-    <!-- The manifests of k8s/ are read with its types. -->
+    <!-- Model classes for parsing the manifests in k8s/. -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-apps</artifactId>
@@ -271,7 +271,7 @@
       <version>${certmanager-model.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Certificates for tests are made by them. -->
+    <!-- Generates test certificates. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
@@ -315,7 +315,7 @@
       <artifactId>smallrye-config-source-yaml</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The real thing: its client talks to Muster, its server is what Muster is compared with. -->
+    <!-- Tests run its client against Muster, and compare Muster with its server. -->
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
@@ -407,7 +407,7 @@
             </goals>
           </execution>
           <execution>
-            <!-- What is in the package, as CycloneDX has it; Quarkus knows its own additions. -->
+            <!-- Writes a CycloneDX SBOM, including the dependencies that Quarkus adds. -->
             <id>sbom</id>
             <phase>package</phase>
             <goals>
@@ -444,7 +444,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- In one JVM, for these share one application; each JVM would start it for each class. -->
+            <!-- These tests share one application, so they run in one JVM instead of starting it for each class. -->
             <id>application-test</id>
             <phase>${tests.of-application.phase}</phase>
             <goals>
@@ -461,14 +461,14 @@
           </execution>
         </executions>
         <configuration>
-          <!-- A test that hangs fails the build instead of holding it. -->
+          <!-- A hung test fails the build instead of blocking it. -->
           <forkedProcessTimeoutInSeconds>${tests.timeout-seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
-            <!-- With a digit before it, for Maven makes nothing of what it does not know alone. -->
+            <!-- Without the leading digit, Maven resolves a lone unknown property to null before Surefire can replace it. -->
             <test.fork>0${surefire.forkNumber}</test.fork>
             <!-- As dev.muster.boot.Main sets it. -->
             <vertx.disableURIValidation>true</vertx.disableURIValidation>
-            <!-- The JDK's HTTP server, which some tests have, else takes 40 ms for every answer. -->
+            <!-- Without this, the JDK's HTTP server in tests delays each response by 40 ms. -->
             <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
             <io.netty.bootstrap.extensions>serviceload</io.netty.bootstrap.extensions>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
@@ -586,7 +586,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Tests that are named run together, so that it is told if there are none. -->
+      <!-- Tests selected with -Dtest run in one execution, so that a pattern without a match fails the build. -->
       <id>named</id>
       <activation>
         <property>
@@ -600,7 +600,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- An integration test that is named runs regardless of its tier. -->
+      <!-- An integration test selected with -Dit.test runs regardless of its tier. -->
       <id>named-integration</id>
       <activation>
         <property>
@@ -644,8 +644,8 @@
                 </path>
               </annotationProcessorPaths>
               <compilerArgs>
-                <!-- ReferenceEquality is off: that immutable values are the same reference is how change is detected here. -->
-                <!-- processing: annotations without a processor are Quarkus' daily bread; classfile: optional annotations of libraries. -->
+                <!-- ReferenceEquality is off because the code detects changes by comparing references to immutable values. -->
+                <!-- processing: Quarkus annotations have no processor. classfile: libraries refer to optional annotations. -->
                 <arg>-Xlint:all,-processing,-classfile</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

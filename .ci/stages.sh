@@ -1,4 +1,4 @@
-# Runs named stages and reports their durations. Sourced by ./verify and .ci/extended from the repository root.
+# Runs named stages and reports their durations. Sourced by ./verify, .ci/extended and .ci/release from the repository root.
 # The stage "a-b" is the function stage_a_b. A failed stage fails the script, but the other stages still run.
 
 # These JVMs exit before the optimizing compiler pays off.

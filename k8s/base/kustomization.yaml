@@ -1,4 +1,4 @@
-# Three members of Muster. docs/kubernetes.md says how to use it.
+# A three-member Muster cluster. See docs/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

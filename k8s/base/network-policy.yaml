@@ -1,5 +1,5 @@
-# Who uses HTTP shows a token, which travels in the clear: it is for pods of this namespace. Whoever reaches the port of Raft
-# can join: it is for the members alone.
+# HTTP clients send their tokens unencrypted, so only pods in this namespace may connect. Any peer that reaches the Raft port
+# can join the cluster, so only members may connect to it.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

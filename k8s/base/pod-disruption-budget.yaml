@@ -1,4 +1,4 @@
-# Two of three must be there: nodes of Kubernetes are drained one after the other.
+# A quorum needs two of the three members, so evict one at a time.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

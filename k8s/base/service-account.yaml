@@ -1,4 +1,4 @@
-# Muster asks nothing of Kubernetes.
+# Muster does not call the Kubernetes API.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -4,7 +4,7 @@ metadata:
   name: muster
 spec:
   serviceName: muster-members
-  # As many as MUSTER_CLUSTER_MEMBERS names. To change it, see docs/kubernetes.md.
+  # Must match the length of MUSTER_CLUSTER_MEMBERS. To change it, see docs/kubernetes.md.
   replicas: 3
   # The first start of a cluster needs all of its members at once.
   podManagementPolicy: Parallel
@@ -35,7 +35,7 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      # One node of Kubernetes, and if there are several zones one of these, may fail.
+      # Spreads the members, so that the cluster survives the loss of a node or zone.
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -52,7 +52,7 @@ spec:
                 labelSelector:
                   matchLabels:
                     app.kubernetes.io/name: muster
-      # Longer than it takes to leave the service, to answer who waits, and to hand leadership over.
+      # Covers the shutdown delay, completing long polls and transferring leadership.
       terminationGracePeriodSeconds: 30
       containers:
         - name: muster
@@ -62,7 +62,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
-            # Members of several clusters have the same names, and one may get an address that another had.
+            # Clusters in other namespaces have the same member names, and pod addresses are reused.
             - name: MUSTER_CLUSTER_NAME
               valueFrom:
                 fieldRef:
@@ -84,12 +84,12 @@ spec:
                   optional: true
             - name: QUARKUS_HTTP_HOST
               value: 0.0.0.0
-            # The network policy, or the network itself, sees to who can listen, and who can join. overlays/tls needs neither.
+            # Without TLS, the network policy must protect the HTTP and Raft ports. overlays/tls removes both settings.
             - name: MUSTER_INSECURE_PLAIN_HTTP
               value: "true"
             - name: MUSTER_INSECURE_PLAIN_MEMBERS
               value: "true"
-            # Not ready for so long before it stops, so that no new requests are on their way to it.
+            # The pod reports not ready for this long before it stops, so that the Service stops routing to it.
             - name: QUARKUS_SHUTDOWN_DELAY
               value: 5S
           ports:
@@ -99,7 +99,7 @@ spec:
               containerPort: 9080
             - name: raft
               containerPort: 7800
-          # A long log is read before the node has started: up to ten minutes.
+          # Allows ten minutes for replaying a long log.
           startupProbe:
             httpGet:
               path: /q/health/started
@@ -113,7 +113,7 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 2
-          # A lost majority is no reason to restart a node: this asks whether the process answers.
+          # Checks only that the process responds, because a restart does not fix a lost quorum.
           livenessProbe:
             httpGet:
               path: /q/health/live
@@ -121,7 +121,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # Three quarters are heap, which limits the data: see "Memory" in docs/operations.md.
+          # The heap is 75% of this and limits the data size: see "Memory" in docs/operations.md.
           resources:
             requests:
               cpu: 500m

@@ -1,4 +1,4 @@
-# Rather no member than two on one node, which would fail together.
+# Leaves a pod pending instead of scheduling two members on one node, where they would fail together.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

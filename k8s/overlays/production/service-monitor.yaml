@@ -5,7 +5,7 @@ metadata:
   labels:
     app.kubernetes.io/name: muster
 spec:
-  # Not the service in front: each member tells of itself.
+  # Selects the headless Service, because each member reports only its own metrics.
   selector:
     matchLabels:
       app.kubernetes.io/name: muster
@@ -14,7 +14,7 @@ spec:
     - port: http
       path: /q/metrics
       scheme: https
-      # Members are asked by their addresses, which no certificate names.
+      # Prometheus scrapes pod IP addresses, which the certificate does not list.
       tlsConfig:
         serverName: muster
         ca:

@@ -1,4 +1,4 @@
-# A CA of this namespace's own. Whoever uses Muster trusts it: it is ca.crt in the secret muster-tls.
+# A private CA for this namespace. Clients must trust ca.crt in the Secret muster-tls.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:
@@ -15,7 +15,7 @@ spec:
   isCA: true
   commonName: muster-ca
   duration: 87600h
-  # A renewed CA has the same key: who trusts the one before trusts what this one signs.
+  # Renewal keeps the key, so clients with the old CA certificate still trust new server certificates.
   privateKey:
     algorithm: ECDSA
     size: 256
@@ -31,7 +31,7 @@ spec:
   ca:
     secretName: muster-ca
 ---
-# For those who use it. The names in the middle are the namespace: write yours.
+# The HTTPS certificate. In these names, replace the second label with your namespace.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -57,7 +57,7 @@ spec:
   issuerRef:
     name: muster-ca
 ---
-# For the members among themselves: who has another name is none, though the CA is the same.
+# The certificate for mutual TLS between members. Members reject other names, even from the same CA.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:

@@ -1,4 +1,4 @@
-# Nothing in the clear: HTTPS for everybody, and members that know each other by their certificates. Needs cert-manager.
+# HTTPS for clients and mutual TLS between members. Requires cert-manager.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -26,7 +26,7 @@ spec:
               value: /tls/http/tls.key
             - name: QUARKUS_TLS_RELOAD_PERIOD
               value: 1H
-            # The port stays the same, and speaks HTTPS alone.
+            # Serves only HTTPS, on the same port.
             - name: QUARKUS_HTTP_INSECURE_REQUESTS
               value: disabled
             - name: QUARKUS_HTTP_SSL_PORT

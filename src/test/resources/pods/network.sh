@@ -1,11 +1,11 @@
 #!/bin/sh
-# A network for pods: a bridge, with this machine at address 1 of it and a name server at 2. It is gone, with all that
-# was made for it, when this process ends.
+# Creates a pod network: a bridge with the host at address 1 and a DNS server at address 2. The network
+# disappears when this process exits.
 #
 #   unshare --net network.sh OUTSIDE SUBNET RECORDS
 #
-# OUTSIDE: a process in the network of this machine; SUBNET: as 10.1.2. with its dot; RECORDS: a folder of files
-# like /etc/hosts, which the name server tells, and reads as soon as they appear.
+# OUTSIDE: a process in the host's network namespace. SUBNET: a prefix such as "10.1.2.". RECORDS: a directory of files
+# in /etc/hosts format, which the DNS server loads as soon as they appear.
 set -eu
 outside=$1 subnet=$2 records=$3
 

@@ -1,10 +1,10 @@
 #!/bin/sh
-# Becomes a process that finds what it would find in a pod: an address of its own, a name server, a root that it cannot
-# write to, a volume at /data, secrets at /tls, and the server and its JVM where the image has them. Mounts and addresses end with it.
+# Runs COMMAND in a simulated pod: its own address, a DNS server, a read-only root, a volume at /data, secrets at /tls,
+# and the server and JVM at the image's paths. The mounts and the address disappear when the command exits.
 #
 #   unshare --net --mount pod.sh NETWORK ADDRESS SEARCH VOLUME SECRETS SERVER JAVA USER COMMAND...
 #
-# NETWORK: the process of network.sh; SEARCH: where names without a domain are looked for; USER: as 10001:10001.
+# NETWORK: the process id of network.sh. SEARCH: the DNS search domains. USER: UID:GID, such as 10001:10001.
 set -eu
 network=$1 address=$2 search=$3 volume=$4 secrets=$5 server=$6 java=$7 user=$8
 shift 8
@@ -16,7 +16,7 @@ ip address add "$address/24" dev eth0
 ip link set eth0 up
 nsenter --net --target "$network" ip link set "$port" master cluster up
 
-# Hides what this machine has in /mnt from this process alone.
+# This mount hides the host's /mnt from this process only.
 mount -t tmpfs -o mode=755 pod /mnt
 cd /mnt
 for folder in bin sbin lib lib64 usr; do
