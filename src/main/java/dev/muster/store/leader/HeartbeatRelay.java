@@ -253,7 +253,7 @@ public final class HeartbeatRelay implements Heartbeats {
   private CompletableFuture<?> confirm(LeaderTerm term) {
     long now = clockMillis.getAsLong();
     Confirmation last = confirmation;
-    return last != null && last.term.equals(term) && now < last.untilMillis
+    return last != null && last.covers(term, now)
         ? CompletableFuture.completedFuture(null)
         : store
             .confirmed()
