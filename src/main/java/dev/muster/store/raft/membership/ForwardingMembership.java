@@ -2,7 +2,6 @@ package dev.muster.store.raft.membership;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.access.Role;
 import dev.muster.store.raft.membership.MembershipChange.Kind;
 import dev.muster.store.replicated.ClusterMembership;
 import dev.muster.store.replicated.MembershipException;
