@@ -16,17 +16,17 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.muster.access.Authority;
-import dev.muster.access.RateLimiter;
-import dev.muster.audit.Journal;
+import dev.muster.access.ratelimit.RateLimiter;
+import dev.muster.access.role.Authorizer;
+import dev.muster.audit.AuditLog;
 import dev.muster.config.secret.Secrets;
 import dev.muster.service.discovery.PublicCatalog;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.core.Tree;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.RetryLoop;
-import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.RetryLoop;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.HashMap;
@@ -152,9 +152,9 @@ class ArchitectureTest {
                             Tree.class,
                             Node.class,
                             ReplicatedStore.class,
-                            Authority.class,
+                            Authorizer.class,
                             RateLimiter.class,
-                            Journal.class,
+                            AuditLog.class,
                             Secrets.class)
                         .anyMatch(type::isEquivalentTo)))
         .check(MAIN);
@@ -178,7 +178,7 @@ class ArchitectureTest {
                                 field ->
                                     field.isEquivalentTo(ReplicatedStore.class)
                                         || field.isEquivalentTo(RetryLoop.class)
-                                        || field.isEquivalentTo(Steps.class))))
+                                        || field.isEquivalentTo(OptimisticWriter.class))))
         .check(MAIN);
   }
 

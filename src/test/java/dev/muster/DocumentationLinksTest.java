@@ -29,7 +29,7 @@ class DocumentationLinksTest {
     List<String> broken = new ArrayList<>();
     for (Path page : pages) {
       for (String link : all(LINK, CODE.matcher(Files.readString(page)).replaceAll(""))) {
-        if (!link.contains("://") && !link.startsWith("mailto:") && !leads(page, link)) {
+        if (!link.contains("://") && !link.startsWith("mailto:") && !resolves(page, link)) {
           broken.add(page + ": " + link);
         }
       }
@@ -44,7 +44,7 @@ class DocumentationLinksTest {
     }
   }
 
-  private static boolean leads(Path page, String link) throws IOException {
+  private static boolean resolves(Path page, String link) throws IOException {
     String[] parts = link.split("#", 2);
     Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]).normalize();
     return Files.exists(target) && (parts.length == 1 || anchors(target).contains(parts[1]));

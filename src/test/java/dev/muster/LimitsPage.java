@@ -19,7 +19,7 @@ public final class LimitsPage {
    *
    * @param page the name of a file in {@code docs}
    */
-  public static void assertTells(String page, String head, List<String> rows) {
+  public static void assertTable(String page, String head, List<String> rows) {
     List<String> lines;
     try {
       lines = Files.readAllLines(Path.of("docs", page));
@@ -42,8 +42,8 @@ public final class LimitsPage {
    * @param bound a format string for the numbers, or literal text if there are none
    */
   public static String row(String limit, String bound, Object... numbers) {
-    String told = numbers.length == 0 ? bound : String.format(Locale.ROOT, bound, numbers);
-    return "| " + limit + " | " + told + " |";
+    String text = numbers.length == 0 ? bound : String.format(Locale.ROOT, bound, numbers);
+    return "| " + limit + " | " + text + " |";
   }
 
   public static String number(long value) {

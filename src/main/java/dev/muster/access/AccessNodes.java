@@ -19,7 +19,7 @@ public final class AccessNodes {
   public static final String CREATED_BY = "created-by";
   public static final String LAST_USED = "last-used";
   public static final String LAST_SIGN_IN = "last-sign-in";
-  public static final String BROWSERS = "browsers";
+  public static final String DEVICES = "browsers";
 
   private AccessNodes() {}
 
@@ -33,26 +33,26 @@ public final class AccessNodes {
    * Returns whether two versions of a subtree grant the same access. Ignores the times of last use
    * and the known devices, which change often and affect no permission.
    */
-  public static boolean letDoTheSame(@Nullable Node one, @Nullable Node other) {
+  public static boolean grantSameAccess(@Nullable Node one, @Nullable Node other) {
     if (one == other) {
       return true;
     }
     if (one == null
         || other == null
         || !one.data().equals(other.data())
-        || !rights(one).equals(rights(other))
+        || !accessAttributes(one).equals(accessAttributes(other))
         || !one.children().keySet().equals(other.children().keySet())) {
       return false;
     }
     for (Map.Entry<String, Node> child : one.children().entrySet()) {
-      if (!letDoTheSame(child.getValue(), other.child(child.getKey()))) {
+      if (!grantSameAccess(child.getValue(), other.child(child.getKey()))) {
         return false;
       }
     }
     return true;
   }
 
-  private static PSortedMap<String, String> rights(Node node) {
-    return node.attributes().minus(LAST_USED).minus(LAST_SIGN_IN).minus(BROWSERS);
+  private static PSortedMap<String, String> accessAttributes(Node node) {
+    return node.attributes().minus(LAST_USED).minus(LAST_SIGN_IN).minus(DEVICES);
   }
 }

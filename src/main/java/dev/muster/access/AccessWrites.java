@@ -1,7 +1,7 @@
 package dev.muster.access;
 
-import dev.muster.audit.Act;
-import dev.muster.audit.AuditTrail;
+import dev.muster.audit.AuditEvents;
+import dev.muster.audit.AuditedOperation;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
@@ -10,7 +10,7 @@ import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +39,9 @@ public final class AccessWrites {
 
   /** Returns a transaction that makes the changes and records the audit event with them. */
   public static Command.Transact audited(
-      State state, Act event, List<Guard> guards, List<Change> changes) {
+      State state, AuditedOperation event, List<Guard> guards, List<Change> changes) {
     List<Change> all = new ArrayList<>(changes);
-    all.addAll(AuditTrail.record(state, event));
+    all.addAll(AuditEvents.record(state, event));
     return new Command.Transact(guards, all);
   }
 }

@@ -70,7 +70,8 @@ public record Backup(String version, Instant createdAt, @Nullable Part part, Sta
     }
     Path items = NamespaceNodes.CONFIG.child(namespace);
     List<Path> subtrees =
-        List.of(NamespaceNodes.ALL.child(namespace), DataKeys.of(namespace), Schemas.of(namespace));
+        List.of(
+            NamespaceNodes.ALL.child(namespace), DataKeys.of(namespace), Schemas.path(namespace));
     Node root =
         filter(
             Path.ROOT,
@@ -97,13 +98,13 @@ public record Backup(String version, Instant createdAt, @Nullable Part part, Sta
     node.children()
         .forEach(
             (name, child) -> {
-              Node kept =
+              Node filtered =
                   filter(Path.trusted((path.isRoot() ? "" : path) + "/" + name), child, selected);
-              if (kept != null) {
-                children.put(name, kept);
+              if (filtered != null) {
+                children.put(name, filtered);
               }
             });
-    return node.stat().life().isEphemeral() || (children.isEmpty() && !selected.test(path))
+    return node.stat().lifetime().isEphemeral() || (children.isEmpty() && !selected.test(path))
         ? null
         : Node.assemble(
             node.data(), node.attributes(), node.stat(), TreePMap.fromSortedMap(children));

@@ -1,6 +1,6 @@
 package dev.muster.backup;
 
-import dev.muster.store.raft.SmallFile;
+import dev.muster.store.raft.log.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -36,7 +36,7 @@ public final class BackupFiles {
         channel.force(true);
         BackupFormat.verifyChecksum(Channels.newInputStream(channel.position(0)), channel.size());
       }
-      SmallFile.rename(partial, file);
+      AtomicFile.rename(partial, file);
     } finally {
       Files.deleteIfExists(partial);
     }

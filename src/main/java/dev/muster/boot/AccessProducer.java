@@ -1,17 +1,17 @@
 package dev.muster.boot;
 
-import dev.muster.access.Admittance;
-import dev.muster.access.Authority;
-import dev.muster.access.ClusterSettings;
-import dev.muster.access.Holders;
-import dev.muster.access.RateLimiter;
-import dev.muster.access.Roles;
-import dev.muster.access.SignIns;
-import dev.muster.access.Tokens;
-import dev.muster.access.Users;
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.ratelimit.ClusterSettings;
+import dev.muster.access.ratelimit.RateLimiter;
+import dev.muster.access.role.Authorizer;
+import dev.muster.access.role.RoleBindings;
+import dev.muster.access.role.Roles;
+import dev.muster.access.token.Tokens;
+import dev.muster.access.user.SignIns;
+import dev.muster.access.user.Users;
 import dev.muster.protocol.http.TrustedProxies;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.write.OptimisticWriter;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -24,10 +24,11 @@ class AccessProducer {
 
   @Produces
   @Singleton
-  Admittance admittance(MusterConfig config) {
-    Admittance admittance = Exposure.of(ConfigProvider.getConfig(), config);
+  AuthenticationMode authenticationMode(MusterConfig config) {
+    AuthenticationMode authenticationMode =
+        Exposure.authenticationMode(ConfigProvider.getConfig(), config);
     LOG.info(
-        switch (admittance) {
+        switch (authenticationMode) {
           case THIS_MACHINE ->
               "Authentication is disabled: the node is reachable only from this machine, and"
                   + " all callers have full access";
@@ -35,25 +36,25 @@ class AccessProducer {
           case EVERYBODY ->
               "Authentication is disabled: anyone who can reach this node has full access";
         });
-    return admittance;
+    return authenticationMode;
   }
 
   @Produces
   @Singleton
-  Tokens tokens(ReplicatedStore store, Steps steps) {
-    return new Tokens(store, steps, System::currentTimeMillis);
+  Tokens tokens(ReplicatedStore store, OptimisticWriter writer) {
+    return new Tokens(store, writer, System::currentTimeMillis);
   }
 
   @Produces
   @Singleton
-  Users users(ReplicatedStore store, Steps steps) {
-    return new Users(store, steps);
+  Users users(ReplicatedStore store, OptimisticWriter writer) {
+    return new Users(store, writer);
   }
 
   @Produces
   @Singleton
-  SignIns signIns(Users users, ReplicatedStore store, Steps steps) {
-    return new SignIns(users, store, steps, System::currentTimeMillis);
+  SignIns signIns(Users users, ReplicatedStore store, OptimisticWriter writer) {
+    return new SignIns(users, store, writer, System::currentTimeMillis);
   }
 
   @Produces
@@ -68,14 +69,14 @@ class AccessProducer {
 
   @Produces
   @Singleton
-  Roles roles(Steps steps) {
-    return new Roles(steps);
+  Roles roles(OptimisticWriter writer) {
+    return new Roles(writer);
   }
 
   @Produces
   @Singleton
-  ClusterSettings settings(Steps steps) {
-    return new ClusterSettings(steps);
+  ClusterSettings settings(OptimisticWriter writer) {
+    return new ClusterSettings(writer);
   }
 
   @Produces
@@ -86,13 +87,13 @@ class AccessProducer {
 
   @Produces
   @Singleton
-  Holders holders() {
-    return new Holders();
+  RoleBindings roleBindings() {
+    return new RoleBindings();
   }
 
   @Produces
   @Singleton
-  Authority authority() {
-    return new Authority();
+  Authorizer authorizer() {
+    return new Authorizer();
   }
 }

@@ -1,12 +1,12 @@
 package dev.muster.boot;
 
-import dev.muster.access.Admittance;
-import dev.muster.audit.AllJournals;
-import dev.muster.audit.Attempt;
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditLimits;
-import dev.muster.audit.Journal;
-import dev.muster.store.replicated.Peers;
+import dev.muster.audit.AuditLog;
+import dev.muster.audit.ClusterAuditLog;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.peer.Peers;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
@@ -25,58 +25,60 @@ class AuditProducer {
   /** Depends on {@link Peers} so that the store has already locked the data directory. */
   @Produces
   @Singleton
-  Journal journal(MusterConfig config, Peers peers, Admittance admittance) {
+  AuditLog auditLog(MusterConfig config, Peers peers, AuthenticationMode authenticationMode) {
     Path directory = config.data().dir().resolve(DIRECTORY);
-    Journal journal;
+    AuditLog auditLog;
     try {
-      journal =
-          Journal.open(
+      auditLog =
+          AuditLog.open(
               directory, peers.self(), retention(config.audit()), System::currentTimeMillis);
-    } catch (IOException failed) {
-      throw StartFailures.ofNode(failed, directory.toAbsolutePath(), "");
+    } catch (IOException failure) {
+      throw StartFailures.storeFailure(failure, directory.toAbsolutePath(), "");
     }
     var unused =
-        journal.record(
-            Attempt.byNode(
+        auditLog.record(
+            AuditEntry.system(
                 "start",
-                Map.of("lets", admittance.name().toLowerCase(Locale.ROOT).replace('_', '-'))));
-    return journal;
+                Map.of(
+                    "lets", authenticationMode.name().toLowerCase(Locale.ROOT).replace('_', '-'))));
+    return auditLog;
   }
 
-  private static Journal.Retention retention(MusterConfig.Audit audit) {
-    Duration time = audit.keepFor();
-    if (time.compareTo(AuditLimits.KEPT_MIN) < 0 || time.compareTo(AuditLimits.KEPT_MAX) > 0) {
-      throw StartFailures.wrongConfiguration(
+  private static AuditLog.Retention retention(MusterConfig.Audit audit) {
+    Duration duration = audit.keepFor();
+    if (duration.compareTo(AuditLimits.RETENTION_MIN) < 0
+        || duration.compareTo(AuditLimits.RETENTION_MAX) > 0) {
+      throw StartFailures.invalidConfiguration(
           "muster.audit.keep-for must be 1 to 3650 days, such as 365d, but is "
-              + time.toDays()
+              + duration.toDays()
               + "d");
     }
     if (audit.bytes() < AuditLimits.BYTES_MIN) {
-      throw StartFailures.wrongConfiguration(
+      throw StartFailures.invalidConfiguration(
           "muster.audit.bytes must be at least "
               + AuditLimits.BYTES_MIN
               + ", but is "
               + audit.bytes());
     }
-    return new Journal.Retention(time, audit.bytes());
+    return new AuditLog.Retention(duration, audit.bytes());
   }
 
-  void close(@Disposes Journal journal) {
-    journal.close();
+  void close(@Disposes AuditLog auditLog) {
+    auditLog.close();
   }
 
   /** Starts eagerly, because other nodes may query this one before it has any clients. */
   @Produces
   @Singleton
   @Startup
-  AllJournals journals(ReplicatedStore store, Peers peers, Journal journal) {
-    AllJournals all = new AllJournals(store, peers, journal);
-    all.listen();
-    all.start();
-    return all;
+  ClusterAuditLog clusterAuditLog(ReplicatedStore store, Peers peers, AuditLog auditLog) {
+    ClusterAuditLog clusterLog = new ClusterAuditLog(store, peers, auditLog);
+    clusterLog.listen();
+    clusterLog.start();
+    return clusterLog;
   }
 
-  void close(@Disposes AllJournals all) {
-    all.close();
+  void close(@Disposes ClusterAuditLog clusterLog) {
+    clusterLog.close();
   }
 }

@@ -1,15 +1,15 @@
 package dev.muster.boot;
 
-import dev.muster.access.Admittance;
-import dev.muster.boot.observe.CheckMeters;
-import dev.muster.discovery.Verdicts;
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.boot.observe.CheckMetrics;
+import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.health.check.AddressPolicy;
-import dev.muster.discovery.health.check.CheckListener;
-import dev.muster.discovery.health.check.CheckRunner;
-import dev.muster.discovery.health.check.PeerOpinions;
 import dev.muster.discovery.health.probe.VertxProber;
-import dev.muster.store.replicated.Peers;
+import dev.muster.discovery.health.runner.CheckListener;
+import dev.muster.discovery.health.runner.CheckRunner;
+import dev.muster.discovery.health.runner.ClusterPeerProbes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.peer.Peers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
@@ -27,15 +27,15 @@ class CheckProducer {
   private static final Logger LOG = Logger.getLogger("muster");
 
   /** The components that run this node's probes. Both are null if checks are disabled. */
-  record Checks(@Nullable VertxProber prober, @Nullable CheckRunner runner) {}
+  record ActiveChecks(@Nullable VertxProber prober, @Nullable CheckRunner runner) {}
 
   @Produces
   @Singleton
-  AddressPolicy policy(MusterConfig config, Config raw, Admittance admittance) {
+  AddressPolicy policy(MusterConfig config, Config raw, AuthenticationMode authenticationMode) {
     // The mapping cannot tell an empty value, which disables checks, from an absent one.
     boolean unset = raw.getConfigValue(AddressPolicy.SETTING).getRawValue() == null;
     boolean onlyLocalClients =
-        admittance == Admittance.THIS_MACHINE
+        authenticationMode == AuthenticationMode.THIS_MACHINE
             && config.cluster().members().isEmpty()
             && config.access().trustedProxies().isEmpty();
     if (unset && onlyLocalClients) {
@@ -43,45 +43,45 @@ class CheckProducer {
     }
     try {
       return AddressPolicy.of(config.checks().allow().orElse(List.of()));
-    } catch (IllegalArgumentException wrong) {
-      throw StartFailures.wrongConfiguration(wrong);
+    } catch (IllegalArgumentException invalid) {
+      throw StartFailures.invalidConfiguration(invalid);
     }
   }
 
   @Produces
   @Singleton
-  Checks checks(
+  ActiveChecks checks(
       ReplicatedStore store,
       Peers peers,
       AddressPolicy policy,
-      Verdicts verdicts,
+      InstanceStatusWriter statusWriter,
       CheckListener listener,
       MeterRegistry registry) {
-    if (policy.isNone()) {
-      return new Checks(null, null);
+    if (policy.isDisabled()) {
+      return new ActiveChecks(null, null);
     }
     VertxProber prober = new VertxProber(policy);
     CheckRunner runner =
         new CheckRunner(
             store,
             prober,
-            verdicts,
-            new PeerOpinions(peers, store, prober),
+            statusWriter,
+            new ClusterPeerProbes(peers, store, prober),
             listener,
             System::currentTimeMillis,
             () -> ThreadLocalRandom.current().nextDouble());
-    CheckMeters.gauges(registry, runner);
-    return new Checks(prober, runner);
+    CheckMetrics.registerGauges(registry, runner);
+    return new ActiveChecks(prober, runner);
   }
 
-  void start(@Observes StartupEvent event, Checks checks) {
+  void start(@Observes StartupEvent event, ActiveChecks checks) {
     if (checks.runner != null) {
       LOG.info("Active health checks are enabled");
       checks.runner.start();
     }
   }
 
-  void close(@Disposes Checks checks) {
+  void close(@Disposes ActiveChecks checks) {
     if (checks.runner != null) {
       checks.runner.close();
     }

@@ -16,15 +16,15 @@ import java.util.Locale;
  */
 @Singleton
 public class ClientAuthentication implements HttpServerOptionsCustomizer {
-  private final ClientAuth wanted;
+  private final ClientAuth clientAuth;
 
   @Inject
   ClientAuthentication(MusterConfig config) {
     this(config.access().clientCertificates());
   }
 
-  ClientAuthentication(ClientAuth wanted) {
-    this.wanted = wanted;
+  ClientAuthentication(ClientAuth clientAuth) {
+    this.clientAuth = clientAuth;
   }
 
   @Override
@@ -34,7 +34,7 @@ public class ClientAuthentication implements HttpServerOptionsCustomizer {
 
   /** Applies the setting to any TLS server. Fails the startup if a certificate or CA is missing. */
   void customize(NetServerOptions options) {
-    if (wanted == ClientAuth.NONE) {
+    if (clientAuth == ClientAuth.NONE) {
       return;
     }
     TrustOptions issuers = options.getTrustOptions();
@@ -43,11 +43,11 @@ public class ClientAuthentication implements HttpServerOptionsCustomizer {
         || issuers instanceof TrustAllOptions) {
       throw new CannotStartException(
           "muster.access.client-certificates="
-              + wanted.name().toLowerCase(Locale.ROOT)
+              + clientAuth.name().toLowerCase(Locale.ROOT)
               + " requires a server certificate (quarkus.tls.key-store.pem.*) and the CA"
               + " certificates of the clients (quarkus.tls.trust-store.pem.certs).",
           null);
     }
-    options.setClientAuth(wanted);
+    options.setClientAuth(clientAuth);
   }
 }

@@ -2,7 +2,7 @@ package dev.muster.boot;
 
 import dev.muster.store.raft.DataDirectory;
 import dev.muster.store.raft.RaftConfig;
-import dev.muster.store.raft.tls.MemberFiles;
+import dev.muster.store.raft.tls.MemberTlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,14 +59,14 @@ final class ClusterMembers {
     }
     List<Member> members = new ArrayList<>();
     for (String part : text.split(",", -1)) {
-      members.add(member(part.trim()));
+      members.add(parseMember(part.trim()));
     }
     if (members.stream().map(member -> member.host + ":" + member.port).distinct().count()
         < members.size()) {
       throw new IllegalArgumentException(
           "muster.cluster.members lists the same host and port twice: '" + text + "'");
     }
-    Member own =
+    Member localMember =
         members.stream()
             .filter(member -> member.name.equals(self))
             .findFirst()
@@ -77,8 +77,8 @@ final class ClusterMembers {
                             + self
                             + "' (muster.node.name), but lists only "
                             + members.stream().map(Member::name).toList()));
-    String bindAddress = config.cluster().bindAddress().orElse(own.host);
-    MemberFiles tls = tls(config.cluster().tls());
+    String bindAddress = config.cluster().bindAddress().orElse(localMember.host);
+    MemberTlsFiles tls = tls(config.cluster().tls());
     // A single node listens if it safely can, so that a cluster it belongs to can reach it.
     boolean listens =
         members.size() > 1
@@ -89,7 +89,7 @@ final class ClusterMembers {
         self,
         members.stream().map(Member::name).toList(),
         bindAddress,
-        own.port,
+        localMember.port,
         listens
             ? members.stream().map(member -> member.host + ":" + member.port).toList()
             : List.of(),
@@ -99,7 +99,7 @@ final class ClusterMembers {
         config.cluster().join());
   }
 
-  private static @Nullable MemberFiles tls(MusterConfig.Tls tls) {
+  private static @Nullable MemberTlsFiles tls(MusterConfig.Tls tls) {
     Map<String, Optional<Path>> files =
         Map.of("certificate", tls.certificate(), "key", tls.key(), "ca", tls.ca());
     List<String> missing =
@@ -116,14 +116,14 @@ final class ClusterMembers {
           "TLS between members requires a certificate, its key and a CA. Missing: "
               + String.join(", ", missing));
     }
-    return new MemberFiles(
+    return new MemberTlsFiles(
         tls.certificate().orElseThrow(),
         tls.key().orElseThrow(),
         tls.ca().orElseThrow(),
         tls.name().orElse(null));
   }
 
-  private static Member member(String text) {
+  private static Member parseMember(String text) {
     Matcher matcher = MEMBER.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException(

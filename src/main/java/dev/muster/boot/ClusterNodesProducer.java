@@ -3,10 +3,10 @@ package dev.muster.boot;
 import dev.muster.config.secret.MasterKeyCheck;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.service.cluster.Digests;
-import dev.muster.store.replicated.ClusterNodes;
-import dev.muster.store.replicated.NodeFigures;
-import dev.muster.store.replicated.Peers;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.peer.ClusterNodes;
+import dev.muster.store.replicated.peer.NodeReport;
+import dev.muster.store.replicated.peer.Peers;
 import io.quarkus.runtime.Startup;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.inject.Produces;
@@ -31,13 +31,13 @@ class ClusterNodesProducer {
         new ClusterNodes(
             store,
             peers,
-            new ClusterNodes.Program(version, ManagementFactory.getRuntimeMXBean().getStartTime()),
+            new ClusterNodes.ProcessInfo(
+                version, ManagementFactory.getRuntimeMXBean().getStartTime()),
             () ->
                 digests
                     .newest()
                     .thenApply(
-                        digest ->
-                            new NodeFigures.Digest(digest.state().applied(), digest.sha256())),
+                        digest -> new NodeReport.Digest(digest.state().applied(), digest.sha256())),
             () -> keyCheck.missing(store.local()),
             Infrastructure.getDefaultWorkerPool());
     nodes.listen();

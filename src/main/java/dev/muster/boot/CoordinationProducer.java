@@ -7,8 +7,8 @@ import dev.muster.coordination.recipe.Queues;
 import dev.muster.coordination.sync.Claims;
 import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.Steps;
-import dev.muster.store.replicated.Turns;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteQueues;
 import dev.muster.store.session.Sessions;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -23,14 +23,14 @@ class CoordinationProducer {
 
   @Produces
   @Singleton
-  Steps steps(ReplicatedStore store) {
+  OptimisticWriter writer(ReplicatedStore store) {
     return newWriter(store);
   }
 
   @Produces
   @Singleton
-  Claims claims(Steps steps) {
-    return new Claims(steps);
+  Claims claims(OptimisticWriter writer) {
+    return new Claims(writer);
   }
 
   @Produces
@@ -58,7 +58,7 @@ class CoordinationProducer {
   }
 
   /** Each recipe gets its own writer, and so its own write queues. */
-  private static Steps newWriter(ReplicatedStore store) {
-    return new Steps(store, new Turns());
+  private static OptimisticWriter newWriter(ReplicatedStore store) {
+    return new OptimisticWriter(store, new WriteQueues());
   }
 }

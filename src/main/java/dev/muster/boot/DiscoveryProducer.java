@@ -1,16 +1,16 @@
 package dev.muster.boot;
 
-import dev.muster.discovery.Discovery;
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.Draining;
-import dev.muster.discovery.Hosts;
-import dev.muster.discovery.InstanceLimits;
-import dev.muster.discovery.LeaseReports;
-import dev.muster.discovery.Protections;
-import dev.muster.discovery.Services;
-import dev.muster.discovery.Verdicts;
-import dev.muster.discovery.Zones;
+import dev.muster.discovery.catalog.ServiceSettingsStore;
+import dev.muster.discovery.health.HealthReports;
+import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.instance.InstanceLimits;
+import dev.muster.discovery.protection.ProtectionControl;
+import dev.muster.discovery.protection.Zones;
+import dev.muster.discovery.registration.HostMaintenance;
+import dev.muster.discovery.registration.InstanceDrains;
+import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.session.Sessions;
@@ -25,13 +25,14 @@ import jakarta.inject.Singleton;
 class DiscoveryProducer {
   @Produces
   @Singleton
-  Discovery discovery(
+  InstanceRegistry instanceRegistry(
       ReplicatedStore store,
       Sessions sessions,
       Heartbeats heartbeats,
       AddressPolicy policy,
       InstanceLimits limits) {
-    return new Discovery(store, sessions, heartbeats, policy, limits, System::currentTimeMillis);
+    return new InstanceRegistry(
+        store, sessions, heartbeats, policy, limits, System::currentTimeMillis);
   }
 
   @Produces
@@ -39,14 +40,14 @@ class DiscoveryProducer {
   @Startup
   InstanceLimits instanceLimits(InstancesConfig limits) {
     return new InstanceLimits(
-        setting("name-length", limits.nameLength(), DiscoveryLimits.NAME_LENGTH_MAX),
-        setting(
+        checkLimit("name-length", limits.nameLength(), DiscoveryLimits.NAME_LENGTH_MAX),
+        checkLimit(
             "metadata-entries", limits.metadataEntries(), DiscoveryLimits.INSTANCE_METADATA_MAX),
-        setting(
+        checkLimit(
             "metadata-bytes", limits.metadataBytes(), DiscoveryLimits.INSTANCE_METADATA_BYTES_MAX));
   }
 
-  private static int setting(String name, int value, int max) {
+  private static int checkLimit(String name, int value, int max) {
     if (value < 1 || value > max) {
       throw new ConfigurationException(
           "muster.instances." + name + " must be from 1 to " + max + ".");
@@ -56,38 +57,38 @@ class DiscoveryProducer {
 
   @Produces
   @Singleton
-  Services services(ReplicatedStore store) {
-    return new Services(store);
+  ServiceSettingsStore serviceSettings(ReplicatedStore store) {
+    return new ServiceSettingsStore(store);
   }
 
   @Produces
   @Singleton
-  Verdicts verdicts(ReplicatedStore store) {
-    return new Verdicts(store, System::currentTimeMillis);
+  InstanceStatusWriter statusWriter(ReplicatedStore store) {
+    return new InstanceStatusWriter(store, System::currentTimeMillis);
   }
 
   @Produces
   @Singleton
-  Draining draining(ReplicatedStore store, Verdicts verdicts) {
-    return new Draining(store, verdicts, System::currentTimeMillis);
+  InstanceDrains drains(ReplicatedStore store, InstanceStatusWriter statusWriter) {
+    return new InstanceDrains(store, statusWriter, System::currentTimeMillis);
   }
 
   @Produces
   @Singleton
-  Hosts hosts(ReplicatedStore store, Verdicts verdicts) {
-    return new Hosts(store, verdicts, Infrastructure.getDefaultWorkerPool());
+  HostMaintenance hostMaintenance(ReplicatedStore store, InstanceStatusWriter statusWriter) {
+    return new HostMaintenance(store, statusWriter, Infrastructure.getDefaultWorkerPool());
   }
 
   @Produces
   @Singleton
-  LeaseReports leaseReports(ReplicatedStore store, Verdicts verdicts) {
-    return new LeaseReports(store, verdicts, System::currentTimeMillis);
+  HealthReports healthReports(ReplicatedStore store, InstanceStatusWriter statusWriter) {
+    return new HealthReports(store, statusWriter, System::currentTimeMillis);
   }
 
   @Produces
   @Singleton
-  Protections protections(ReplicatedStore store) {
-    return new Protections(store);
+  ProtectionControl protectionControl(ReplicatedStore store) {
+    return new ProtectionControl(store);
   }
 
   @Produces

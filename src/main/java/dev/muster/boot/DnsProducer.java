@@ -1,6 +1,6 @@
 package dev.muster.boot;
 
-import dev.muster.access.Admittance;
+import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.protocol.consul.ConsulConfig;
 import dev.muster.protocol.dns.DnsListener;
 import dev.muster.protocol.dns.DnsServer;
@@ -30,11 +30,11 @@ class DnsProducer {
   private static final long LISTEN_SECONDS = 10;
 
   /** The server and its settings. Both are null if DNS is disabled. */
-  record Dns(@Nullable DnsServer server, @Nullable DnsSettings settings) {}
+  record OptionalDnsServer(@Nullable DnsServer server, @Nullable DnsSettings settings) {}
 
   @Produces
   @Singleton
-  Dns dns(
+  OptionalDnsServer dns(
       DnsConfig dns,
       ConsulConfig consul,
       Vertx vertx,
@@ -42,7 +42,7 @@ class DnsProducer {
       MeterRegistry registry) {
 
     if (!dns.enabled()) {
-      return new Dns(null, null);
+      return new OptionalDnsServer(null, null);
     }
     try {
       DnsSettings settings =
@@ -56,31 +56,33 @@ class DnsProducer {
       if (consul.enabled()) {
         settings = settings.withConsul(dns.consulDomain(), consul.namespace(), consul.datacenter());
       }
-      return new Dns(
+      return new OptionalDnsServer(
           new DnsServer(
               vertx,
               new PublicCatalog(store),
               settings,
               () -> ThreadLocalRandom.current().nextDouble(),
-              new Meters(registry)),
+              new DnsMetrics(registry)),
           settings);
-    } catch (IllegalArgumentException wrong) {
-      throw StartFailures.wrongConfiguration(wrong);
+    } catch (IllegalArgumentException invalid) {
+      throw StartFailures.invalidConfiguration(invalid);
     }
   }
 
-  void start(@Observes StartupEvent event, Dns dns, Admittance admittance)
+  void start(
+      @Observes StartupEvent event, OptionalDnsServer dns, AuthenticationMode authenticationMode)
       throws InterruptedException {
     DnsServer server = dns.server;
     DnsSettings settings = dns.settings;
     if (server == null || settings == null) {
       return;
     }
-    if (settings.txtRecords() && !Exposure.trustsAllAt(settings.address(), admittance)) {
+    if (settings.txtRecords()
+        && !Exposure.trustsAnonymousClientsAt(settings.address(), authenticationMode)) {
       LOG.warn(
           "The API requires authentication, but DNS TXT records give instance metadata to anyone who can reach the DNS port. Set muster.dns.txt-records=false unless the metadata is public.");
     }
-    String where = settings.address() + " port " + settings.port();
+    String endpoint = settings.address() + " port " + settings.port();
     try {
       Integer port =
           server
@@ -89,42 +91,42 @@ class DnsProducer {
               .toCompletableFuture()
               .get(LISTEN_SECONDS, TimeUnit.SECONDS);
       LOG.infof("Serving DNS for %s at %s port %d", settings.domain(), settings.address(), port);
-    } catch (ExecutionException | TimeoutException failed) {
+    } catch (ExecutionException | TimeoutException failure) {
       throw new CannotStartException(
           "Cannot listen for DNS on "
-              + where
+              + endpoint
               + ": "
-              + StartFailures.oneLine(failed.getCause() == null ? failed : failed.getCause())
+              + StartFailures.oneLine(failure.getCause() == null ? failure : failure.getCause())
               + ". Check muster.dns.address and muster.dns.port.",
-          failed);
+          failure);
     }
   }
 
-  void close(@Disposes Dns dns) {
+  void close(@Disposes OptionalDnsServer dns) {
     if (dns.server != null) {
       dns.server.close();
     }
   }
 
   /** Counts queries. Names and client addresses are not tags, because they are unbounded. */
-  private static final class Meters implements DnsListener {
+  private static final class DnsMetrics implements DnsListener {
     private record Key(String transport, String type, String rcode) {}
 
     private final MeterRegistry registry;
     private final Map<Key, Counter> queries = new ConcurrentHashMap<>();
 
-    Meters(MeterRegistry registry) {
+    DnsMetrics(MeterRegistry registry) {
       this.registry = registry;
     }
 
     @Override
-    public void answered(String transport, String type, String rcode) {
+    public void onResponse(String transport, String type, String rcode) {
       queries.computeIfAbsent(new Key(transport, type, rcode), this::counter).increment();
     }
 
     @Override
-    public void dropped(String transport) {
-      answered(transport, "none", "DROPPED");
+    public void onDrop(String transport) {
+      onResponse(transport, "none", "DROPPED");
     }
 
     private Counter counter(Key key) {

@@ -1,8 +1,8 @@
 package dev.muster.boot;
 
-import dev.muster.access.Admittance;
+import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.store.raft.RaftConfig;
-import dev.muster.store.raft.tls.MemberFiles;
+import dev.muster.store.raft.tls.MemberTlsFiles;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.eclipse.microprofile.config.Config;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the authentication mode from the bind addresses, and rejects insecure setups. */
 final class Exposure {
-  private static final String TLS =
+  private static final String TLS_HINT =
       "a certificate (quarkus.tls.key-store.pem.*), with"
           + " quarkus.http.insecure-requests=disabled";
 
@@ -26,31 +26,31 @@ final class Exposure {
    *
    * @throws CannotStartException if plain HTTP is exposed to the network without an explicit opt-in
    */
-  static Admittance of(Config config, MusterConfig muster) {
+  static AuthenticationMode authenticationMode(Config config, MusterConfig muster) {
     String host = host(config);
-    boolean alone = isLoopback(host);
+    boolean loopback = isLoopback(host);
     boolean plain =
         !config
             .getOptionalValue("quarkus.http.insecure-requests", String.class)
             .orElse("enabled")
             .equalsIgnoreCase("disabled");
-    if (!alone && plain && !muster.insecure().plainHttp()) {
+    if (!loopback && plain && !muster.insecure().plainHttp()) {
       throw new CannotStartException(
           "quarkus.http.host="
               + host
               + " exposes plain HTTP to the network, so tokens and data could be intercepted."
               + " Configure "
-              + TLS
+              + TLS_HINT
               + ". If the network or a proxy already protects the traffic, set"
               + " muster.insecure.plain-http=true.",
           null);
     }
     if (muster.insecure().noTokens()) {
-      return Admittance.EVERYBODY;
+      return AuthenticationMode.EVERYBODY;
     }
-    return alone && !muster.access().tokensOnLoopback()
-        ? Admittance.THIS_MACHINE
-        : Admittance.TOKENS;
+    return loopback && !muster.access().tokensOnLoopback()
+        ? AuthenticationMode.THIS_MACHINE
+        : AuthenticationMode.TOKENS;
   }
 
   /**
@@ -58,7 +58,7 @@ final class Exposure {
    *
    * @throws CannotStartException if the port is exposed without TLS or an explicit opt-in
    */
-  static void ofMembers(RaftConfig raft, MusterConfig muster) {
+  static void checkClusterPort(RaftConfig raft, MusterConfig muster) {
     if (raft.hasClusterPort() && !allowsClusterPort(raft.bindAddress(), raft.tls(), muster)) {
       throw new CannotStartException(
           "The cluster port on "
@@ -72,7 +72,8 @@ final class Exposure {
   }
 
   /** Returns whether a cluster port on this address is protected, or allowed to be unprotected. */
-  static boolean allowsClusterPort(String address, @Nullable MemberFiles tls, MusterConfig muster) {
+  static boolean allowsClusterPort(
+      String address, @Nullable MemberTlsFiles tls, MusterConfig muster) {
     return tls != null || muster.insecure().plainMembers() || isLoopback(address);
   }
 
@@ -80,9 +81,9 @@ final class Exposure {
    * Returns whether anonymous clients of a listener on this address have full access. A node that
    * trusts only local clients does not trust them on a non-loopback address.
    */
-  static boolean trustsAllAt(String address, Admittance admittance) {
-    return admittance == Admittance.EVERYBODY
-        || (admittance == Admittance.THIS_MACHINE && isLoopback(address));
+  static boolean trustsAnonymousClientsAt(String address, AuthenticationMode mode) {
+    return mode == AuthenticationMode.EVERYBODY
+        || (mode == AuthenticationMode.THIS_MACHINE && isLoopback(address));
   }
 
   /** Returns false for an unresolvable host, which fails later when the server binds. */

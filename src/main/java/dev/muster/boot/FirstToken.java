@@ -1,13 +1,13 @@
 package dev.muster.boot;
 
-import dev.muster.access.Admittance;
-import dev.muster.access.Role;
-import dev.muster.access.Tokens;
-import dev.muster.audit.Attempt;
-import dev.muster.audit.Journal;
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.role.Role;
+import dev.muster.access.token.Tokens;
+import dev.muster.audit.AuditEntry;
+import dev.muster.audit.AuditLog;
 import dev.muster.error.MusterException;
 import dev.muster.store.raft.DataDirectory;
-import dev.muster.store.raft.SmallFile;
+import dev.muster.store.raft.log.AtomicFile;
 import dev.muster.store.replicated.UnavailableException;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -37,23 +37,25 @@ class FirstToken {
   private static final long RETRY_SECONDS = 2;
 
   private final Tokens tokens;
-  private final Journal journal;
+  private final AuditLog journal;
   private final Path file;
   private final Path pending;
   private volatile boolean stopped;
   private volatile boolean warned;
 
-  FirstToken(Tokens tokens, Journal journal, MusterConfig config) {
+  FirstToken(Tokens tokens, AuditLog journal, MusterConfig config) {
     this.tokens = tokens;
     this.journal = journal;
     this.file = config.data().dir().resolve("admin-token").toAbsolutePath();
     this.pending = file.resolveSibling("admin-token.pending");
   }
 
-  void start(@Observes StartupEvent event, Admittance admittance) throws IOException {
-    if (admittance == Admittance.TOKENS) {
+  void start(@Observes StartupEvent event, AuthenticationMode admittance) throws IOException {
+    if (admittance == AuthenticationMode.TOKENS) {
       Path saved = Files.exists(file) ? file : pending;
-      propose(Files.exists(saved) ? Files.readString(saved).trim() : tokens.draw(NAME), saved);
+      propose(
+          Files.exists(saved) ? Files.readString(saved).trim() : tokens.generateSecret(NAME),
+          saved);
     }
   }
 
@@ -95,14 +97,14 @@ class FirstToken {
     if (won) {
       var unused =
           journal.record(
-              Attempt.byNode(
+              AuditEntry.system(
                   "token.create", "access/tokens/" + NAME, Map.of("roles", Role.ADMIN.name())));
     }
     try {
       if (!won && !isValid(token)) {
         Files.deleteIfExists(saved);
       } else if (saved.equals(pending)) {
-        SmallFile.rename(pending, file);
+        AtomicFile.rename(pending, file);
         LOG.infof("The initial admin token is in %s. Move it to a safe place.", file);
       }
     } catch (IOException failure) {
@@ -124,7 +126,7 @@ class FirstToken {
     try {
       if (!Files.exists(saved)) {
         Files.createDirectories(saved.getParent());
-        SmallFile.write(saved, token, DataDirectory.ownerOnly(saved, "rw-------"));
+        AtomicFile.write(saved, token, DataDirectory.ownerOnly(saved, "rw-------"));
       }
     } catch (IOException failure) {
       throw new UncheckedIOException("Cannot write the initial admin token to " + saved, failure);

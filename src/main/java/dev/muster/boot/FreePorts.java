@@ -28,9 +28,9 @@ final class FreePorts {
             .equals("disabled");
     if (plain && port > 0) {
       try {
-        listen(host, port);
-      } catch (IOException | IllegalArgumentException taken) {
-        throw StartFailures.portInUse(host, port, taken);
+        probeBind(host, port);
+      } catch (IOException | IllegalArgumentException failure) {
+        throw StartFailures.httpPortInUse(host, port, failure);
       }
     }
   }
@@ -45,13 +45,13 @@ final class FreePorts {
       return;
     }
     try {
-      listen(raft.bindAddress(), raft.port());
-    } catch (IOException | IllegalArgumentException taken) {
-      throw StartFailures.raftPortInUse(raft.bindAddress() + ":" + raft.port(), taken, taken);
+      probeBind(raft.bindAddress(), raft.port());
+    } catch (IOException | IllegalArgumentException failure) {
+      throw StartFailures.raftPortInUse(raft.bindAddress() + ":" + raft.port(), failure, failure);
     }
   }
 
-  private static void listen(String host, int port) throws IOException {
+  private static void probeBind(String host, int port) throws IOException {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true); // Ignores the last run's sockets in TIME_WAIT.
       socket.bind(new InetSocketAddress(host, port));

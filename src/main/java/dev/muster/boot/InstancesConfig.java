@@ -1,7 +1,7 @@
 package dev.muster.boot;
 
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.InstanceLimits;
+import dev.muster.discovery.instance.InstanceLimits;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 

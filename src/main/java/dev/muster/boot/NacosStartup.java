@@ -79,7 +79,7 @@ class NacosStartup {
         .register(registry);
   }
 
-  void renew(@Observes CertificateUpdatedEvent renewed) {
+  void reloadCertificate(@Observes CertificateUpdatedEvent renewed) {
     if (tls.isAffectedBy(renewed)) {
       server
           .updateTls(renewed.tlsConfiguration().getSSLOptions())

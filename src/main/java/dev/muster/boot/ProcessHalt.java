@@ -1,6 +1,6 @@
 package dev.muster.boot;
 
-import dev.muster.store.raft.Halt;
+import dev.muster.store.raft.spi.Halt;
 import org.jboss.logging.Logger;
 
 /**

@@ -42,9 +42,9 @@ class ScheduledBackups {
               directory, name, config.backup().interval(), config.backup().keep());
       return new BackupSchedule(options, () -> store.linearizable().join(), InstantSource.system());
     } catch (IllegalArgumentException e) {
-      throw StartFailures.wrongConfiguration(e);
+      throw StartFailures.invalidConfiguration(e);
     } catch (IOException e) {
-      throw StartFailures.wrongConfiguration(
+      throw StartFailures.invalidConfiguration(
           new IllegalArgumentException("muster.backup.dir cannot be used: " + e, e));
     }
   }

@@ -27,16 +27,18 @@ class SecretsProducer {
   KeyRing masterKeys(MusterConfig config) {
     MusterConfig.Secrets settings = config.secrets();
     if (settings.keys().isPresent() && settings.keyFile().isPresent()) {
-      throw StartFailures.wrongConfiguration(
+      throw StartFailures.invalidConfiguration(
           KEYS + " and " + KEY_FILE + " are both set. Set only one of them.");
     }
-    KeyCommand command = read(KEY_COMMAND, settings.keyCommand(), KeyCommand::of).orElse(null);
-    Optional<KeyRing> keys = read(KEY_FILE, settings.keyFile(), file -> KeyRing.of(file, command));
+    KeyCommand command =
+        parseSetting(KEY_COMMAND, settings.keyCommand(), KeyCommand::of).orElse(null);
+    Optional<KeyRing> keys =
+        parseSetting(KEY_FILE, settings.keyFile(), file -> KeyRing.of(file, command));
     if (keys.isEmpty()) {
-      keys = read(KEYS, settings.keys(), text -> KeyRing.of(text, command));
+      keys = parseSetting(KEYS, settings.keys(), text -> KeyRing.of(text, command));
     }
     if (keys.isEmpty() && command != null) {
-      throw StartFailures.wrongConfiguration(
+      throw StartFailures.invalidConfiguration(
           KEY_COMMAND
               + " is set, but no key uses it. Set "
               + KEYS
@@ -46,11 +48,11 @@ class SecretsProducer {
   }
 
   /** Tests the keys in the background, to warn of a broken key command before secrets need it. */
-  void tryKeys(@Observes StartupEvent event, KeyRing keys) {
+  void verifyKeys(@Observes StartupEvent event, KeyRing keys) {
     Infrastructure.getDefaultWorkerPool()
         .execute(
             () -> {
-              List<String> broken = keys.broken();
+              List<String> broken = keys.findUnusable();
               if (!broken.isEmpty()) {
                 LOG.warnf(
                     "Secrets: the master keys %s do not work on this node. Fix %s before"
@@ -60,11 +62,12 @@ class SecretsProducer {
             });
   }
 
-  private static <T, R> Optional<R> read(String name, Optional<T> value, Function<T, R> reader) {
+  private static <T, R> Optional<R> parseSetting(
+      String name, Optional<T> value, Function<T, R> reader) {
     try {
       return value.map(reader);
     } catch (IllegalArgumentException invalid) {
-      throw StartFailures.wrongConfiguration(name + ": " + invalid.getMessage());
+      throw StartFailures.invalidConfiguration(name + ": " + invalid.getMessage());
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.muster.boot;
 
-import dev.muster.store.raft.Halt;
 import dev.muster.store.raft.log.DamagedLogException;
+import dev.muster.store.raft.spi.Halt;
 import io.quarkus.runtime.QuarkusBindException;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValidationException;
@@ -49,24 +49,24 @@ final class StartFailures {
         return known;
       }
       if (cause instanceof QuarkusBindException http) {
-        return portInUse(http.getHost(), http.getPort(), http);
+        return httpPortInUse(http.getHost(), http.getPort(), http);
       }
       if (cause instanceof ConfigValidationException || cause instanceof ConfigurationException) {
-        return wrongConfiguration(cause);
+        return invalidConfiguration(cause);
       }
     }
     return null;
   }
 
-  static CannotStartException wrongConfiguration(Throwable cause) {
+  static CannotStartException invalidConfiguration(Throwable cause) {
     return new CannotStartException("Invalid configuration: " + oneLine(cause), cause);
   }
 
-  static CannotStartException wrongConfiguration(String problem) {
-    return wrongConfiguration(new IllegalArgumentException(problem));
+  static CannotStartException invalidConfiguration(String problem) {
+    return invalidConfiguration(new IllegalArgumentException(problem));
   }
 
-  static CannotStartException portInUse(String host, int port, Throwable cause) {
+  static CannotStartException httpPortInUse(String host, int port, Throwable cause) {
     return new CannotStartException(
         "Cannot listen for HTTP on "
             + host
@@ -79,12 +79,12 @@ final class StartFailures {
         cause);
   }
 
-  static CannotStartException raftPortInUse(String listening, Throwable why, Throwable failure) {
+  static CannotStartException raftPortInUse(String endpoint, Throwable cause, Throwable failure) {
     return new CannotStartException(
         "Cannot listen for cluster members on "
-            + listening
+            + endpoint
             + " ("
-            + oneLine(why)
+            + oneLine(cause)
             + "). Stop the process that uses the port (see 'ss -ltnp'), or correct"
             + " muster.cluster.members (on all nodes) or muster.cluster.bind-address.",
         failure);
@@ -93,9 +93,9 @@ final class StartFailures {
   /**
    * Explains why the Raft log could not be opened or the cluster could not be joined.
    *
-   * @param listening the host and port of the cluster port
+   * @param endpoint the host and port of the cluster port
    */
-  static CannotStartException ofNode(Exception failure, Path directory, String listening) {
+  static CannotStartException storeFailure(Exception failure, Path directory, String endpoint) {
     if (failure instanceof IllegalArgumentException) { // The message names the invalid setting.
       return new CannotStartException(oneLine(failure), failure);
     }
@@ -105,7 +105,7 @@ final class StartFailures {
       }
       if (cause instanceof BindException
           || String.valueOf(cause.getMessage()).contains("port to bind")) {
-        return raftPortInUse(listening, cause, failure);
+        return raftPortInUse(endpoint, cause, failure);
       }
       if (cause instanceof FileSystemException) {
         return new CannotStartException(

@@ -1,21 +1,22 @@
 package dev.muster.boot;
 
-import dev.muster.audit.Journal;
-import dev.muster.audit.Outbox;
-import dev.muster.boot.observe.LeaseMeters;
+import dev.muster.audit.AuditLog;
+import dev.muster.audit.AuditOutbox;
+import dev.muster.boot.observe.CapacityMetrics;
+import dev.muster.boot.observe.ProtectionMetrics;
+import dev.muster.config.change.request.ScheduledRequests;
+import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.history.EvictingStore;
 import dev.muster.config.history.HistoryReaper;
-import dev.muster.config.review.ScheduledRequests;
-import dev.muster.config.rollout.RolloutProgress;
+import dev.muster.config.secret.MasterKeyRotation;
 import dev.muster.config.secret.MasterKeys;
-import dev.muster.config.secret.Rewrapping;
 import dev.muster.config.secret.Secrets;
-import dev.muster.coordination.sync.Successions;
-import dev.muster.discovery.CriticalReaper;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.Leases;
-import dev.muster.discovery.OverrideReaper;
-import dev.muster.discovery.Verdicts;
+import dev.muster.coordination.sync.HandoverTask;
+import dev.muster.discovery.health.CriticalReaper;
+import dev.muster.discovery.health.InstanceStatusWriter;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.protection.LeaseMonitor;
+import dev.muster.discovery.registration.OverrideReaper;
 import dev.muster.service.agent.NodeCheckPropagation;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.service.kv.SessionReaper;
@@ -34,9 +35,9 @@ import dev.muster.store.raft.RaftConfig;
 import dev.muster.store.raft.RaftStore;
 import dev.muster.store.raft.log.LogOptions;
 import dev.muster.store.replicated.ClusterMembership;
-import dev.muster.store.replicated.Peers;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.StoreListener;
+import dev.muster.store.replicated.peer.Peers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Quarkus;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -67,33 +68,34 @@ class StoreProducer {
     final EvictingStore store;
     final ReportingStore taskStore;
     final HeartbeatRelay heartbeats;
-    final Leases leases;
+    final LeaseMonitor leaseMonitor;
     final LeaderTasks leaderTasks;
 
     ClusterNode(
         RaftStore raft,
         MusterConfig.ZooKeeper zookeeper,
         MasterKeys masterKeys,
-        Supplier<Journal> journal) {
+        Supplier<AuditLog> auditLog) {
       this.raftStore = raft;
       this.store = new EvictingStore(raft, ForkJoinPool.commonPool());
       this.taskStore = new ReportingStore(store, System::nanoTime);
       ReplicatedStore raftStore = taskStore;
-      this.leases =
-          new Leases(
+      this.leaseMonitor =
+          new LeaseMonitor(
               raftStore,
-              new Verdicts(raftStore, System::currentTimeMillis),
+              new InstanceStatusWriter(raftStore, System::currentTimeMillis),
               System::currentTimeMillis);
       SessionExpiry expiry =
-          new SessionExpiry(raftStore, leases, ZnodeSessions.expiryGranularity(zookeeper.tick()));
+          new SessionExpiry(
+              raftStore, leaseMonitor, ZnodeSessions.expiryGranularity(zookeeper.tick()));
       this.heartbeats = new HeartbeatRelay(raft, raft.peers(), expiry);
       this.leaderTasks =
           new LeaderTasks(
               raftStore,
               List.of(
-                  leases, // Must precede the session expiry.
+                  leaseMonitor, // Must precede the session expiry.
                   expiry,
-                  new Successions(raftStore),
+                  new HandoverTask(raftStore),
                   new SessionReaper(raftStore),
                   new NodeCheckPropagation(raftStore),
                   new EnsembleConfig(raftStore, () -> raftStore.status().members()),
@@ -109,18 +111,19 @@ class StoreProducer {
                       raftStore,
                       new RegisteredInstances(),
                       System::currentTimeMillis,
-                      attempt -> {
+                      entry -> {
                         // The audit log reports its own failures.
-                        var unused = journal.get().record(attempt);
+                        var unused = auditLog.get().record(entry);
                       }),
-                  new Rewrapping(raftStore, masterKeys),
+                  new MasterKeyRotation(raftStore, masterKeys),
                   new ScheduledRequests(
                       raftStore,
                       new Secrets(masterKeys),
                       System::currentTimeMillis,
                       () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
                   // Must follow the tasks that fill it.
-                  new Outbox(raftStore, acts -> journal.get().keep(acts))));
+                  new AuditOutbox(
+                      raftStore, operations -> auditLog.get().recordDurably(operations))));
       heartbeats.start();
       leaderTasks.start();
     }
@@ -138,28 +141,28 @@ class StoreProducer {
       StoreListener listener,
       MeterRegistry registry,
       MasterKeys masterKeys,
-      Instance<Journal> journal) { // Lazy: it depends on this bean.
+      Instance<AuditLog> auditLog) { // Lazy: it depends on this bean.
     RaftConfig raft;
     try {
       raft = ClusterMembers.raftConfig(config);
-    } catch (IllegalArgumentException wrong) {
-      throw StartFailures.wrongConfiguration(wrong);
+    } catch (IllegalArgumentException invalid) {
+      throw StartFailures.invalidConfiguration(invalid);
     }
     Duration containerGrace = config.zookeeper().containerGrace();
     if (containerGrace.isNegative()) {
-      throw StartFailures.wrongConfiguration(
+      throw StartFailures.invalidConfiguration(
           "muster.zookeeper.container-grace must not be negative, but is " + containerGrace);
     }
     long capacityBytes = config.data().capacityBytes().orElse(Heap.DATA_BYTES);
     if (capacityBytes < Limits.DATA_BUDGET_BYTES_MIN
         || capacityBytes > Runtime.getRuntime().maxMemory()) {
-      throw StartFailures.wrongConfiguration(
+      throw StartFailures.invalidConfiguration(
           "muster.data.capacity-bytes must be between 1 MiB and the heap size, but is "
               + capacityBytes);
     }
     // Rejects an insecure setup before the node joins the cluster.
-    Exposure.of(ConfigProvider.getConfig(), config);
-    Exposure.ofMembers(raft, config);
+    Exposure.authenticationMode(ConfigProvider.getConfig(), config);
+    Exposure.checkClusterPort(raft, config);
     FreePorts.checkHttp(ConfigProvider.getConfig());
     FreePorts.checkRaft(raft);
     LOG.infof(
@@ -173,21 +176,21 @@ class StoreProducer {
           new ClusterNode(
               RaftStore.start(
                   raft,
-                  LogOptions.defaults().withFsyncListener(listener::forced),
+                  LogOptions.defaults().withFsyncListener(listener::onFsync),
                   config.request().timeout(),
                   listener,
                   new ProcessHalt(),
                   capacityBytes),
               config.zookeeper(),
               masterKeys,
-              journal::get);
-      LeaseMeters.gauges(registry, node.leases);
-      CapacityMeters.register(registry, node.store, node.taskStore);
+              auditLog::get);
+      ProtectionMetrics.registerGauges(registry, node.leaseMonitor);
+      CapacityMetrics.register(registry, node.store, node.taskStore);
       var unused = node.raftStore.removed().thenRun(StoreProducer::exitAfterRemoval);
       return node;
-    } catch (Exception failed) {
-      throw StartFailures.ofNode(
-          failed, raft.directory().toAbsolutePath(), raft.bindAddress() + ":" + raft.port());
+    } catch (Exception failure) {
+      throw StartFailures.storeFailure(
+          failure, raft.directory().toAbsolutePath(), raft.bindAddress() + ":" + raft.port());
     }
   }
 

@@ -5,11 +5,11 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Peers;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.subscription.ClusterSubscribers;
+import dev.muster.store.replicated.peer.Peers;
+import dev.muster.subscription.ClusterSubscriptions;
 import dev.muster.subscription.ItemRevisions;
-import dev.muster.subscription.Subscribers;
+import dev.muster.subscription.SubscriptionRegistry;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.event.Observes;
@@ -29,15 +29,15 @@ class SubscriberProducer {
 
   @Produces
   @Singleton
-  Subscribers registry(ReplicatedStore store, Peers peers) {
-    Subscribers registry =
-        new Subscribers(
+  SubscriptionRegistry registry(ReplicatedStore store, Peers peers) {
+    SubscriptionRegistry registry =
+        new SubscriptionRegistry(
             store, peers.self(), new StoredRevisions(), SubscriberProducer::monotonicMillis);
     registry.start();
     return registry;
   }
 
-  void close(@Disposes Subscribers registry) {
+  void close(@Disposes SubscriptionRegistry registry) {
     registry.close();
   }
 
@@ -45,10 +45,10 @@ class SubscriberProducer {
   @Produces
   @Singleton
   @Startup
-  ClusterSubscribers clusterSubscriptions(
-      ReplicatedStore store, Peers peers, Subscribers registry) {
-    ClusterSubscribers cluster =
-        new ClusterSubscribers(store, peers, registry, SubscriberProducer::monotonicMillis);
+  ClusterSubscriptions clusterSubscriptions(
+      ReplicatedStore store, Peers peers, SubscriptionRegistry registry) {
+    ClusterSubscriptions cluster =
+        new ClusterSubscriptions(store, peers, registry, SubscriberProducer::monotonicMillis);
     cluster.start();
     return cluster;
   }

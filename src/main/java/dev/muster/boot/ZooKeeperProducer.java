@@ -1,8 +1,8 @@
 package dev.muster.boot;
 
-import dev.muster.access.Admittance;
-import dev.muster.access.Tokens;
-import dev.muster.boot.observe.CommandMeters;
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.token.Tokens;
+import dev.muster.boot.observe.CommandMetrics;
 import dev.muster.protocol.zookeeper.ZooKeeperServer;
 import dev.muster.protocol.zookeeper.ZooKeeperSettings;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
@@ -35,45 +35,45 @@ import org.jspecify.annotations.Nullable;
 /** Creates and starts the ZooKeeper server, if it is enabled. */
 class ZooKeeperProducer {
   private static final Logger LOG = Logger.getLogger("muster");
-  private static final int USUAL_PORT = 2181;
+  private static final int DEFAULT_PORT = 2181;
   private static final long LISTEN_SECONDS = 10;
 
   /** The server, which is null if the adapter is disabled. */
-  record ZooKeeper(@Nullable ZooKeeperServer server) {}
+  record OptionalZooKeeperServer(@Nullable ZooKeeperServer server) {}
 
   @Produces
   @Singleton
-  ZooKeeper zooKeeper(
+  OptionalZooKeeperServer zooKeeper(
       MusterConfig config,
       Vertx vertx,
       ReplicatedStore store,
       Sessions sessions,
       ZnodeAuthenticator authenticator,
-      CommandMeters meters) {
-    MusterConfig.ZooKeeper door = config.zookeeper();
-    if (!door.enabled()) {
-      return new ZooKeeper(null);
+      CommandMetrics metrics) {
+    MusterConfig.ZooKeeper adapter = config.zookeeper();
+    if (!adapter.enabled()) {
+      return new OptionalZooKeeperServer(null);
     }
     try {
       ZooKeeperSettings settings =
           ZooKeeperSettings.of(
-              door.address(),
-              door.port().orElse(USUAL_PORT),
-              door.tick(),
-              door.minSessionTimeout(),
-              door.maxSessionTimeout(),
-              door.requestBytes(),
-              door.connectionsPerAddress(),
-              door.superUser(),
-              door.quotas(),
-              door.readOnlyMode(),
-              door.words());
+              adapter.address(),
+              adapter.port().orElse(DEFAULT_PORT),
+              adapter.tick(),
+              adapter.minSessionTimeout(),
+              adapter.maxSessionTimeout(),
+              adapter.requestBytes(),
+              adapter.connectionsPerAddress(),
+              adapter.superUser(),
+              adapter.quotas(),
+              adapter.readOnlyMode(),
+              adapter.words());
       var znodes = new ZnodeService(store, sessions, authenticator, settings.enforcesQuotas());
-      return new ZooKeeper(
+      return new OptionalZooKeeperServer(
           new ZooKeeperServer(
-              vertx, znodes, settings, SaslAuthenticator.load(door.sasl()), meters.fsync()));
-    } catch (IllegalArgumentException wrong) {
-      throw StartFailures.wrongConfiguration(wrong);
+              vertx, znodes, settings, SaslAuthenticator.load(adapter.sasl()), metrics.fsync()));
+    } catch (IllegalArgumentException invalid) {
+      throw StartFailures.invalidConfiguration(invalid);
     }
   }
 
@@ -81,18 +81,19 @@ class ZooKeeperProducer {
   @Singleton
   ZnodeAuthenticator authenticator(
       MusterConfig config,
-      Admittance admittance,
+      AuthenticationMode authenticationMode,
       Policy policy,
       AuthenticationService authentication,
       Tokens tokens) {
-    boolean trusted = Exposure.trustsAllAt(config.zookeeper().address(), admittance);
+    boolean trusted =
+        Exposure.trustsAnonymousClientsAt(config.zookeeper().address(), authenticationMode);
     return new ZnodeAuthenticator(
         policy, authentication, tokens, trusted, config.zookeeper().superUser());
   }
 
   void start(
       @Observes StartupEvent event,
-      ZooKeeper zooKeeper,
+      OptionalZooKeeperServer zooKeeper,
       HttpsTls tls,
       MusterConfig config,
       MeterRegistry registry)
@@ -101,27 +102,28 @@ class ZooKeeperProducer {
     if (server == null) {
       return;
     }
-    MusterConfig.ZooKeeper door = config.zookeeper();
-    boolean isServed =
-        await(
+    MusterConfig.ZooKeeper adapter = config.zookeeper();
+    boolean isListening =
+        awaitListening(
             server.listen(),
-            door.address() + " port " + door.port().orElse(USUAL_PORT),
+            adapter.address() + " port " + adapter.port().orElse(DEFAULT_PORT),
             "muster.zookeeper.address and muster.zookeeper.port",
-            door.port().isEmpty());
-    if (door.tlsPort().isPresent()) {
-      NetServerOptions secured =
+            adapter.port().isEmpty());
+    if (adapter.tlsPort().isPresent()) {
+      NetServerOptions tlsOptions =
           new NetServerOptions()
               .setHost(Exposure.host(ConfigProvider.getConfig()))
-              .setPort(door.tlsPort().getAsInt());
-      if (!tls.applyTo(secured)) {
+              .setPort(adapter.tlsPort().getAsInt());
+      if (!tls.applyTo(tlsOptions)) {
         throw new CannotStartException(
             "muster.zookeeper.tls-port requires a server certificate (quarkus.tls.key-store.pem.*).",
             null);
       }
-      String where = secured.getHost() + " port " + secured.getPort() + " (TLS)";
-      isServed |= await(server.listen(secured), where, "muster.zookeeper.tls-port", false);
+      String endpoint = tlsOptions.getHost() + " port " + tlsOptions.getPort() + " (TLS)";
+      isListening |=
+          awaitListening(server.listen(tlsOptions), endpoint, "muster.zookeeper.tls-port", false);
     }
-    if (!isServed) {
+    if (!isListening) {
       server.close();
       return;
     }
@@ -137,47 +139,47 @@ class ZooKeeperProducer {
    * Waits until the server listens. Returns false if the default port is in use.
    *
    * @param settings the settings to name in an error
-   * @param isUsual whether the port is the unconfigured default, so that a conflict is only a
+   * @param isDefaultPort whether the port is the unconfigured default, so that a conflict is only a
    *     warning
    */
-  private static boolean await(
-      Future<Integer> listening, String where, String settings, boolean isUsual)
+  private static boolean awaitListening(
+      Future<Integer> listening, String endpoint, String settings, boolean isDefaultPort)
       throws InterruptedException {
     try {
       Integer port =
           listening.toCompletionStage().toCompletableFuture().get(LISTEN_SECONDS, TimeUnit.SECONDS);
-      LOG.infof("Serving ZooKeeper clients at %s", where.replace(" port 0", " port " + port));
+      LOG.infof("Serving ZooKeeper clients at %s", endpoint.replace(" port 0", " port " + port));
       return true;
-    } catch (ExecutionException | TimeoutException failed) {
-      Throwable cause = failed.getCause() == null ? failed : failed.getCause();
-      if (cause instanceof BindException && isUsual) {
+    } catch (ExecutionException | TimeoutException failure) {
+      Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+      if (cause instanceof BindException && isDefaultPort) {
         // The port is often held by the ZooKeeper that Muster is about to replace.
         LOG.warnf(
             "Port %d is in use, so ZooKeeper clients are not served on it. Set"
                 + " muster.zookeeper.port to a free port.",
-            USUAL_PORT);
+            DEFAULT_PORT);
         return false;
       }
       throw new CannotStartException(
           "Cannot listen for ZooKeeper clients on "
-              + where
+              + endpoint
               + ": "
               + StartFailures.oneLine(cause)
               + ". Check "
               + settings
               + ".",
-          failed);
+          failure);
     }
   }
 
   void reloadCertificate(
-      @Observes CertificateUpdatedEvent renewed, ZooKeeper zooKeeper, HttpsTls tls) {
+      @Observes CertificateUpdatedEvent renewed, OptionalZooKeeperServer zooKeeper, HttpsTls tls) {
     if (tls.isAffectedBy(renewed) && zooKeeper.server != null) {
-      zooKeeper.server.renew(renewed.tlsConfiguration().getSSLOptions());
+      zooKeeper.server.updateTls(renewed.tlsConfiguration().getSSLOptions());
     }
   }
 
-  void close(@Disposes ZooKeeper zooKeeper) {
+  void close(@Disposes OptionalZooKeeperServer zooKeeper) {
     if (zooKeeper.server != null) {
       zooKeeper.server.close();
     }

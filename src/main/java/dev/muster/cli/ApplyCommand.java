@@ -44,12 +44,12 @@ final class ApplyCommand implements Callable<Integer> {
       description = "With keep, store files that do not parse and skip oversized ones.")
   @Nullable String invalid;
 
-  @Mixin Attribution attribution = new Attribution();
+  @Mixin AttributionOptions attribution = new AttributionOptions();
 
-  private final Connection connection;
+  private final ConnectionOptions connection;
   private final Terminal terminal;
 
-  ApplyCommand(Connection connection, Terminal terminal) {
+  ApplyCommand(ConnectionOptions connection, Terminal terminal) {
     this.connection = connection;
     this.terminal = terminal;
   }
@@ -70,9 +70,9 @@ final class ApplyCommand implements Callable<Integer> {
         BodyPublishers.ofInputStream(
             () ->
                 terminal.withProgress("Uploading", bytes.length, new ByteArrayInputStream(bytes)));
-    Request request =
+    ApiRequest request =
         attribution
-            .on(connection.request("POST", "import"))
+            .applyTo(connection.request("POST", "import"))
             .param("format", "directory")
             .param("mode", prune ? "mirror" : "merge")
             .param("under", under)

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "backup", description = "Save and verify backups.")
-record BackupCommands(Connection connection, Terminal terminal) {
+record BackupCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "Download a backup of the whole cluster and check its checksum.")
   void save(
       @Parameters(paramLabel = "FILE") Path file,
@@ -25,14 +25,14 @@ record BackupCommands(Connection connection, Terminal terminal) {
         connection
             .open()
             .send(
-                new Request("GET", "cluster", "backup")
+                new ApiRequest("GET", "cluster", "backup")
                     .param("consistency", local ? "local" : null));
     try (InputStream download = terminal.withProgress("Downloading", -1, response.body())) {
       BackupFiles.save(file, download::transferTo);
     }
     long revision = response.headers().firstValueAsLong("Muster-Revision").orElseThrow();
     terminal.result(
-        Api.JSON.createObjectNode().put("file", file.toString()).put("revision", revision),
+        ApiClient.JSON.createObjectNode().put("file", file.toString()).put("revision", revision),
         "Saved revision " + revision + " to " + file + ".");
   }
 
@@ -40,7 +40,7 @@ record BackupCommands(Connection connection, Terminal terminal) {
   void verify(@Parameters(paramLabel = "FILE") Path file) throws IOException {
     Backup.Summary summary = read(file, terminal).summary();
     terminal.result(
-        Api.JSON.valueToTree(summary),
+        ApiClient.JSON.valueToTree(summary),
         "%s is intact: revision %d, taken at %s, namespaces %s."
             .formatted(file, summary.revision(), summary.createdAt(), summary.namespaces()));
   }

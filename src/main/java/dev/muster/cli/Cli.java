@@ -25,9 +25,9 @@ import picocli.CommandLine.ScopeType;
     synopsisSubcommandLabel = "COMMAND")
 public final class Cli {
   /** The exit code of a command that ran but found a difference, a timeout or a fault. */
-  static final int UNMET = 3;
+  static final int EXIT_CHECK_FAILED = 3;
 
-  @Mixin final Connection connection;
+  @Mixin final ConnectionOptions connection;
   @Mixin final Terminal terminal;
 
   @Option(
@@ -49,7 +49,7 @@ public final class Cli {
       PrintStream err,
       boolean interactive,
       Runnable server) {
-    connection = new Connection(environment);
+    connection = new ConnectionOptions(environment);
     terminal = new Terminal(out, err, interactive);
     commands =
         new CommandLine(this)

@@ -9,7 +9,7 @@ final class CliException extends RuntimeException {
   private final transient JsonNode problem;
 
   CliException(String detail) {
-    this(Api.JSON.createObjectNode().put("detail", detail));
+    this(ApiClient.JSON.createObjectNode().put("detail", detail));
   }
 
   /** Wraps the problem details that a server returned. */

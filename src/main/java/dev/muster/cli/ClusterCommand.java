@@ -10,10 +10,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "cluster", description = "Show and change the leader and the members.")
-record ClusterCommand(Connection connection, Terminal terminal) implements Callable<Integer> {
+record ClusterCommand(ConnectionOptions connection, Terminal terminal)
+    implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
-    JsonNode status = connection.open().json(new Request("GET", "cluster"));
+    JsonNode status = connection.open().json(new ApiRequest("GET", "cluster"));
     terminal.result(
         status,
         "Leader %s, term %s, revision %s%n%s"
@@ -46,7 +47,7 @@ record ClusterCommand(Connection connection, Terminal terminal) implements Calla
 
   @Command(description = "Make a learner that has caught up a voter.")
   void promote(@Parameters(paramLabel = "NAME") String name) throws IOException {
-    send(member("POST", name).below("promote"), "Promoted %s.");
+    send(member("POST", name).appendPath("promote"), "Promoted %s.");
   }
 
   @Command(description = "Promote a learner and remove the voter that it replaces.")
@@ -55,7 +56,7 @@ record ClusterCommand(Connection connection, Terminal terminal) implements Calla
       @Parameters(paramLabel = "LEARNER") String learner)
       throws IOException {
     send(
-        member("POST", learner).below("promote").param("replace", voter),
+        member("POST", learner).appendPath("promote").param("replace", voter),
         "Replaced the voter with %s.");
   }
 
@@ -67,14 +68,14 @@ record ClusterCommand(Connection connection, Terminal terminal) implements Calla
   @Command(description = "Transfer leadership to the named voter, or to any other.")
   void transfer(@Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name)
       throws IOException {
-    send(new Request("POST", "cluster", "leader").param("to", name), "The leader is %s.");
+    send(new ApiRequest("POST", "cluster", "leader").param("to", name), "The leader is %s.");
   }
 
-  private static Request member(String method, String name) {
-    return new Request(method, "cluster", "members", name);
+  private static ApiRequest member(String method, String name) {
+    return new ApiRequest(method, "cluster", "members", name);
   }
 
-  private void send(Request request, String message) throws IOException {
+  private void send(ApiRequest request, String message) throws IOException {
     JsonNode member = connection.open().json(request);
     terminal.result(member, message.replace("%s", member.path("name").asText()));
   }

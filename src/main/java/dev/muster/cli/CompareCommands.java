@@ -1,14 +1,14 @@
 package dev.muster.cli;
 
 import dev.muster.migration.compare.ApolloReader;
-import dev.muster.migration.compare.Comparison;
+import dev.muster.migration.compare.ComparedServer;
+import dev.muster.migration.compare.ComparisonPlan;
+import dev.muster.migration.compare.ComparisonReport;
 import dev.muster.migration.compare.ConsulReader;
 import dev.muster.migration.compare.EurekaReader;
-import dev.muster.migration.compare.Muster;
+import dev.muster.migration.compare.MusterNamespace;
 import dev.muster.migration.compare.NacosReader;
-import dev.muster.migration.compare.Plan;
-import dev.muster.migration.compare.Report;
-import dev.muster.migration.compare.Server;
+import dev.muster.migration.compare.ServerComparison;
 import dev.muster.migration.compare.SpringReader;
 import java.io.IOException;
 import java.util.List;
@@ -25,12 +25,12 @@ import picocli.CommandLine.Option;
       "Compare what clients get from an old server and from Muster.",
       "Exits with 1 if they differ, and with 2 if something could not be read."
     })
-record CompareCommands(Connection connection, Terminal terminal) {
+record CompareCommands(ConnectionOptions connection, Terminal terminal) {
   private static final int DIFFERENT = 1;
   private static final int INCOMPLETE = 2;
 
   private interface Planner {
-    Plan plan(Server old, String credentials, Muster muster);
+    ComparisonPlan plan(ComparedServer old, String credentials, MusterNamespace muster);
   }
 
   @Command(description = "Compare applications with a Spring Cloud Config Server.")
@@ -51,7 +51,7 @@ record CompareCommands(Connection connection, Terminal terminal) {
     return compare(
         options,
         (old, credentials, muster) ->
-            SpringReader.plan(old, credentials, muster, label, all(apps), all(profiles)));
+            SpringReader.plan(old, credentials, muster, label, orEmpty(apps), orEmpty(profiles)));
   }
 
   @Command(description = "Compare instances with a Eureka server, such as http://host:8761/eureka.")
@@ -94,16 +94,17 @@ record CompareCommands(Connection connection, Terminal terminal) {
     return compare(
         options,
         (old, credentials, muster) ->
-            ApolloReader.plan(old, credentials, muster, all(apps), all(clusters), all(namespaces)));
+            ApolloReader.plan(
+                old, credentials, muster, orEmpty(apps), orEmpty(clusters), orEmpty(namespaces)));
   }
 
   private int compare(CompareOptions options, Planner planner) {
-    Report report;
+    ComparisonReport report;
     try {
-      Plan plan =
+      ComparisonPlan plan =
           planner.plan(options.old(), options.credentials(connection), options.muster(connection));
       report =
-          Comparison.run(
+          ServerComparison.run(
               plan,
               options.exclusions(),
               options.showSecrets,
@@ -117,7 +118,7 @@ record CompareCommands(Connection connection, Terminal terminal) {
     return !report.isComplete() ? INCOMPLETE : report.differences().isEmpty() ? 0 : DIFFERENT;
   }
 
-  private static List<String> all(@Nullable List<String> values) {
+  private static List<String> orEmpty(@Nullable List<String> values) {
     return Objects.requireNonNullElse(values, List.of());
   }
 }

@@ -2,8 +2,8 @@ package dev.muster.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.migration.compare.Muster;
-import dev.muster.migration.compare.Server;
+import dev.muster.migration.compare.ComparedServer;
+import dev.muster.migration.compare.MusterNamespace;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -61,7 +61,7 @@ final class CompareOptions {
   @Option(names = "--show-secrets", description = "Do not mask values.")
   boolean showSecrets;
 
-  Server old() {
+  ComparedServer old() {
     URI given = parseUrl();
     URI base =
         URI.create(
@@ -69,12 +69,12 @@ final class CompareOptions {
                 + "://"
                 + given.getRawAuthority().replaceFirst(".*@", "")
                 + given.getRawPath());
-    return new Server(
-        "The old server", List.of(base), Api.client(caFile), timeout(), unused -> Map.of());
+    return new ComparedServer(
+        "The old server", List.of(base), ApiClient.client(caFile), timeout(), unused -> Map.of());
   }
 
   /** Returns the old server's credentials from the file, the URL or the environment. */
-  String credentials(Connection connection) throws IOException {
+  String credentials(ConnectionOptions connection) throws IOException {
     String inUrl = parseUrl().getRawUserInfo();
     String given =
         credentialsFile != null
@@ -83,14 +83,14 @@ final class CompareOptions {
     return connection.setting(given, "MUSTER_WITH_CREDENTIALS").orElse("").strip();
   }
 
-  Muster muster(Connection connection) throws IOException {
+  MusterNamespace muster(ConnectionOptions connection) throws IOException {
     Map<String, String> headers = new HashMap<>(Map.of("Muster-Client", "muster-compare"));
     connection.token().ifPresent(token -> headers.put("Authorization", "Bearer " + token));
-    return new Muster(
-        new Server(
+    return new MusterNamespace(
+        new ComparedServer(
             "Muster",
             connection.servers(),
-            Api.client(connection.caFile()),
+            ApiClient.client(connection.caFile()),
             timeout(),
             unused -> headers),
         connection.namespace());

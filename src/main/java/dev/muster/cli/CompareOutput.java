@@ -8,9 +8,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.muster.migration.compare.Comparison;
-import dev.muster.migration.compare.Report;
-import dev.muster.migration.compare.Report.Difference;
+import dev.muster.migration.compare.ComparisonReport;
+import dev.muster.migration.compare.ComparisonReport.Difference;
+import dev.muster.migration.compare.ServerComparison;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class CompareOutput {
   private CompareOutput() {}
 
-  static JsonNode json(Report report) {
+  static JsonNode json(ComparisonReport report) {
     ObjectNode json =
-        Api.JSON
+        ApiClient.JSON
             .createObjectNode()
             .put(
                 "result",
@@ -44,14 +44,14 @@ final class CompareOutput {
           .put("muster", each.muster());
     }
     ArrayNode unreadable = json.putArray("unreadable");
-    for (Report.Unreadable each : report.unreadable()) {
+    for (ComparisonReport.Unreadable each : report.unreadable()) {
       unreadable.addObject().put("subject", each.subject()).put("reason", each.reason());
     }
     return json;
   }
 
   /** Prints a difference once, below all the subjects that have it. */
-  static String text(Report report) {
+  static String text(ComparisonReport report) {
     Map<List<String>, List<String>> bySubjects = new LinkedHashMap<>();
     report.differences().stream()
         .collect(
@@ -67,10 +67,10 @@ final class CompareOutput {
           lines.addAll(differences);
           lines.add("");
         });
-    for (Report.Unreadable each : report.unreadable()) {
+    for (ComparisonReport.Unreadable each : report.unreadable()) {
       lines.add("Cannot compare " + each.subject() + ": " + each.reason());
     }
-    if (lines.stream().anyMatch(line -> line.contains(Comparison.MASKED))) {
+    if (lines.stream().anyMatch(line -> line.contains(ServerComparison.MASKED))) {
       lines.add("Values that may be secret are masked. --show-secrets prints them.");
     }
     lines.addAll(report.coverage());
@@ -105,6 +105,6 @@ final class CompareOutput {
     if (value == null) {
       return "(missing)";
     }
-    return value.equals(Comparison.MASKED) ? value : TextNode.valueOf(value).toString();
+    return value.equals(ServerComparison.MASKED) ? value : TextNode.valueOf(value).toString();
   }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "config", description = "Read and change configuration items.")
-record ConfigCommands(Connection connection, Terminal terminal) {
+record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   private static final String ABSENT = "\"0\"";
 
   @Command(description = "List items.")
@@ -54,11 +54,11 @@ record ConfigCommands(Connection connection, Terminal terminal) {
       @Option(names = "--secret", description = "Encrypt the item.") boolean secret,
       @Option(names = "--if-revision", description = "Require this revision, or 0 for a new item.")
           @Nullable Long revision,
-      @Mixin Attribution attribution)
+      @Mixin AttributionOptions attribution)
       throws IOException {
     write(
         attribution
-            .on(request("PUT", "configs", item))
+            .applyTo(request("PUT", "configs", item))
             .param("secret", secret ? true : null)
             .header("Content-Type", type)
             .header("If-Match", revision == null ? null : "\"" + revision + "\"")
@@ -66,9 +66,9 @@ record ConfigCommands(Connection connection, Terminal terminal) {
   }
 
   @Command(description = "Delete an item. Its history is kept.")
-  void delete(@Parameters(paramLabel = "ITEM") String item, @Mixin Attribution attribution)
+  void delete(@Parameters(paramLabel = "ITEM") String item, @Mixin AttributionOptions attribution)
       throws IOException {
-    write(attribution.on(request("DELETE", "configs", item)));
+    write(attribution.applyTo(request("DELETE", "configs", item)));
   }
 
   @Command(
@@ -80,7 +80,7 @@ record ConfigCommands(Connection connection, Terminal terminal) {
       @Option(names = "--to", description = "The newer release, if there is no file.")
           @Nullable Long to)
       throws IOException {
-    Request request =
+    ApiRequest request =
         file == null
             ? request("GET", "diff", item)
             : request("POST", "diff", item).body(read(file));
@@ -90,7 +90,7 @@ record ConfigCommands(Connection connection, Terminal terminal) {
     terminal.result(
         diff, same || !lines.isEmpty() ? lines : "The binary content or its type differs.");
     terminal.problems(diff);
-    return same ? 0 : Cli.UNMET;
+    return same ? 0 : Cli.EXIT_CHECK_FAILED;
   }
 
   @Command(description = "List an item's releases, newest first.")
@@ -111,9 +111,9 @@ record ConfigCommands(Connection connection, Terminal terminal) {
   void rollback(
       @Parameters(paramLabel = "ITEM") String item,
       @Parameters(paramLabel = "RELEASE") long release,
-      @Mixin Attribution attribution)
+      @Mixin AttributionOptions attribution)
       throws IOException {
-    write(attribution.on(request("POST", "history", item)).param("rollback", release));
+    write(attribution.applyTo(request("POST", "history", item)).param("rollback", release));
   }
 
   @Command(description = "Print an item now and whenever it changes.")
@@ -122,7 +122,7 @@ record ConfigCommands(Connection connection, Terminal terminal) {
       @Option(names = "--count", description = "Exit after this many versions.")
           @Nullable Long count)
       throws IOException, InterruptedException {
-    Api api = connection.open();
+    ApiClient api = connection.open();
     String etag = null;
     long remaining = count == null ? Long.MAX_VALUE : count;
     while (remaining > 0 && !terminal.isClosed()) {
@@ -137,7 +137,8 @@ record ConfigCommands(Connection connection, Terminal terminal) {
         etag = response.headers().firstValue("ETag").orElseThrow();
       } catch (CliException failure) {
         if (failure.hasCode("unknown-item")) {
-          terminal.result(Api.JSON.createObjectNode().put("name", item).put("revision", 0), "");
+          terminal.result(
+              ApiClient.JSON.createObjectNode().put("name", item).put("revision", 0), "");
           terminal.note(item + " does not exist. Waiting for it.");
           etag = ABSENT;
         } else if (failure.isTransient() && etag != null) {
@@ -150,8 +151,8 @@ record ConfigCommands(Connection connection, Terminal terminal) {
     }
   }
 
-  private Request request(String method, String collection, String item) {
-    return connection.request(method, collection).below(item.split("/", -1));
+  private ApiRequest request(String method, String collection, String item) {
+    return connection.request(method, collection).appendPath(item.split("/", -1));
   }
 
   private static BodyPublisher read(String file) throws IOException {
@@ -165,7 +166,7 @@ record ConfigCommands(Connection connection, Terminal terminal) {
     }
   }
 
-  private void write(Request request) throws IOException {
+  private void write(ApiRequest request) throws IOException {
     JsonNode written = connection.open().json(request);
     terminal.result(
         written,
@@ -189,7 +190,7 @@ record ConfigCommands(Connection connection, Terminal terminal) {
     }
     String etag = response.headers().firstValue("ETag").orElseThrow();
     ObjectNode json =
-        Api.JSON
+        ApiClient.JSON
             .createObjectNode()
             .put("name", item)
             .put("revision", Long.parseLong(etag.replaceAll("\\D", "")))

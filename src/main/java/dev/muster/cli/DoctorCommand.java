@@ -13,26 +13,26 @@ import picocli.CommandLine.Command;
 @Command(
     name = "doctor",
     description = "Check the cluster's health. Exits with 3 if a check fails.")
-record DoctorCommand(Connection connection, Terminal terminal) implements Callable<Integer> {
+record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements Callable<Integer> {
   private static final long LAG_ENTRIES_MAX = 10_000;
   private static final long DISK_FREE_BYTES_MIN = 1L << 30;
 
   @Override
   public Integer call() throws IOException {
-    Api api = connection.open();
+    ApiClient api = connection.open();
     JsonNode checks =
         diagnose(
-            api.json(new Request("GET", "cluster")),
+            api.json(new ApiRequest("GET", "cluster")),
             api.json(
-                new Request("GET", "cluster", "nodes")
+                new ApiRequest("GET", "cluster", "nodes")
                     .param("digest", true)
                     .timeout(Duration.ofMinutes(1))));
     terminal.result(checks, Terminal.table(checks, "check", "status", "advice"));
-    return checks.findValuesAsText("status").contains("fail") ? Cli.UNMET : 0;
+    return checks.findValuesAsText("status").contains("fail") ? Cli.EXIT_CHECK_FAILED : 0;
   }
 
   static ArrayNode diagnose(JsonNode cluster, JsonNode members) {
-    ArrayNode checks = Api.JSON.createArrayNode();
+    ArrayNode checks = ApiClient.JSON.createArrayNode();
     JsonNode nodes = members.path("nodes");
     JsonNode silent = members.path("silentNodes");
     add(

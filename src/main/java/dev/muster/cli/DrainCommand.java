@@ -28,17 +28,17 @@ final class DrainCommand implements Callable<Integer> {
   @Option(names = "--cancel", description = "Return the instance to traffic.")
   boolean cancel;
 
-  private final Connection connection;
+  private final ConnectionOptions connection;
   private final Terminal terminal;
 
-  DrainCommand(Connection connection, Terminal terminal) {
+  DrainCommand(ConnectionOptions connection, Terminal terminal) {
     this.connection = connection;
     this.terminal = terminal;
   }
 
   @Override
   public Integer call() throws IOException {
-    Api api = connection.open();
+    ApiClient api = connection.open();
     if (cancel) {
       terminal.result(api.json(request("DELETE")), instance + " is back in traffic.");
       return 0;
@@ -63,10 +63,10 @@ final class DrainCommand implements Callable<Integer> {
                     status.path("silentNodes"),
                     Terminal.table(status.path("unconfirmed"), "client", "address", "node"))
             : "The drain was cancelled.");
-    return Cli.UNMET;
+    return Cli.EXIT_CHECK_FAILED;
   }
 
-  private Request request(String method) {
+  private ApiRequest request(String method) {
     return connection.request(method, "services", service, "instances", instance, "drain");
   }
 }

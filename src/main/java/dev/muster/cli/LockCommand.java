@@ -37,12 +37,12 @@ final class LockCommand implements Callable<Integer> {
       description = "How long the lock outlives this process. Default: 15.")
   int ttlSeconds = 15;
 
-  private final Connection connection;
+  private final ConnectionOptions connection;
   private final Terminal terminal;
   private @Nullable Process child;
   private boolean finished;
 
-  LockCommand(Connection connection, Terminal terminal) {
+  LockCommand(ConnectionOptions connection, Terminal terminal) {
     this.connection = connection;
     this.terminal = terminal;
   }
@@ -59,7 +59,7 @@ final class LockCommand implements Callable<Integer> {
         return run(lease);
       }
       terminal.note("Lock '" + lock + "' is held by another session.");
-      return Cli.UNMET;
+      return Cli.EXIT_CHECK_FAILED;
     } finally {
       finish(lease);
     }

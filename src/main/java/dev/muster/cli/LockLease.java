@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A session that holds one lock and renews itself in the background. */
 final class LockLease {
-  private final Api api;
-  private final Connection connection;
+  private final ApiClient api;
+  private final ConnectionOptions connection;
   private final String lock;
   private final Duration ttl;
   private final JsonNode session;
@@ -22,7 +22,7 @@ final class LockLease {
   private volatile long confirmedNanos;
   private volatile boolean revoked;
 
-  LockLease(Connection connection, String lock, Duration ttl) throws IOException {
+  LockLease(ConnectionOptions connection, String lock, Duration ttl) throws IOException {
     this.api = connection.open();
     this.connection = connection;
     this.lock = lock;
@@ -30,7 +30,7 @@ final class LockLease {
     confirmedNanos = System.nanoTime();
     session =
         api.json(
-            new Request("POST", "sessions")
+            new ApiRequest("POST", "sessions")
                 .json(
                     Map.of(
                         "ttlSeconds",
@@ -95,7 +95,7 @@ final class LockLease {
   /** Releases before closing the session, which would otherwise start the lock delay. */
   void close() {
     heartbeats.shutdownNow();
-    for (Request request : List.of(claim("DELETE"), session("DELETE"))) {
+    for (ApiRequest request : List.of(claim("DELETE"), session("DELETE"))) {
       try {
         api.json(request.timeout(ttl.dividedBy(4)));
       } catch (CliException ignored) {
@@ -104,17 +104,17 @@ final class LockLease {
     }
   }
 
-  private Request claim(String method) {
+  private ApiRequest claim(String method) {
     return withSession(connection.request(method, "locks", lock, "claims"));
   }
 
-  private Request session(String method) {
-    return withSession(new Request(method, "sessions"));
+  private ApiRequest session(String method) {
+    return withSession(new ApiRequest(method, "sessions"));
   }
 
-  private Request withSession(Request request) {
+  private ApiRequest withSession(ApiRequest request) {
     return request
-        .below(session.path("id").asText())
+        .appendPath(session.path("id").asText())
         .header("Muster-Session-Secret", session.path("secret").asText());
   }
 }

@@ -6,20 +6,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "namespace", description = "List and create namespaces.")
-record NamespaceCommands(Connection connection, Terminal terminal) {
+record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "List namespaces.")
   void list() throws IOException {
     JsonNode all =
         connection
             .open()
-            .list("namespaces", () -> new Request("GET", "namespaces").param("counts", true));
+            .list("namespaces", () -> new ApiRequest("GET", "namespaces").param("counts", true));
     terminal.result(all, Terminal.table(all, "name", "items", "services", "description"));
   }
 
   @Command(description = "Create a namespace.")
   void create(@Parameters(paramLabel = "NAME") String name) throws IOException {
     terminal.result(
-        connection.open().json(new Request("PUT", "namespaces", name).header("If-None-Match", "*")),
+        connection
+            .open()
+            .json(new ApiRequest("PUT", "namespaces", name).header("If-None-Match", "*")),
         "Created namespace " + name + ".");
   }
 }

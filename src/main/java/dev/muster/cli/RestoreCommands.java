@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "restore", description = "Restore a cluster or a namespace from a backup.")
-record RestoreCommands(Connection connection, Terminal terminal) {
+record RestoreCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "Create a stopped node's data from a backup. See docs/backup.md.")
   void cluster(
       @Parameters(paramLabel = "FILE") Path file,
@@ -23,7 +23,7 @@ record RestoreCommands(Connection connection, Terminal terminal) {
       throws IOException, InterruptedException {
     long revision = ClusterRestore.restore(BackupCommands.read(file, terminal), directory);
     terminal.result(
-        Api.JSON.createObjectNode().put("revision", revision),
+        ApiClient.JSON.createObjectNode().put("revision", revision),
         "Restored "
             + directory
             + ". Revisions continue from "
@@ -45,27 +45,27 @@ record RestoreCommands(Connection connection, Terminal terminal) {
           boolean prune,
       @Option(names = "--dry-run", description = "Only show the differences.") boolean dryRun,
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes,
-      @Mixin Attribution attribution)
+      @Mixin AttributionOptions attribution)
       throws IOException {
     var part = new ByteArrayOutputStream();
     BackupFormat.write(BackupCommands.read(file, terminal).extract(name, prefix), part);
-    Supplier<Request> request =
+    Supplier<ApiRequest> request =
         () ->
             attribution
-                .on(new Request("POST", "namespaces", name, "restore"))
+                .applyTo(new ApiRequest("POST", "namespaces", name, "restore"))
                 .param("prefix", prefix)
                 .param("mode", prune ? "mirror" : "merge")
                 .timeout(Duration.ofMinutes(10))
                 .body(BodyPublishers.ofByteArray(part.toByteArray()));
-    Api api = connection.open();
+    ApiClient api = connection.open();
     var preview = api.send(request.get().param("dryRun", true).param("diff", true));
-    print(Api.json(preview));
+    print(ApiClient.json(preview));
     if (dryRun) {
       return 0;
     }
     if (!yes && !terminal.confirm("Apply these changes?")) {
       terminal.note("Nothing was changed. Use --yes to apply without a prompt.");
-      return Cli.UNMET;
+      return Cli.EXIT_CHECK_FAILED;
     }
     print(
         api.json(

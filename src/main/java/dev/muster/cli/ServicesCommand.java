@@ -12,17 +12,17 @@ final class ServicesCommand implements Callable<Integer> {
   @Parameters(paramLabel = "SERVICE", arity = "0..1")
   @Nullable String service;
 
-  private final Connection connection;
+  private final ConnectionOptions connection;
   private final Terminal terminal;
 
-  ServicesCommand(Connection connection, Terminal terminal) {
+  ServicesCommand(ConnectionOptions connection, Terminal terminal) {
     this.connection = connection;
     this.terminal = terminal;
   }
 
   @Override
   public Integer call() throws IOException {
-    Api api = connection.open();
+    ApiClient api = connection.open();
     String name = service;
     if (name == null) {
       JsonNode all = api.list("services", () -> connection.request("GET", "services"));

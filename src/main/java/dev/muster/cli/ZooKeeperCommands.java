@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.backup.Backup;
 import dev.muster.backup.BackupFiles;
 import dev.muster.backup.BackupFormat;
-import dev.muster.migration.zookeeper.Finding;
 import dev.muster.migration.zookeeper.RemoteTree;
 import dev.muster.migration.zookeeper.TreeComparison;
+import dev.muster.migration.zookeeper.ZnodeFinding;
 import dev.muster.migration.zookeeper.ZooKeeperImport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ record ZooKeeperCommands(Terminal terminal) {
     Backup.Summary summary = imported.backup().summary();
     String zxid = "0x" + Long.toHexString(summary.revision());
     ObjectNode result =
-        Api.JSON
+        ApiClient.JSON
             .createObjectNode()
             .put("written", write)
             .put("zxid", zxid)
@@ -67,7 +67,7 @@ record ZooKeeperCommands(Terminal terminal) {
         lines("Omitted ", imported.omitted())
             + lines("Unsupported ", imported.unsupported())
             + outcome);
-    return write ? 0 : Cli.UNMET;
+    return write ? 0 : Cli.EXIT_CHECK_FAILED;
   }
 
   @Command(description = "Compare the znodes of two running servers. Exits with 3 if they differ.")
@@ -91,16 +91,16 @@ record ZooKeeperCommands(Terminal terminal) {
     try (var expected = RemoteTree.connect(source, credentials(sourceAuth));
         var actual = RemoteTree.connect(target, credentials(targetAuth))) {
       var comparison = TreeComparison.of(expected, actual, excluded == null ? List.of() : excluded);
-      List<Finding> differences = comparison.differences();
+      List<ZnodeFinding> differences = comparison.differences();
       terminal.result(
-          Api.JSON
+          ApiClient.JSON
               .createObjectNode()
               .put("compared", comparison.compared())
               .set("differences", json(differences)),
           lines("", differences)
               + "Compared %d znodes. Differences: %d."
                   .formatted(comparison.compared(), differences.size()));
-      return differences.isEmpty() ? 0 : Cli.UNMET;
+      return differences.isEmpty() ? 0 : Cli.EXIT_CHECK_FAILED;
     }
   }
 
@@ -110,14 +110,14 @@ record ZooKeeperCommands(Terminal terminal) {
         : Files.readAllLines(file).stream().filter(line -> !line.isBlank()).toList();
   }
 
-  private static ArrayNode json(List<Finding> findings) {
-    ArrayNode array = Api.JSON.createArrayNode();
+  private static ArrayNode json(List<ZnodeFinding> findings) {
+    ArrayNode array = ApiClient.JSON.createArrayNode();
     findings.forEach(
         each -> array.addObject().put("path", each.path()).put("reason", each.reason()));
     return array;
   }
 
-  private static String lines(String prefix, List<Finding> findings) {
+  private static String lines(String prefix, List<ZnodeFinding> findings) {
     return findings.stream()
         .map(each -> prefix + each.path() + ": " + each.reason() + "\n")
         .collect(Collectors.joining());

@@ -17,7 +17,7 @@ public final class ConfigLimits {
   public static final int LABELS_BYTES_MAX = 3 << 10;
 
   /** Larger contents are parsed on a worker thread, because parsing can take milliseconds. */
-  public static final int PARSED_AT_ONCE_BYTES_MAX = 16 << 10;
+  public static final int INLINE_PARSE_BYTES_MAX = 16 << 10;
 
   /**
    * The attempts for a partial edit. Each failed attempt means that a concurrent write succeeded.
@@ -28,7 +28,7 @@ public final class ConfigLimits {
   public static final int PROPERTY_VALUE_BYTES_MAX = 64 << 10;
 
   /** The number of namespaces whose item count is cached. */
-  public static final int COUNTED_MAX = 1 << 12;
+  public static final int CACHED_COUNTS_MAX = 1 << 12;
 
   /** The items per namespace. A namespace's quota can be lower. */
   public static final long ITEMS_MAX = 10_000_000;
@@ -54,12 +54,12 @@ public final class ConfigLimits {
   public static final int ROLLOUT_NAMES_BYTES_MAX = 2 << 10;
 
   /** The size of each node's cache of parsed rollout plans. */
-  public static final int PLANS_KEPT_MAX = 256;
+  public static final int CACHED_PLANS_MAX = 256;
 
   public static final int ROLLOUT_STEPS_MAX = 16;
   public static final long ROLLOUT_WAIT_MILLIS_MIN = 1_000;
   public static final long ROLLOUT_WAIT_MILLIS_MAX = 30L * 86_400_000;
-  public static final int ROLLOUT_WHY_CHARS_MAX = 512;
+  public static final int ROLLOUT_REASON_CHARS_MAX = 512;
 
   /** The most client failures that a rollout can be set to tolerate. */
   public static final int ROLLOUT_FAILURES_MAX = 10_000;
@@ -67,32 +67,32 @@ public final class ConfigLimits {
   public static final int REPORT_REASON_CHARS_MAX = 256;
 
   /** How long a delivery record is retained. */
-  public static final long DELIVERIES_KEPT_MILLIS = 86_400_000;
+  public static final long DELIVERY_RETENTION_MILLIS = 86_400_000;
 
   /** How much longer a record may be retained after its page is merged with others. */
-  public static final long DELIVERIES_MERGED_MILLIS = DELIVERIES_KEPT_MILLIS / 8;
+  public static final long DELIVERY_MERGE_WINDOW_MILLIS = DELIVERY_RETENTION_MILLIS / 8;
 
   /** The revisions of an item that are reported for one client. */
-  public static final int DELIVERIES_OF_CLIENT_MAX = 5;
+  public static final int DELIVERIES_PER_CLIENT_MAX = 5;
 
   /** The records of one item on one node. Beyond this, records of older revisions are dropped. */
   public static final int DELIVERIES_BYTES_MAX = 2 << 20;
 
   /** All delivery records together may use the data budget divided by this number. */
-  public static final int DELIVERIES_SHARE = 16;
+  public static final int DELIVERY_BUDGET_DIVISOR = 16;
 
   public static final int DELIVERY_PAGES_MAX = 32;
 
   /** A larger page is not merged with others. */
   public static final int DELIVERY_PAGE_BYTES = 48 << 10;
 
-  public static final int DELIVERIES_AT_ONCE_MAX = 500;
+  public static final int DELIVERY_BATCH_MAX = 500;
 
   /** The unwritten records on each node. Further records are dropped. */
-  public static final int DELIVERIES_WAITING_MAX = 100_000;
+  public static final int PENDING_DELIVERIES_MAX = 100_000;
 
   /** The recent records that each node caches, so that a repeated read is not recorded twice. */
-  public static final int DELIVERIES_REMEMBERED_MAX = 50_000;
+  public static final int CACHED_DELIVERIES_MAX = 50_000;
 
   /** The approvals that a namespace can require, and that a change request stores. */
   public static final int APPROVALS_MAX = 10;
@@ -106,12 +106,12 @@ public final class ConfigLimits {
   public static final int REQUESTS_OPEN_MAX = 200;
 
   /** Closed requests are evicted after this time, or once a namespace has too many requests. */
-  public static final int REQUESTS_KEPT_DAYS = 90;
+  public static final int REQUEST_RETENTION_DAYS = 90;
 
-  public static final int REQUESTS_KEPT_MAX = 1_000;
+  public static final int RETAINED_REQUESTS_MAX = 1_000;
 
   /** The closed requests that are evicted when a new one is created. */
-  public static final int REQUESTS_FORGOTTEN_AT_ONCE_MAX = 16;
+  public static final int REQUEST_EVICTION_BATCH_MAX = 16;
 
   public static final int REQUEST_ITEMS_MAX = 32;
 
@@ -121,8 +121,8 @@ public final class ConfigLimits {
   /** The total size of a request's contents, which are published in one transaction. */
   public static final int REQUEST_BYTES_MAX = 768 << 10;
 
-  public static final int RELEASES_KEPT_DEFAULT = 100;
-  public static final int RELEASES_KEPT_MAX = 1_000;
+  public static final int RETAINED_RELEASES_DEFAULT = 100;
+  public static final int RETAINED_RELEASES_MAX = 1_000;
 
   /** The total size of an item's releases. The newest content is retained whatever its size. */
   public static final long RELEASES_BYTES_MAX = 8 << 20;
@@ -133,7 +133,7 @@ public final class ConfigLimits {
   /**
    * The entries that one page of a filtered list scans. The page then ends, even if it is not full.
    */
-  public static final int PAGE_LOOKED_AT_MAX = 10_000;
+  public static final int PAGE_SCAN_MAX = 10_000;
 
   private ConfigLimits() {}
 }

@@ -15,7 +15,7 @@ public final class NamespaceAttributes {
   }
 
   /** Adds the requested value of a setting or, if that is null, its value in {@code before}. */
-  public static PSortedMap<String, String> with(
+  public static PSortedMap<String, String> withSetting(
       PSortedMap<String, String> attributes,
       String name,
       @Nullable Number requested,

@@ -13,7 +13,7 @@ public final class ParseExecutor {
 
   /** Returns whether this many bytes are too many to parse on an event loop. */
   public static boolean isLarge(long bytes) {
-    return bytes > ConfigLimits.PARSED_AT_ONCE_BYTES_MAX;
+    return bytes > ConfigLimits.INLINE_PARSE_BYTES_MAX;
   }
 
   /**
@@ -25,8 +25,8 @@ public final class ParseExecutor {
     }
     try {
       return CompletableFuture.completedFuture(work.get());
-    } catch (RuntimeException failed) {
-      return CompletableFuture.failedFuture(failed);
+    } catch (RuntimeException failure) {
+      return CompletableFuture.failedFuture(failure);
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.muster.config;
 
-import dev.muster.config.Outcome.Refused;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.error.MusterException;
 
 /**
@@ -11,12 +11,12 @@ import dev.muster.error.MusterException;
 public final class RejectedWriteException extends MusterException {
   private static final long serialVersionUID = 1L;
 
-  RejectedWriteException(Refused rejection) {
+  RejectedWriteException(Rejected rejection) {
     super(rejection.code(), rejection.detail());
     with(rejection.members());
   }
 
-  public Refused rejection() {
-    return new Refused(code(), detail(), members());
+  public Rejected rejection() {
+    return new Rejected(code(), detail(), members());
   }
 }

@@ -21,7 +21,7 @@ public final class CoordinationLimits {
   /** The number of locks in one atomic claim. */
   public static final int LOCKS_TOGETHER_MAX = 16;
 
-  public static final int FENCES_MAX = 16;
+  public static final int FENCES_PER_WRITE_MAX = 16;
 
   public static final int PERMITS_MAX = 1_000_000;
 
@@ -50,15 +50,15 @@ public final class CoordinationLimits {
   /**
    * Returns the name if it is valid.
    *
-   * @param what the kind of object, such as {@code lock}
+   * @param kind the kind of object, such as {@code lock}
    * @throws MusterException if the name is invalid
    */
-  public static String checkName(String what, String name) {
+  public static String checkName(String kind, String name) {
     if (!NAME.matcher(name).matches()) {
       throw new MusterException(
           ErrorCode.INVALID_NAME,
           "The "
-              + what
+              + kind
               + " name must be 1 to "
               + NAME_LENGTH_MAX
               + " characters from A-Z a-z 0-9 . _ - and start with a letter or digit.");

@@ -4,12 +4,12 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.store.session.SessionErrors;
 import dev.muster.store.session.SessionId;
 import java.util.ArrayList;
@@ -27,16 +27,17 @@ public final class Primitives {
   /**
    * Submits changes that require the primitive to be unchanged, and creates its node if necessary.
    */
-  public static <T> Step<T> submit(
-      State state, Place place, List<Change> changes, Function<Reply.Done, T> answer) {
-    List<Change> all = new ArrayList<>(place.prepare(state));
+  public static <T> WriteDecision<T> submit(
+      State state, PrimitiveKey key, List<Change> changes, Function<Reply.Done, T> toResult) {
+    List<Change> all = new ArrayList<>(key.ensureNode(state));
     all.addAll(changes);
-    return new Step.Submit<>(new Command.Transact(place.unchanged(state), all), answer);
+    return new WriteDecision.Submit<>(
+        new Command.Transact(key.unchangedGuards(state), all), toResult);
   }
 
   /** Returns the stat of the node that a transaction's last change created or updated. */
   public static Stat lastStat(Reply.Done done) {
-    Stat stat = done.outcomes().get(done.outcomes().size() - 1).stat();
+    Stat stat = done.results().get(done.results().size() - 1).stat();
     if (stat == null) {
       throw new IllegalStateException("The last change returned no node: " + done);
     }
@@ -45,18 +46,20 @@ public final class Primitives {
 
   /** Returns the session that owns an ephemeral node, or 0 for any other node. */
   public static long owner(Node node) {
-    return node.stat().life() instanceof Life.Ephemeral ephemeral ? ephemeral.session() : 0;
+    return node.stat().lifetime() instanceof NodeLifetime.Ephemeral ephemeral
+        ? ephemeral.session()
+        : 0;
   }
 
-  public static void demandSession(State state, long session) {
+  public static void requireSession(State state, long session) {
     if (state.sessions().get(session) == null) {
       throw SessionErrors.noSession(SessionId.format(session));
     }
   }
 
-  public static void demandRoom(ErrorCode reason, String what, int actual, int max) {
+  public static void checkCapacity(ErrorCode code, String subject, int actual, int max) {
     if (actual >= max) {
-      throw new MusterException(reason, what + " is full: it has " + actual + " entries.")
+      throw new MusterException(code, subject + " is full: it has " + actual + " entries.")
           .with(Map.of("actual", actual, "max", max));
     }
   }

@@ -13,7 +13,7 @@ public final class DiscoveryLimits {
   public static final int PORTS_MAX = 16;
   public static final int WEIGHT_MAX = 10_000;
   public static final int WEIGHT_DEFAULT = 1;
-  public static final int PLACE_LENGTH_MAX = 63;
+  public static final int LOCALITY_LENGTH_MAX = 63;
   public static final int VERSION_BYTES_MAX = 128;
 
   /** The reason for a host's maintenance. */
@@ -105,7 +105,7 @@ public final class DiscoveryLimits {
    * @param services the parent node of the namespace's services
    * @throws dev.muster.store.core.LimitExceededException if the limit is reached
    */
-  public static void demandRoomForService(Node services) {
+  public static void checkServiceLimit(Node services) {
     Limits.atMost("namespace.services", services.children().size() + 1, SERVICES_MAX, "services");
   }
 
@@ -113,7 +113,7 @@ public final class DiscoveryLimits {
    * Returns a service name or instance id, or throws {@link InvalidInstanceException} if it is
    * invalid.
    */
-  static String checkName(String field, String name) {
+  public static String checkName(String field, String name) {
     if (!NAME.matcher(name).matches()) {
       throw new InvalidInstanceException(
           field,
@@ -125,7 +125,7 @@ public final class DiscoveryLimits {
   }
 
   /** Checks the syntax of a namespace name, which allows less punctuation than a service name. */
-  static String checkNamespace(String name) {
+  public static String checkNamespace(String name) {
     if (!NAMESPACE.matcher(name).matches()) {
       throw new InvalidInstanceException(
           "namespace",

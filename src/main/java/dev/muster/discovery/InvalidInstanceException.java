@@ -24,9 +24,9 @@ public final class InvalidInstanceException extends MusterException {
    * Returns this error with a prefix before its field, such as {@code checks[1]} before {@code
    * path}.
    */
-  public InvalidInstanceException within(String part) {
+  public InvalidInstanceException withPrefix(String prefix) {
     String message = String.valueOf(getMessage()).substring(field.length() + 2);
-    return new InvalidInstanceException(part + "." + field, message);
+    return new InvalidInstanceException(prefix + "." + field, message);
   }
 
   /** Returns the invalid field, such as {@code address} or {@code tags[2]}. */

@@ -7,8 +7,8 @@ package dev.muster.format;
  * @param column 1-based, in code points, where a tab counts as one; 0 if unknown
  */
 public record Problem(int line, int column, String message) {
-  public static Problem at(Span place, String message) {
-    return new Problem(place.line(), place.column(), message);
+  public static Problem at(Span span, String message) {
+    return new Problem(span.line(), span.column(), message);
   }
 
   @Override

@@ -8,9 +8,9 @@ package dev.muster.format;
  * @param line 1-based; 0 if unknown
  * @param column 1-based; 0 if unknown
  */
-public record Property(String key, String value, Kind kind, int line, int column) {
+public record Property(String key, String value, ValueKind kind, int line, int column) {
   /** The type of a value in its source format. */
-  public enum Kind {
+  public enum ValueKind {
     STRING,
     INTEGER,
     DECIMAL,
@@ -24,7 +24,7 @@ public record Property(String key, String value, Kind kind, int line, int column
     /**
      * Returns the type of a JSON number or boolean literal, or {@link #STRING} for any other text.
      */
-    public static Kind ofLiteral(String text) {
+    public static ValueKind ofLiteral(String text) {
       return switch (Values.literal(text).type()) {
         case INTEGER -> INTEGER;
         case DECIMAL -> DECIMAL;
@@ -36,11 +36,11 @@ public record Property(String key, String value, Kind kind, int line, int column
 
   /** Returns a copy with a string value. */
   public Property withText(String text) {
-    return new Property(key, text, Kind.STRING, line, column);
+    return new Property(key, text, ValueKind.STRING, line, column);
   }
 
   /** Compares the type and value, ignoring the key and source position. */
-  public boolean saysSame(Property other) {
+  public boolean hasSameValue(Property other) {
     return kind == other.kind && value.equals(other.value);
   }
 }

@@ -17,22 +17,22 @@ public final class PropertyKey {
   private PropertyKey() {}
 
   /** Splits a key into at least one segment. */
-  public static List<String> steps(String key) {
-    List<String> steps = new ArrayList<>();
-    int at = 0;
-    while (at < key.length()) {
-      boolean bracket = key.charAt(at) == '[';
-      if (!bracket && at > 0) {
-        at++; // Skips the dot.
+  public static List<String> split(String key) {
+    List<String> segments = new ArrayList<>();
+    int offset = 0;
+    while (offset < key.length()) {
+      boolean bracket = key.charAt(offset) == '[';
+      if (!bracket && offset > 0) {
+        offset++; // Skips the dot.
       }
-      int end = bracket ? bracketEnd(key, at) : nameEnd(key, at);
+      int end = bracket ? bracketEnd(key, offset) : nameEnd(key, offset);
       if (end < 0) {
         return List.of(key);
       }
-      steps.add(key.substring(at, end));
-      at = end;
+      segments.add(key.substring(offset, end));
+      offset = end;
     }
-    return steps.isEmpty() ? List.of(key) : List.copyOf(steps);
+    return segments.isEmpty() ? List.of(key) : List.copyOf(segments);
   }
 
   /**
@@ -48,8 +48,8 @@ public final class PropertyKey {
       end++;
     }
     boolean closed = end < key.length() && end > start + 1;
-    boolean goesOn = end + 1 < key.length() && "[.".indexOf(key.charAt(end + 1)) < 0;
-    return closed && !goesOn ? end + 1 : -1;
+    boolean hasTrailingText = end + 1 < key.length() && "[.".indexOf(key.charAt(end + 1)) < 0;
+    return closed && !hasTrailingText ? end + 1 : -1;
   }
 
   /** Returns the offset after a name, or -1 if the name is empty or contains a closing bracket. */
@@ -65,31 +65,31 @@ public final class PropertyKey {
   }
 
   /** Appends a segment to a key. The root's key is empty. */
-  public static String join(String key, String step) {
-    return key.isEmpty() || step.startsWith("[") ? key + step : key + "." + step;
+  public static String join(String key, String segment) {
+    return key.isEmpty() || segment.startsWith("[") ? key + segment : key + "." + segment;
   }
 
-  public static boolean isIndex(String step) {
-    return index(step) >= 0;
+  public static boolean isIndex(String segment) {
+    return index(segment) >= 0;
   }
 
   /**
    * Returns the index in a segment such as {@code [3]}, or -1 for a name. {@code [03]} is a name.
    */
-  public static int index(String step) {
-    int digits = step.length() - 2;
-    boolean fits =
+  public static int index(String segment) {
+    int digits = segment.length() - 2;
+    boolean isValid =
         digits >= 1
             && digits <= INDEX_DIGITS_MAX
-            && step.charAt(0) == '['
-            && step.charAt(digits + 1) == ']'
-            && (digits == 1 || step.charAt(1) != '0');
+            && segment.charAt(0) == '['
+            && segment.charAt(digits + 1) == ']'
+            && (digits == 1 || segment.charAt(1) != '0');
     int index = 0;
-    for (int i = 1; fits && i <= digits; i++) {
-      char c = step.charAt(i);
-      fits = c >= '0' && c <= '9';
+    for (int i = 1; isValid && i <= digits; i++) {
+      char c = segment.charAt(i);
+      isValid = c >= '0' && c <= '9';
       index = index * 10 + (c - '0');
     }
-    return fits ? index : -1;
+    return isValid ? index : -1;
   }
 }

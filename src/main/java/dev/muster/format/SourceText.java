@@ -12,7 +12,7 @@ public final class SourceText {
   private final int[] lineStarts;
 
   /** True if the text has no surrogate pairs, so that a column is a difference of offsets. */
-  private final boolean simple;
+  private final boolean hasNoSurrogates;
 
   // The last column is cached because parsers move forward and lines can be very long.
   private int lastOffset;
@@ -21,7 +21,7 @@ public final class SourceText {
   public SourceText(String text) {
     this.text = text;
     this.lineStarts = lineStarts(text);
-    this.simple = text.codePointCount(0, text.length()) == text.length();
+    this.hasNoSurrogates = text.codePointCount(0, text.length()) == text.length();
   }
 
   /** Decodes UTF-8 strictly and skips a leading byte order mark. */
@@ -30,8 +30,8 @@ public final class SourceText {
       throw tooLong(bytes.length);
     }
     SourceText source =
-        new SourceText(Encoding.withoutBom(Encoding.decode(bytes, StandardCharsets.UTF_8)));
-    int mark = source.text.indexOf(Encoding.BOM);
+        new SourceText(TextEncoding.withoutBom(TextEncoding.decode(bytes, StandardCharsets.UTF_8)));
+    int mark = source.text.indexOf(TextEncoding.BOM);
     if (mark >= 0) {
       throw new FormatException(
           source.problem(mark, "A byte order mark (U+FEFF) is only allowed at the start."));
@@ -53,9 +53,9 @@ public final class SourceText {
     int count = 1;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      boolean ends =
+      boolean endsLine =
           c == '\n' || (c == '\r' && (i + 1 == text.length() || text.charAt(i + 1) != '\n'));
-      if (ends) {
+      if (endsLine) {
         if (count == starts.length) {
           starts = Arrays.copyOf(starts, count * 2);
         }
@@ -84,12 +84,12 @@ public final class SourceText {
 
   int columnOf(int offset) {
     int start = lineStarts[lineOf(offset) - 1];
-    if (simple) {
+    if (hasNoSurrogates) {
       return offset - start + 1;
     }
-    boolean onward = lastOffset >= start && lastOffset <= offset;
-    int from = onward ? lastOffset : start;
-    lastColumn = (onward ? lastColumn : 1) + text.codePointCount(from, offset);
+    boolean canResume = lastOffset >= start && lastOffset <= offset;
+    int from = canResume ? lastOffset : start;
+    lastColumn = (canResume ? lastColumn : 1) + text.codePointCount(from, offset);
     lastOffset = offset;
     return lastColumn;
   }
@@ -122,7 +122,7 @@ public final class SourceText {
   }
 
   public Problem problem(int offset, String message) {
-    int place = Math.max(0, Math.min(offset, text.length()));
-    return new Problem(lineOf(place), columnOf(place), message);
+    int clamped = Math.max(0, Math.min(offset, text.length()));
+    return new Problem(lineOf(clamped), columnOf(clamped), message);
   }
 }

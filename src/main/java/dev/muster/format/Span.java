@@ -13,11 +13,11 @@ public record Span(int start, int end, int line, int column) {
     return new Span(-1, -1, line, column);
   }
 
-  public boolean within(Span other) {
+  public boolean isWithin(Span other) {
     return start >= other.start && end <= other.end;
   }
 
-  public Span to(int newEnd) {
+  public Span withEnd(int newEnd) {
     return new Span(start, newEnd, line, column);
   }
 }

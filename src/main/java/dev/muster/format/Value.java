@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * A node of a parsed document, with its source position. {@code equals} includes positions, while
- * {@link Values#same} compares only content.
+ * {@link Values#contentEquals} compares only content.
  */
 public sealed interface Value {
   Span span();

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares, builds and patches values, ignoring source positions. */
 public final class Values {
-  private static final Span NOWHERE = Span.ofLine(0, 0);
+  private static final Span NO_POSITION = Span.ofLine(0, 0);
 
   /** Returns whether two values have equal content. The order of mapping members is ignored. */
-  public static boolean same(Value one, Value other) {
+  public static boolean contentEquals(Value one, Value other) {
     if (one == other) {
       return true;
     }
@@ -25,11 +25,11 @@ public final class Values {
       return a.type() == b.type() && a.text().equals(b.text());
     }
     if (one instanceof Sequence a && other instanceof Sequence b) {
-      boolean same = a.items().size() == b.items().size();
-      for (int i = 0; same && i < a.items().size(); i++) {
-        same = same(a.items().get(i), b.items().get(i));
+      boolean contentEquals = a.items().size() == b.items().size();
+      for (int i = 0; contentEquals && i < a.items().size(); i++) {
+        contentEquals = contentEquals(a.items().get(i), b.items().get(i));
       }
-      return same;
+      return contentEquals;
     }
     return one instanceof Mapping a && other instanceof Mapping b && sameMembers(a, b);
   }
@@ -39,8 +39,9 @@ public final class Values {
         && one.members().entrySet().stream()
             .allMatch(
                 entry -> {
-                  Member there = other.members().get(entry.getKey());
-                  return there != null && same(entry.getValue().value(), there.value());
+                  Member counterpart = other.members().get(entry.getKey());
+                  return counterpart != null
+                      && contentEquals(entry.getValue().value(), counterpart.value());
                 });
   }
 
@@ -62,7 +63,7 @@ public final class Values {
               } else {
                 Member before = members.get(name);
                 Value merged = merge(before == null ? null : before.value(), change.value());
-                members.put(name, new Member(NOWHERE, merged));
+                members.put(name, new Member(NO_POSITION, merged));
               }
             });
     return mapping(members);
@@ -79,7 +80,7 @@ public final class Values {
   }
 
   public static Scalar scalar(ScalarType type, String text) {
-    return new Scalar(type, text, NOWHERE);
+    return new Scalar(type, text, NO_POSITION);
   }
 
   /** Parses a JSON number, boolean or null. Any other text becomes a string. */
@@ -90,28 +91,28 @@ public final class Values {
     if (text.equals("null")) {
       return scalar(ScalarType.NULL, "");
     }
-    Matcher number = Numbers.LITERAL.matcher(text);
+    Matcher number = NumberLiterals.LITERAL.matcher(text);
     if (!number.matches()) {
       return scalar(ScalarType.STRING, text);
     }
-    boolean whole = number.group(1).isEmpty();
-    return whole && !text.equals("-0")
+    boolean isInteger = number.group(1).isEmpty();
+    return isInteger && !text.equals("-0")
         ? scalar(ScalarType.INTEGER, text)
-        : scalar(whole ? ScalarType.STRING : ScalarType.DECIMAL, text);
+        : scalar(isInteger ? ScalarType.STRING : ScalarType.DECIMAL, text);
   }
 
   public static Sequence sequence(List<Value> items) {
-    return new Sequence(items, false, NOWHERE);
+    return new Sequence(items, false, NO_POSITION);
   }
 
   public static Mapping mapping(Map<String, Member> members) {
-    return new Mapping(members, false, NOWHERE);
+    return new Mapping(members, false, NO_POSITION);
   }
 
   /** Returns a copy with one member set. A new member is appended. */
   public static Mapping with(Mapping mapping, String name, Value value) {
     Map<String, Member> members = new LinkedHashMap<>(mapping.members());
-    members.put(name, new Member(NOWHERE, value));
+    members.put(name, new Member(NO_POSITION, value));
     return mapping(members);
   }
 

@@ -1,6 +1,6 @@
 package dev.muster.service;
 
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package dev.muster.service;
 
-import dev.muster.access.Address;
-import dev.muster.access.TreeAddresses;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.TreeAddresses;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.muster.service;
 
-import dev.muster.access.Address;
-import dev.muster.access.Identity;
-import dev.muster.access.Verb;
-import dev.muster.audit.Act;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.audit.AuditedOperation;
 import dev.muster.config.item.Publication;
 import dev.muster.coordination.sync.Fence;
 import dev.muster.coordination.sync.FencedStore;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.error.MusterException;
-import dev.muster.store.memory.Account;
+import dev.muster.store.memory.MemoryAccount;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -28,12 +28,12 @@ public final class Call {
   private volatile Caller caller;
   private Supplier<Identity> credentials;
   private @Nullable Address auditSubject;
-  private @Nullable Account memory;
+  private @Nullable MemoryAccount memory;
   private String declaredAuthor = "";
   private String message = "";
   private List<Fence> fences = List.of();
   private volatile @Nullable ServiceOperation operation;
-  private volatile @Nullable Act act;
+  private volatile @Nullable AuditedOperation auditRecord;
   private volatile boolean revealedSecret;
   private volatile Duration waited = Duration.ZERO;
 
@@ -72,13 +72,13 @@ public final class Call {
   /**
    * Sets the memory account that a wait is charged to. If unset, the adapter reserves the memory.
    */
-  public Call chargedTo(Account account) {
+  public Call chargedTo(MemoryAccount account) {
     memory = account;
     return this;
   }
 
   /** Sets the subject of audit events and rate limits. The default is the operation's address. */
-  public Call about(Address subject) {
+  public Call withAuditSubject(Address subject) {
     auditSubject = subject;
     return this;
   }
@@ -122,7 +122,7 @@ public final class Call {
     return caller;
   }
 
-  public @Nullable Account memory() {
+  public @Nullable MemoryAccount memory() {
     return memory;
   }
 
@@ -139,7 +139,7 @@ public final class Call {
   }
 
   /** Returns whether the caller has a {@link Permission}. */
-  public boolean may(@Nullable Verb verb, Address on) {
+  public boolean isAllowed(@Nullable Verb verb, Address on) {
     return policy.allows(caller.identity(), new Permission(verb, on));
   }
 
@@ -186,13 +186,16 @@ public final class Call {
 
   /** Returns the validated author and message for a release. */
   public Publication publication() {
-    return new Publication(author(), message).checked();
+    return new Publication(author(), message).validated();
   }
 
   /** Creates a record for the replicated audit trail, and adds its details to the audit event. */
-  public Act act(Action action, String subject, Map<String, String> facts) {
-    Act created = new Act(action.auditName(), subject, author(), message, caller.address(), facts);
-    act = created;
+  public AuditedOperation recordAuditDetails(
+      Action action, String subject, Map<String, String> details) {
+    AuditedOperation created =
+        new AuditedOperation(
+            action.auditName(), subject, author(), message, caller.address(), details);
+    auditRecord = created;
     return created;
   }
 
@@ -209,12 +212,14 @@ public final class Call {
   }
 
   String auditSubject(Address otherwise) {
-    Act details = act;
-    return details != null ? details.subject() : String.join("/", subjectOr(otherwise).segments());
+    AuditedOperation recorded = auditRecord;
+    return recorded != null
+        ? recorded.subject()
+        : String.join("/", subjectOr(otherwise).segments());
   }
 
-  Map<String, String> auditFacts() {
-    Act details = act;
-    return details == null ? Map.of() : details.facts();
+  Map<String, String> auditDetails() {
+    AuditedOperation recorded = auditRecord;
+    return recorded == null ? Map.of() : recorded.facts();
   }
 }

@@ -1,6 +1,6 @@
 package dev.muster.service;
 
-import dev.muster.access.Identity;
+import dev.muster.access.identity.Identity;
 import dev.muster.config.rollout.Audience;
 import dev.muster.subscription.ClientIdentity;
 import io.netty.util.NetUtil;

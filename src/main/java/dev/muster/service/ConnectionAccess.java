@@ -1,9 +1,9 @@
 package dev.muster.service;
 
 import dev.muster.access.AccessNodes;
-import dev.muster.access.Address;
-import dev.muster.access.Identity;
-import dev.muster.access.Rights;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Address;
+import dev.muster.access.role.EffectivePermissions;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
 import java.util.function.Supplier;
@@ -22,7 +22,8 @@ public final class ConnectionAccess {
   private volatile Resolved resolved;
 
   /** The identity and grants that the credentials resolved to at one version of the access data. */
-  private record Resolved(@Nullable Node accessData, boolean valid, Identity who, Rights rights) {}
+  private record Resolved(
+      @Nullable Node accessData, boolean valid, Identity identity, EffectivePermissions rights) {}
 
   /** Authenticates a connection. The supplier throws a {@link MusterException} once revoked. */
   public ConnectionAccess(Policy policy, String address, Supplier<Identity> credentials) {
@@ -33,14 +34,14 @@ public final class ConnectionAccess {
   }
 
   public Identity identity() {
-    return current().who();
+    return current().identity();
   }
 
   public boolean isRevoked() {
     return !current().valid();
   }
 
-  public Rights rights() {
+  public EffectivePermissions rights() {
     return current().rights();
   }
 
@@ -53,7 +54,7 @@ public final class ConnectionAccess {
   public void audit(Action action, Address subject, MusterException error) {
     new Call(policy, Caller.at(address, ""))
         .authenticate(this::identity)
-        .about(subject)
+        .withAuditSubject(subject)
         .reject(action, error)
         .subscribe()
         .with(written -> {});
@@ -61,7 +62,7 @@ public final class ConnectionAccess {
 
   private Resolved current() {
     Resolved last = resolved;
-    if (last.who() != Identity.ANYONE && last.accessData() != accessData()) {
+    if (last.identity() != Identity.ANYONE && last.accessData() != accessData()) {
       last = resolve();
       resolved = last;
     }
@@ -71,10 +72,10 @@ public final class ConnectionAccess {
   private Resolved resolve() {
     Node version = accessData(); // Read first, so that the grants are at least as new.
     try {
-      Identity who = credentials.get();
-      return new Resolved(version, true, who, policy.rights(who));
+      Identity identity = credentials.get();
+      return new Resolved(version, true, identity, policy.rights(identity));
     } catch (MusterException revoked) {
-      return new Resolved(version, false, Caller.UNAUTHENTICATED, Rights.NONE);
+      return new Resolved(version, false, Caller.UNAUTHENTICATED, EffectivePermissions.NONE);
     }
   }
 

@@ -104,7 +104,7 @@ public final class Cursor {
     return after.length() + ":" + after + listing;
   }
 
-  public static MusterException foreign() {
+  public static MusterException invalid() {
     return new MusterException(
             ErrorCode.INVALID_CURSOR,
             "The cursor does not belong to this listing. Use 'next' from the previous page, and"
@@ -114,25 +114,25 @@ public final class Cursor {
 
   private static String name(String cursor, String prefix, String listing) {
     if (cursor.length() > RequestLimits.CURSOR_CHARS_MAX) {
-      throw foreign();
+      throw invalid();
     }
     try {
       byte[] bytes = Base64.getUrlDecoder().decode(cursor);
       if (bytes.length <= DIGEST_BYTES
           || !Arrays.equals(bytes, 0, DIGEST_BYTES, digest(listing), 0, DIGEST_BYTES)) {
-        throw foreign();
+        throw invalid();
       }
       String name =
           StandardCharsets.UTF_8
               .newDecoder()
               .decode(ByteBuffer.wrap(bytes, DIGEST_BYTES, bytes.length - DIGEST_BYTES))
               .toString();
-      if (!name.startsWith(prefix) || PlainText.firstFault(name).isPresent()) {
-        throw foreign();
+      if (!name.startsWith(prefix) || PlainText.firstInvalidIndex(name).isPresent()) {
+        throw invalid();
       }
       return name;
     } catch (IllegalArgumentException | CharacterCodingException malformed) {
-      throw foreign();
+      throw invalid();
     }
   }
 

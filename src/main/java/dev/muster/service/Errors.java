@@ -5,7 +5,7 @@ import dev.muster.error.MusterException;
 import dev.muster.store.core.InvalidPathException;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Limits;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.UnavailableException;
@@ -21,8 +21,8 @@ public final class Errors {
   private Errors() {}
 
   /** Returns the code for a command that the state machine rejected. */
-  public static ErrorCode code(Refusal why) {
-    return switch (why) {
+  public static ErrorCode code(RejectionReason reason) {
+    return switch (reason) {
       case NODE_EXISTS -> ErrorCode.ALREADY_EXISTS;
       case NO_NODE -> ErrorCode.UNKNOWN_NODE;
       case NO_PARENT -> ErrorCode.NO_PARENT;
@@ -45,29 +45,29 @@ public final class Errors {
     };
   }
 
-  public static MusterException of(Reply.Refused refused) {
-    return of(code(refused.why()), refused);
+  public static MusterException of(Reply.Rejected rejected) {
+    return of(code(rejected.reason()), rejected);
   }
 
   /** Converts a rejection with a more specific code, such as {@code unknown-item}. */
-  public static MusterException of(ErrorCode code, Reply.Refused refused) {
-    MusterException problem = new MusterException(code, describe(refused));
+  public static MusterException of(ErrorCode code, Reply.Rejected rejected) {
+    MusterException coded = new MusterException(code, describe(rejected));
     if (code == ErrorCode.TOO_MANY_SESSIONS) {
-      problem.header("Retry-After", "1");
+      coded.header("Retry-After", "1");
     }
-    return problem.withActual(refused.actual());
+    return coded.withActual(rejected.actual());
   }
 
   /** Rewords the messages that the state machine cannot change, because snapshots contain them. */
-  private static String describe(Reply.Refused refused) {
-    String stored = refused.detail();
-    return switch (refused.why()) {
+  private static String describe(Reply.Rejected rejected) {
+    String stored = rejected.detail();
+    return switch (rejected.reason()) {
       case DATA_BUDGET -> stored.replace("the tree would weigh", "the data would grow to");
       case TOO_MANY_SESSIONS, TOO_MANY_EPHEMERALS ->
           stored.replace("as many as it may", "which is the limit");
       case SUBTREE_TOO_LARGE ->
           "The request would delete "
-              + refused.actual()
+              + rejected.actual()
               + " nodes, but the limit is "
               + Limits.SUBTREE_DELETE_NODES_MAX
               + ". Delete the subtree in parts.";
@@ -81,8 +81,8 @@ public final class Errors {
     while (error instanceof CompletionException && error.getCause() != null) {
       error = error.getCause();
     }
-    if (error instanceof MusterException problem) {
-      return problem;
+    if (error instanceof MusterException coded) {
+      return coded;
     }
     if (error instanceof LimitExceededException limit) {
       return exceeded(limit);
@@ -97,8 +97,8 @@ public final class Errors {
               unavailable.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'))
           .header("Retry-After", "1");
     }
-    if (error instanceof RejectedException refused) {
-      return of(refused.refused());
+    if (error instanceof RejectedException rejected) {
+      return of(rejected.rejection());
     }
     String id = UUID.randomUUID().toString();
     LOG.errorf(error, "Request failed unexpectedly, error id %s", id);
@@ -109,15 +109,15 @@ public final class Errors {
   }
 
   private static MusterException exceeded(LimitExceededException limit) {
-    MusterException problem =
+    MusterException coded =
         new MusterException(ErrorCode.LIMIT_EXCEEDED, String.valueOf(limit.getMessage()))
             .with("limit", limit.limit())
             .with("value", limit.value())
             .with("max", limit.max());
     if (limit.min() > 0) {
-      problem.with("min", limit.min());
+      coded.with("min", limit.min());
     }
-    return isSize(limit.limit()) ? problem.withStatus(ErrorCode.BODY_TOO_LARGE.status()) : problem;
+    return isSize(limit.limit()) ? coded.withStatus(ErrorCode.BODY_TOO_LARGE.status()) : coded;
   }
 
   /** Returns whether the limit applies to the payload size rather than to a value in it. */

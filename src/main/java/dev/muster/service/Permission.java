@@ -1,7 +1,7 @@
 package dev.muster.service;
 
-import dev.muster.access.Address;
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,4 +9,4 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verb null for any verb at or below the address
  */
-public record Permission(@Nullable Verb verb, Address on) {}
+public record Permission(@Nullable Verb verb, Address resource) {}

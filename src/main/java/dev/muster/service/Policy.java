@@ -1,12 +1,12 @@
 package dev.muster.service;
 
-import dev.muster.access.Address;
-import dev.muster.access.Authority;
-import dev.muster.access.Holder;
-import dev.muster.access.Identity;
-import dev.muster.access.Rights;
-import dev.muster.access.Verb;
-import dev.muster.audit.Journal;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.identity.Principal;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.access.role.Authorizer;
+import dev.muster.access.role.EffectivePermissions;
+import dev.muster.audit.AuditLog;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -21,66 +21,69 @@ public class Policy {
   private static final int NAMES_LISTED_MAX = 20;
 
   private final ReplicatedStore store;
-  private final Authority authority;
+  private final Authorizer authority;
   private final RateLimits rateLimits;
-  private final Journal journal;
+  private final AuditLog journal;
 
   public Policy(
-      ReplicatedStore store, Authority authority, RateLimits rateLimits, Journal journal) {
+      ReplicatedStore store, Authorizer authority, RateLimits rateLimits, AuditLog journal) {
     this.store = store;
     this.authority = authority;
     this.rateLimits = rateLimits;
     this.journal = journal;
   }
 
-  boolean allows(Identity who, Permission permission) {
-    if (who == Identity.ANYONE) {
+  boolean allows(Identity identity, Permission permission) {
+    if (identity == Identity.ANYONE) {
       return true;
     }
     Verb verb = permission.verb();
     return verb == null
-        ? authority.reaches(store.local(), who, permission.on())
-        : authority.may(store.local(), who, verb, permission.on());
+        ? authority.hasAnyAccess(store.local(), identity, permission.resource())
+        : authority.isAllowed(store.local(), identity, verb, permission.resource());
   }
 
-  void require(Identity who, Permission permission) {
-    if (!allows(who, permission)) {
-      throw denial(who, permission);
+  void require(Identity identity, Permission permission) {
+    if (!allows(identity, permission)) {
+      throw denial(identity, permission);
     }
   }
 
-  MusterException denial(Identity who, Permission permission) {
+  MusterException denial(Identity identity, Permission permission) {
     Verb verb = permission.verb();
-    return new MusterException(ErrorCode.NOT_ALLOWED, explainDenial(who, verb, permission.on()))
+    return new MusterException(
+            ErrorCode.NOT_ALLOWED, explainDenial(identity, verb, permission.resource()))
         .with("verb", verb == null ? "anything" : verb.text())
-        .with("on", permission.on().toString());
+        .with("on", permission.resource().toString());
   }
 
-  private String explainDenial(Identity who, @Nullable Verb verb, Address on) {
-    List<Holder> names = who.unassigned();
+  private String explainDenial(Identity identity, @Nullable Verb verb, Address resource) {
+    List<Principal> names = identity.unassigned();
     if (!names.isEmpty()) {
       return "Permission denied. No role is assigned to any of your identities: "
           + names.stream()
               .limit(NAMES_LISTED_MAX)
-              .map(Holder::toString)
+              .map(Principal::toString)
               .collect(Collectors.joining(", "))
           + (names.size() > NAMES_LISTED_MAX ? ", ..." : ".");
     }
     return verb == null
-        ? "'%s' has no permissions on %s.".formatted(who.name(), on)
+        ? "'%s' has no permissions on %s.".formatted(identity.name(), resource)
         : "Permission denied for '%s'. %s"
-            .formatted(who.name(), authority.explain(store.local(), who, verb, on).why());
+            .formatted(
+                identity.name(),
+                authority.explain(store.local(), identity, verb, resource).reason());
   }
 
-  Rights rights(Identity who) {
-    return authority.rights(store.local(), who);
+  EffectivePermissions rights(Identity identity) {
+    return authority.permissions(store.local(), identity);
   }
 
-  void checkRateLimit(Caller caller, Action action, Address on) {
-    rateLimits.check(store.local(), caller, action, on);
+  void checkRateLimit(Caller caller, Action action, Address resource) {
+    rateLimits.check(store.local(), caller, action, resource);
   }
 
-  Journal journal() {
+  AuditLog journal() {
     return journal;
   }
 

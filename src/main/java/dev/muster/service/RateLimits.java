@@ -3,12 +3,12 @@ package dev.muster.service;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.access.AccessLimits;
-import dev.muster.access.Address;
-import dev.muster.access.Admittance;
-import dev.muster.access.ClusterSettings;
-import dev.muster.access.Identity;
-import dev.muster.access.Rate;
-import dev.muster.access.RateLimiter;
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Address;
+import dev.muster.access.ratelimit.ClusterSettings;
+import dev.muster.access.ratelimit.RateLimiter;
+import dev.muster.access.ratelimit.RequestRate;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.State;
@@ -27,48 +27,52 @@ import org.jboss.logging.Logger;
 public class RateLimits {
   private static final Logger LOG = Logger.getLogger("muster");
 
-  private final Admittance admittance;
+  private final AuthenticationMode admittance;
   private final RateLimiter limiter;
   private final MeterRegistry metrics;
   private final Cache<Object, Boolean> recentlyLogged =
       Caffeine.newBuilder()
-          .maximumSize(Heap.scaled(AccessLimits.RATED_MAX))
-          .expireAfterWrite(Duration.ofMillis(AccessLimits.TOLD_MILLIS))
+          .maximumSize(Heap.scaled(AccessLimits.RATE_BUCKETS_MAX))
+          .expireAfterWrite(Duration.ofMillis(AccessLimits.RATE_LOG_INTERVAL_MILLIS))
           .build();
 
-  public RateLimits(Admittance admittance, RateLimiter limiter, MeterRegistry metrics) {
+  public RateLimits(AuthenticationMode admittance, RateLimiter limiter, MeterRegistry metrics) {
     this.admittance = admittance;
     this.limiter = limiter;
     this.metrics = metrics;
-    for (Rate rate : Rate.values()) {
+    for (RequestRate rate : RequestRate.values()) {
       rejections(rate); // Exports 0 before the first rejection.
     }
   }
 
   /** Counts an operation, and fails with {@link ErrorCode#TOO_MANY_REQUESTS} above a limit. */
-  void check(State state, Caller caller, Action action, Address on) {
-    Identity who = caller.identity();
-    boolean anonymous = who.kind() == Identity.Kind.ANYONE;
+  void check(State state, Caller caller, Action action, Address resource) {
+    Identity identity = caller.identity();
+    boolean anonymous = identity.kind() == Identity.Kind.ANYONE;
     // Loopback clients share one address, so a limit could not tell them apart.
-    if (!action.isRateLimited() || (anonymous && admittance == Admittance.THIS_MACHINE)) {
+    if (!action.isRateLimited() || (anonymous && admittance == AuthenticationMode.THIS_MACHINE)) {
       return;
     }
     boolean write = action.countsAsWrite();
     take(
         state,
-        write ? Rate.IDENTITY_WRITES : Rate.IDENTITY_READS,
-        anonymous ? Caller.network(caller.address()) : who,
-        anonymous ? caller.address() : who.name());
-    String namespace = Addresses.namespaceOf(on);
+        write ? RequestRate.IDENTITY_WRITES : RequestRate.IDENTITY_READS,
+        anonymous ? Caller.network(caller.address()) : identity,
+        anonymous ? caller.address() : identity.name());
+    String namespace = Addresses.namespaceOf(resource);
     if (namespace != null
         && NamespaceNodes.isName(namespace)
         && NamespaceNodes.exists(state, namespace)) {
-      take(state, write ? Rate.NAMESPACE_WRITES : Rate.NAMESPACE_READS, namespace, namespace);
+      take(
+          state,
+          write ? RequestRate.NAMESPACE_WRITES : RequestRate.NAMESPACE_READS,
+          namespace,
+          namespace);
     }
   }
 
-  private void take(State state, Rate rate, Object key, String name) {
-    long waitNanos = limiter.take(state, rate, key);
+  private void take(State state, RequestRate rate, Object key, String name) {
+    long waitNanos = limiter.tryAcquire(state, rate, key);
     if (waitNanos == 0) {
       return;
     }
@@ -87,7 +91,7 @@ public class RateLimits {
         .header("Retry-After", Long.toString(1 + TimeUnit.NANOSECONDS.toSeconds(waitNanos)));
   }
 
-  private Counter rejections(Rate rate) {
+  private Counter rejections(RequestRate rate) {
     return Counter.builder("muster.requests.limited")
         .description("Requests rejected by a rate limit; the log identifies the callers")
         .tag("limit", rate.text())

@@ -58,10 +58,10 @@ public final class RequestLimits {
   public static final long STREAM_STALL_MILLIS = 60_000;
 
   /** Concurrent imports, exports and copies per node. Each holds whole archives in memory. */
-  public static final int TRANSFERS_AT_ONCE_MAX = 4;
+  public static final int CONCURRENT_TRANSFERS_MAX = 4;
 
   /** Concurrent key searches per node. Each may parse and merge for seconds. */
-  public static final int KEY_SEARCHES_AT_ONCE_MAX = 2;
+  public static final int CONCURRENT_KEY_SEARCHES_MAX = 2;
 
   /** The total size of the diffs that an import reports. The rest is omitted. */
   public static final int TRANSFER_DIFF_CHARS_MAX = 4 << 20;

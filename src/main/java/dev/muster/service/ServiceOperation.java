@@ -1,10 +1,10 @@
 package dev.muster.service;
 
-import dev.muster.access.Address;
-import dev.muster.access.Identity;
-import dev.muster.access.Verb;
-import dev.muster.audit.Attempt;
-import dev.muster.audit.Outcome;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.audit.AuditEntry;
+import dev.muster.audit.AuditOutcome;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import io.smallrye.mutiny.Uni;
@@ -44,8 +44,8 @@ public final class ServiceOperation {
   }
 
   /** Adds a required {@link Permission}. */
-  public ServiceOperation requiring(@Nullable Verb verb, Address on) {
-    permissions.add(new Permission(verb, on));
+  public ServiceOperation requiring(@Nullable Verb verb, Address resource) {
+    permissions.add(new Permission(verb, resource));
     return this;
   }
 
@@ -67,7 +67,7 @@ public final class ServiceOperation {
                 (value, failure) -> failure == null ? succeed(value) : fail(Errors.of(failure)));
     // A write may still be applied after its client has disconnected.
     return action.isAlwaysAudited()
-        ? result.onCancellation().call(() -> audit(action, Outcome.UNKNOWN, null, 0))
+        ? result.onCancellation().call(() -> audit(action, AuditOutcome.UNKNOWN, null, 0))
         : result;
   }
 
@@ -84,7 +84,7 @@ public final class ServiceOperation {
   }
 
   private Address address() {
-    return permissions.isEmpty() ? Address.ALL : permissions.get(0).on();
+    return permissions.isEmpty() ? Address.ALL : permissions.get(0).resource();
   }
 
   private <T> Uni<Versioned<T>> succeed(Versioned<T> result) {
@@ -96,7 +96,8 @@ public final class ServiceOperation {
       return Uni.createFrom().item(result);
     }
     Action recorded = action.isAlwaysAudited() ? action : Action.SECRET_REVEAL;
-    return audit(recorded, Outcome.DONE, null, Math.max(0, result.revision())).replaceWith(result);
+    return audit(recorded, AuditOutcome.DONE, null, Math.max(0, result.revision()))
+        .replaceWith(result);
   }
 
   private <T> Uni<T> fail(MusterException error) {
@@ -104,40 +105,43 @@ public final class ServiceOperation {
   }
 
   Uni<Void> auditFailure(MusterException error) {
-    Outcome outcome = outcome(error);
+    AuditOutcome outcome = outcome(error);
     // Every browser sends a request without credentials before it signs in.
-    boolean denied = outcome == Outcome.REFUSED && error.code() != ErrorCode.TOKEN_NEEDED;
+    boolean denied = outcome == AuditOutcome.REFUSED && error.code() != ErrorCode.TOKEN_NEEDED;
     return denied || action.isAlwaysAudited()
         ? audit(action, outcome, error, 0)
         : Uni.createFrom().voidItem();
   }
 
-  private static Outcome outcome(MusterException error) {
+  private static AuditOutcome outcome(MusterException error) {
     return switch (error.code()) {
-      case INTERNAL_ERROR, INCOMPLETE_TRANSFER -> Outcome.UNKNOWN;
+      case INTERNAL_ERROR, INCOMPLETE_TRANSFER -> AuditOutcome.UNKNOWN;
       case UNAVAILABLE ->
           MusterException.NOT_DONE.equals(error.members().get(MusterException.OUTCOME))
-              ? Outcome.FAILED
-              : Outcome.UNKNOWN;
-      default -> error.status() == 401 || error.status() == 403 ? Outcome.REFUSED : Outcome.FAILED;
+              ? AuditOutcome.FAILED
+              : AuditOutcome.UNKNOWN;
+      default ->
+          error.status() == 401 || error.status() == 403
+              ? AuditOutcome.REFUSED
+              : AuditOutcome.FAILED;
     };
   }
 
   private Uni<Void> audit(
-      Action recorded, Outcome outcome, @Nullable MusterException error, long revision) {
+      Action recorded, AuditOutcome outcome, @Nullable MusterException error, long revision) {
     Caller caller = call.caller();
-    if (audited.getAndSet(true) || !policy.journal().admits(outcome, caller.address())) {
+    if (audited.getAndSet(true) || !policy.journal().shouldRecord(outcome, caller.address())) {
       return Uni.createFrom().voidItem();
     }
-    Map<String, String> facts = new TreeMap<>(call.auditFacts());
-    if (outcome == Outcome.REFUSED && error != null) {
-      facts.put("why", error.detail()); // Names permissions, never content.
+    Map<String, String> details = new TreeMap<>(call.auditDetails());
+    if (outcome == AuditOutcome.REFUSED && error != null) {
+      details.put("why", error.detail()); // Names permissions, never content.
     }
-    Identity who = caller.identity();
-    Attempt event =
-        new Attempt(
-            who.name(),
-            who.kind() == Identity.Kind.ANYONE ? "" : who.kind().text(),
+    Identity identity = caller.identity();
+    AuditEntry event =
+        new AuditEntry(
+            identity.name(),
+            identity.kind() == Identity.Kind.ANYONE ? "" : identity.kind().text(),
             call.declaredAuthor(),
             caller.address(),
             recorded.auditName(),
@@ -146,7 +150,7 @@ public final class ServiceOperation {
             outcome,
             error == null ? null : error.code().text(),
             revision,
-            facts);
+            details);
     // Cancellation must not reach the journal's future.
     return Workers.resumeHere(
         Uni.createFrom().completionStage(policy.journal().record(event).copy()));

@@ -14,17 +14,17 @@ public final class Workers {
   private Workers() {}
 
   /** Runs work inline or, if it is slow, on a worker. The result arrives on the event loop. */
-  public static <T> Uni<T> run(boolean isLong, Supplier<T> work) {
-    Uni<T> done = Uni.createFrom().item(work);
-    if (!isLong) {
-      return done;
+  public static <T> Uni<T> run(boolean isSlow, Supplier<T> work) {
+    Uni<T> result = Uni.createFrom().item(work);
+    if (!isSlow) {
+      return result;
     }
-    return resumeHere(done.runSubscriptionOn(Infrastructure.getDefaultWorkerPool()));
+    return resumeHere(result.runSubscriptionOn(Infrastructure.getDefaultWorkerPool()));
   }
 
   /** Delivers the result on the current event loop, if the caller is on one. */
   public static <T> Uni<T> resumeHere(Uni<T> work) {
     Context loop = Vertx.currentContext();
-    return loop == null ? work : work.emitOn(task -> loop.runOnContext(back -> task.run()));
+    return loop == null ? work : work.emitOn(task -> loop.runOnContext(ignored -> task.run()));
   }
 }

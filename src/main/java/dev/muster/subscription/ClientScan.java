@@ -30,7 +30,7 @@ final class ClientScan {
 
   /** Lists the matching clients, most out of date first. */
   static SubscriptionListing<ClientSummary> clients(
-      Subscribers registry, RevisionView view, ClientFilter filter) {
+      SubscriptionRegistry registry, RevisionView view, ClientFilter filter) {
     ClientScan scan = new ClientScan(view);
     registry.listeners.entries.forEach(scan::addListener);
     registry.forEachSubscriber(scan::addSubscriber);
@@ -80,13 +80,13 @@ final class ClientScan {
     return group;
   }
 
-  private long[] currentRevisions(Followed targets) {
-    long[] current = revisions.get(targets.sameItems());
+  private long[] currentRevisions(WatchTargets targets) {
+    long[] current = revisions.get(targets.sharedPaths());
     if (current == null) {
       current = new long[targets.size()];
       Arrays.setAll(current, i -> view.config(targets.path(i), targets.isPrefix()));
       if (targets.isBatch()) {
-        revisions.put(targets.sameItems(), current);
+        revisions.put(targets.sharedPaths(), current);
       }
     }
     return current;
@@ -97,7 +97,7 @@ final class ClientScan {
     int max = SubscriberLimits.CLIENT_SAMPLE_MAX;
     List<Watch> watches = new ArrayList<>(group.services);
     for (ListenerEntry entry : group.listeners) {
-      Followed targets = entry.targets;
+      WatchTargets targets = entry.targets;
       TargetType type = targets.isPrefix() ? TargetType.PREFIX : TargetType.ITEM;
       long[] all = entry.isWaitingBatch() ? null : currentRevisions(targets);
       int end = all == null ? Math.min(targets.size(), max) : all.length;

@@ -29,7 +29,7 @@ public record ClientSummary(
           .thenComparing(client -> client.identity().agent());
 
   /** The client's most recent request. */
-  public record LastSeen(ClientIdentity identity, Kind kind, String node, long idleMillis) {}
+  public record LastSeen(ClientIdentity identity, WatchKind kind, String node, long idleMillis) {}
 
   public enum TargetType {
     ITEM,

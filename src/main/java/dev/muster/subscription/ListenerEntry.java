@@ -11,9 +11,9 @@ final class ListenerEntry {
   private static final long NONE = SubscriberStatus.NONE;
 
   final ClientIdentity identity;
-  final Kind kind;
+  final WatchKind kind;
   final String query;
-  final Followed targets;
+  final WatchTargets targets;
   final AtomicBoolean connected = new AtomicBoolean(true);
   volatile long sent = NONE;
   volatile long lastSeenMillis;
@@ -23,9 +23,9 @@ final class ListenerEntry {
 
   ListenerEntry(
       ClientIdentity identity,
-      Kind kind,
+      WatchKind kind,
       String query,
-      Followed targets,
+      WatchTargets targets,
       @Nullable ListenerEntry previous,
       long nowMillis) {
     this.identity = identity;
@@ -56,7 +56,10 @@ final class ListenerEntry {
     }
     long held = heldRevision(index);
     boolean isPrefix = targets.isPrefix();
-    boolean isExact = kind == Kind.POLL && !isPrefix && targets.revision(index) != Followed.UNSAID;
+    boolean isExact =
+        kind == WatchKind.POLL
+            && !isPrefix
+            && targets.revision(index) != WatchTargets.UNKNOWN_REVISION;
     // An exact revision also reveals a deletion, where the current revision is 0. A client that is
     // ahead of this node's state is not behind.
     boolean differs = isExact ? held != current && held <= view.state().revision() : held < current;

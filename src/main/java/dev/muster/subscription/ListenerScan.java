@@ -33,10 +33,10 @@ final class ListenerScan {
     int total = 0;
     int behind = 0;
     for (ListenerEntry entry : table.entries) {
-      Followed targets = entry.targets;
+      WatchTargets targets = entry.targets;
       int index =
           targets.isBatch()
-              ? indexes.computeIfAbsent(targets.sameItems(), items -> targets.indexOf(item))
+              ? indexes.computeIfAbsent(targets.sharedPaths(), items -> targets.indexOf(item))
               : targets.indexOf(item);
       if (index >= 0) {
         boolean isBehind = entry.isBehind(index, current, view);
@@ -59,7 +59,9 @@ final class ListenerScan {
     IdentityHashMap<Object, List<ListenerEntry>> byTargets = new IdentityHashMap<>();
     for (ListenerEntry entry : table.entries) {
       if (entry.targets.isBatch()) {
-        byTargets.computeIfAbsent(entry.targets.sameItems(), items -> new ArrayList<>()).add(entry);
+        byTargets
+            .computeIfAbsent(entry.targets.sharedPaths(), items -> new ArrayList<>())
+            .add(entry);
       } else {
         scan.add(List.of(entry), 0);
       }
@@ -71,7 +73,7 @@ final class ListenerScan {
   }
 
   /** Returns the index of a batch's first item that can be on the page. */
-  private int firstIndex(Followed batch) {
+  private int firstIndex(WatchTargets batch) {
     Target after = request.after();
     String prefix = request.prefix();
     String from = after != null && after.name().compareTo(prefix) > 0 ? after.name() : prefix;
@@ -83,7 +85,7 @@ final class ListenerScan {
   private void add(List<ListenerEntry> group, int firstIndex) {
     List<ListenerEntry> mayBeBehind =
         group.stream().filter(entry -> !entry.isWaitingBatch()).toList();
-    Followed targets = group.get(0).targets;
+    WatchTargets targets = group.get(0).targets;
     String prefix = request.folder() + request.prefix();
     Target after = request.after();
     for (int i = firstIndex; i < targets.size() && targets.path(i).startsWith(prefix); i++) {

@@ -25,12 +25,12 @@ final class ListenerTable {
   private record PollKey(
       @Nullable String client, String address, String agent, String query, long targetsHash) {
     /** A named client's batch polls replace each other even if their items differ. */
-    static PollKey of(ClientIdentity identity, String query, Followed targets) {
+    static PollKey of(ClientIdentity identity, String query, WatchTargets targets) {
       String client = identity.client();
       return client == null
-          ? new PollKey(null, identity.address(), identity.agent(), query, targets.hashOfItems())
+          ? new PollKey(null, identity.address(), identity.agent(), query, targets.pathsHash())
           : new PollKey(
-              client, "", "", query, targets.isBatch() ? Long.MIN_VALUE : targets.hashOfItems());
+              client, "", "", query, targets.isBatch() ? Long.MIN_VALUE : targets.pathsHash());
     }
   }
 
@@ -57,10 +57,11 @@ final class ListenerTable {
   }
 
   /** Registers a request, or only counts it if it would exceed a limit. */
-  Subscription subscribe(ClientIdentity identity, Kind kind, String query, Followed targets) {
+  Subscription subscribe(
+      ClientIdentity identity, WatchKind kind, String query, WatchTargets targets) {
     PollKey key = PollKey.of(identity, query, targets);
     long now = clockMillis.getAsLong();
-    ListenerEntry previous = kind == Kind.POLL ? takeIdle(key) : null;
+    ListenerEntry previous = kind == WatchKind.POLL ? takeIdle(key) : null;
     if (!reserve(targets, previous == null)) {
       if (previous != null) {
         remove(previous);
@@ -71,7 +72,7 @@ final class ListenerTable {
     entries.add(entry);
     if (previous != null) {
       entries.remove(previous);
-      Heap.CLIENTS.unshare(previous.targets.sameItems());
+      Heap.CLIENTS.unshare(previous.targets.sharedPaths());
     }
     boolean mayHaveMoved = previous == null || now - previous.lastSeenMillis >= SAME_NODE_MILLIS;
     if (key.client != null && mayHaveMoved && arrivals.size() < SubscriberLimits.ARRIVALS_MAX) {
@@ -79,12 +80,12 @@ final class ListenerTable {
     }
     return new Subscription() {
       @Override
-      public void told(long revision) {
+      public void markSent(long revision) {
         entry.sent = revision;
       }
 
       @Override
-      public void leave() {
+      public void close() {
         if (entry.connected.compareAndSet(true, false)) {
           requestEnded(key, entry);
         }
@@ -93,16 +94,16 @@ final class ListenerTable {
   }
 
   /** Reserves memory for the list of items and, unless an entry is replaced, for a new entry. */
-  private boolean reserve(Followed targets, boolean needsEntry) {
+  private boolean reserve(WatchTargets targets, boolean needsEntry) {
     long bytes = targets.bytes();
-    if (bytes > 0 && !Heap.CLIENTS.tryShare(targets.sameItems(), bytes)) {
+    if (bytes > 0 && !Heap.CLIENTS.tryShare(targets.sharedPaths(), bytes)) {
       return false;
     }
     if (needsEntry
         && (size.incrementAndGet() > SubscriberLimits.LISTENERS_MAX
             || !Heap.CLIENTS.tryReserve(Use.SUBSCRIBERS, SubscriberLimits.ENTRY_BYTES))) {
       size.decrementAndGet();
-      Heap.CLIENTS.unshare(targets.sameItems());
+      Heap.CLIENTS.unshare(targets.sharedPaths());
       return false;
     }
     return true;
@@ -115,7 +116,7 @@ final class ListenerTable {
         key,
         (same, queue) -> {
           taken.add(queue.removeLast());
-          idleItems.addAndGet(-taken.get(0).targets.weight());
+          idleItems.addAndGet(-taken.get(0).targets.unsharedPaths());
           return queue.isEmpty() ? null : queue;
         });
     return taken.isEmpty() ? null : taken.get(0);
@@ -123,13 +124,13 @@ final class ListenerTable {
 
   private void requestEnded(PollKey key, ListenerEntry entry) {
     entry.lastSeenMillis = clockMillis.getAsLong();
-    int weight = entry.targets.weight();
-    if (entry.kind != Kind.POLL || entry.sent == SubscriberStatus.NONE) {
+    int weight = entry.targets.unsharedPaths();
+    if (entry.kind != WatchKind.POLL || entry.sent == SubscriberStatus.NONE) {
       remove(entry);
     } else if (idleItems.addAndGet(weight) > SubscriberLimits.IDLE_ITEMS_MAX) {
       idleItems.addAndGet(-weight);
       remove(entry);
-      untracked.add().leave();
+      untracked.add().close();
     } else {
       idle.compute(
           key,
@@ -145,7 +146,7 @@ final class ListenerTable {
     if (entries.remove(entry)) {
       size.decrementAndGet();
       Heap.CLIENTS.adjust(Use.SUBSCRIBERS, -SubscriberLimits.ENTRY_BYTES);
-      Heap.CLIENTS.unshare(entry.targets.sameItems());
+      Heap.CLIENTS.unshare(entry.targets.sharedPaths());
     }
   }
 
@@ -167,7 +168,7 @@ final class ListenerTable {
         (same, queue) -> {
           while (!queue.isEmpty() && queue.getFirst().lastSeenMillis <= cutoffMillis) {
             ListenerEntry entry = queue.removeFirst();
-            idleItems.addAndGet(-entry.targets.weight());
+            idleItems.addAndGet(-entry.targets.unsharedPaths());
             remove(entry);
           }
           return queue.isEmpty() ? null : queue;

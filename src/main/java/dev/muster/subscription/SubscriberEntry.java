@@ -5,7 +5,7 @@ final class SubscriberEntry {
   private static final long NONE = SubscriberStatus.NONE;
 
   final ClientIdentity identity;
-  final Kind kind;
+  final WatchKind kind;
   final String query;
   long confirmed = NONE;
   long firstSent = NONE;
@@ -13,7 +13,7 @@ final class SubscriberEntry {
   int openRequests;
   long lastSeenMillis;
 
-  SubscriberEntry(ClientIdentity identity, Kind kind, String query) {
+  SubscriberEntry(ClientIdentity identity, WatchKind kind, String query) {
     this.identity = identity;
     this.kind = kind;
     this.query = query;

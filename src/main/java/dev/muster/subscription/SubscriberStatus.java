@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SubscriberStatus(
     ClientIdentity identity,
-    Kind kind,
+    WatchKind kind,
     String query,
     long confirmed,
     long sent,
@@ -31,7 +31,7 @@ public record SubscriberStatus(
       Comparator.comparingLong(SubscriberStatus::confirmed).thenComparing(BY_CLIENT);
 
   /** Identifies a named client's subscription on every node. */
-  record Key(String client, Kind kind, String query) {}
+  record Key(String client, WatchKind kind, String query) {}
 
   /** Returns null for an anonymous client, which cannot be recognized on another node. */
   @Nullable Key key() {
@@ -44,8 +44,8 @@ public record SubscriberStatus(
   }
 
   /** Returns the revision that a poll confirmed, or else the newest that the client was sent. */
-  static long heldRevision(Kind kind, long confirmed, long sent) {
-    return kind == Kind.STREAM || confirmed < 0 ? Math.max(confirmed, sent) : confirmed;
+  static long heldRevision(WatchKind kind, long confirmed, long sent) {
+    return kind == WatchKind.STREAM || confirmed < 0 ? Math.max(confirmed, sent) : confirmed;
   }
 
   /** Returns the more recent of two statuses of a client. An open request takes precedence. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The subscribers of one service on this node, and the drains that wait for them. Thread-safe. */
 final class SubscriberTable {
-  private record AnonymousKey(ClientIdentity identity, Kind kind, String query) {}
+  private record AnonymousKey(ClientIdentity identity, WatchKind kind, String query) {}
 
   /** A drain that waits until no subscriber can hold data older than its revision. */
   private record Waiter(
@@ -46,7 +46,7 @@ final class SubscriberTable {
 
   /** Registers a request, or only counts it if a new entry would exceed a limit. */
   synchronized Subscription subscribe(
-      ClientIdentity identity, Kind kind, String query, long known) {
+      ClientIdentity identity, WatchKind kind, String query, long known) {
     String client = identity.client();
     SubscriberStatus.Key key =
         client == null ? null : new SubscriberStatus.Key(client, kind, query);
@@ -100,7 +100,7 @@ final class SubscriberTable {
     }
 
     @Override
-    public void told(long revision) {
+    public void markSent(long revision) {
       synchronized (SubscriberTable.this) {
         entry.firstSent = entry.firstSent == SubscriberStatus.NONE ? revision : entry.firstSent;
         entry.sent = Math.max(entry.sent, revision);
@@ -109,12 +109,12 @@ final class SubscriberTable {
     }
 
     @Override
-    public void has(long revision) {
+    public void markCurrent(long revision) {
       confirm(entry, revision);
     }
 
     @Override
-    public void leave() {
+    public void close() {
       synchronized (SubscriberTable.this) {
         if (closed) {
           return;

@@ -6,11 +6,11 @@ public interface Subscription {
   Subscription NONE = () -> {};
 
   /** Records that a revision was sent to the client. */
-  default void told(long revision) {}
+  default void markSent(long revision) {}
 
   /** Records that the client's data is still current at a later revision. */
-  default void has(long revision) {}
+  default void markCurrent(long revision) {}
 
   /** Records that the request has ended, for any reason. Idempotent. */
-  void leave();
+  void close();
 }

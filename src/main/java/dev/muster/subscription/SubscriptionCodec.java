@@ -1,9 +1,9 @@
 package dev.muster.subscription;
 
 import dev.muster.store.core.Path;
-import dev.muster.store.replicated.PeerBytes;
-import dev.muster.store.replicated.Peers;
-import dev.muster.store.replicated.Peers.Topic;
+import dev.muster.store.replicated.peer.PeerCodec;
+import dev.muster.store.replicated.peer.Peers;
+import dev.muster.store.replicated.peer.Peers.Topic;
 import dev.muster.subscription.ClientSummary.ClientFilter;
 import dev.muster.subscription.ClientSummary.LastSeen;
 import dev.muster.subscription.ClientSummary.TargetType;
@@ -33,12 +33,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class SubscriptionCodec {
   static final int ARRIVALS_PER_REQUEST =
-      Peers.QUESTION_BYTES_MAX / (SubscriberLimits.CLIENT_LENGTH_MAX + 2) - 1;
+      Peers.REQUEST_BYTES_MAX / (SubscriberLimits.CLIENT_LENGTH_MAX + 2) - 1;
 
   private static final int VERSION = 1;
 
   /** Responses are truncated at this size, which leaves space for the fields that must follow. */
-  private static final int TRUNCATE_BYTES = Peers.ANSWER_BYTES_MAX - (64 << 10);
+  private static final int TRUNCATE_BYTES = Peers.RESPONSE_BYTES_MAX - (64 << 10);
 
   // Request types on the SUBSCRIBERS topic.
   private static final int LIST = 1;
@@ -70,8 +70,8 @@ final class SubscriptionCodec {
   }
 
   static Request<SubscriptionListing<SubscriberStatus>> unconfirmed(
-      ClusterSubscribers.Claim check, long waitMillis) {
-    PeerBytes.Writer body =
+      ClusterSubscriptions.DrainCheck check, long waitMillis) {
+    PeerCodec.Writer body =
         out -> {
           out.writeLong(check.createdRevision());
           out.writeLong(check.revision());
@@ -82,7 +82,7 @@ final class SubscriptionCodec {
 
   static Request<SubscriptionListing<SubscriberStatus>> lookUp(
       Path service, List<SubscriberStatus.Key> keys) {
-    PeerBytes.Writer body =
+    PeerCodec.Writer body =
         out -> {
           out.writeInt(keys.size());
           for (SubscriberStatus.Key key : keys) {
@@ -95,7 +95,7 @@ final class SubscriptionCodec {
   }
 
   static Request<Boolean> confirm(Path service, String client, long revision) {
-    PeerBytes.Writer body =
+    PeerCodec.Writer body =
         out -> {
           out.writeUTF(client);
           out.writeLong(revision);
@@ -103,12 +103,12 @@ final class SubscriptionCodec {
     return request(CONFIRM, service, body, (in, node) -> in.readBoolean());
   }
 
-  static CompletableFuture<byte[]> serveSubscribers(byte[] request, Subscribers registry) {
-    return PeerBytes.read(VERSION, request, in -> serveSubscribers(in, registry));
+  static CompletableFuture<byte[]> serveSubscribers(byte[] request, SubscriptionRegistry registry) {
+    return PeerCodec.read(VERSION, request, in -> serveSubscribers(in, registry));
   }
 
   private static CompletableFuture<byte[]> serveSubscribers(
-      DataInputStream in, Subscribers registry) throws IOException {
+      DataInputStream in, SubscriptionRegistry registry) throws IOException {
     int type = in.readUnsignedByte();
     Path service = Path.of(in.readUTF());
     return switch (type) {
@@ -116,7 +116,7 @@ final class SubscriptionCodec {
           CompletableFuture.completedFuture(
               encodeSubscribers(registry.list(service, in.readInt())));
       case UNCONFIRMED -> {
-        var check = new ClusterSubscribers.Claim(service, in.readLong(), in.readLong());
+        var check = new ClusterSubscriptions.DrainCheck(service, in.readLong(), in.readLong());
         yield registry
             .unconfirmed(check, in.readLong())
             .thenApply(SubscriptionCodec::encodeSubscribers);
@@ -133,7 +133,7 @@ final class SubscriptionCodec {
         yield registry
             .isCommitted(revision)
             .thenApply(committed -> committed && registry.confirm(service, client, revision))
-            .thenApply(found -> PeerBytes.write(VERSION, out -> out.writeBoolean(found)));
+            .thenApply(found -> PeerCodec.write(VERSION, out -> out.writeBoolean(found)));
       }
       default -> throw new IllegalArgumentException("Unknown peer request type " + type);
     };
@@ -141,7 +141,7 @@ final class SubscriptionCodec {
 
   static Request<SubscriptionListing<ListenerStatus>> listeners(
       long minRevision, Path item, int limit) {
-    PeerBytes.Writer body =
+    PeerCodec.Writer body =
         out -> {
           out.writeUTF(item.toString());
           out.writeInt(limit);
@@ -151,7 +151,7 @@ final class SubscriptionCodec {
 
   static Request<ListenerCounts> counts(long minRevision, PageRequest page) {
     Target after = page.after();
-    PeerBytes.Writer body =
+    PeerCodec.Writer body =
         out -> {
           out.writeUTF(page.folder());
           out.writeUTF(page.prefix());
@@ -164,7 +164,7 @@ final class SubscriptionCodec {
 
   static Request<SubscriptionListing<ClientSummary>> clients(
       long minRevision, ClientFilter filter) {
-    PeerBytes.Writer body =
+    PeerCodec.Writer body =
         out -> {
           writeOptional(out, filter.search());
           out.writeBoolean(filter.onlyBehind());
@@ -175,7 +175,7 @@ final class SubscriptionCodec {
 
   /** Announces clients that now poll the sender. The response is empty, without a version byte. */
   static Request<Boolean> arrivals(List<String> clients) {
-    PeerBytes.Writer body =
+    PeerCodec.Writer body =
         out -> {
           out.writeInt(clients.size());
           for (String client : clients) {
@@ -186,12 +186,12 @@ final class SubscriptionCodec {
     return new Request<>(Topic.LISTENERS, bytes, (response, node) -> true);
   }
 
-  static CompletableFuture<byte[]> serveListeners(byte[] request, Subscribers registry) {
-    return PeerBytes.read(VERSION, request, in -> serveListeners(in, registry));
+  static CompletableFuture<byte[]> serveListeners(byte[] request, SubscriptionRegistry registry) {
+    return PeerCodec.read(VERSION, request, in -> serveListeners(in, registry));
   }
 
-  private static CompletableFuture<byte[]> serveListeners(DataInputStream in, Subscribers registry)
-      throws IOException {
+  private static CompletableFuture<byte[]> serveListeners(
+      DataInputStream in, SubscriptionRegistry registry) throws IOException {
     int type = in.readUnsignedByte();
     long minRevision = in.readLong();
     ListenerTable table = registry.listeners;
@@ -219,22 +219,22 @@ final class SubscriptionCodec {
   }
 
   private static <R> Request<R> request(
-      int type, Path service, PeerBytes.Writer body, ResponseReader<R> reader) {
+      int type, Path service, PeerCodec.Writer body, ResponseReader<R> reader) {
     return request(Topic.SUBSCRIBERS, type, out -> out.writeUTF(service.toString()), body, reader);
   }
 
   private static <R> Request<R> request(
-      int type, long minRevision, PeerBytes.Writer body, ResponseReader<R> reader) {
+      int type, long minRevision, PeerCodec.Writer body, ResponseReader<R> reader) {
     return request(Topic.LISTENERS, type, out -> out.writeLong(minRevision), body, reader);
   }
 
   private static <R> Request<R> request(
       Topic topic,
       int type,
-      PeerBytes.Writer header,
-      PeerBytes.Writer body,
+      PeerCodec.Writer header,
+      PeerCodec.Writer body,
       ResponseReader<R> reader) {
-    PeerBytes.Writer message =
+    PeerCodec.Writer message =
         out -> {
           out.writeByte(type);
           header.write(out);
@@ -242,12 +242,12 @@ final class SubscriptionCodec {
         };
     return new Request<>(
         topic,
-        () -> PeerBytes.write(VERSION, message),
-        (bytes, node) -> PeerBytes.read(VERSION, bytes, in -> reader.read(in, node)));
+        () -> PeerCodec.write(VERSION, message),
+        (bytes, node) -> PeerCodec.read(VERSION, bytes, in -> reader.read(in, node)));
   }
 
   private static byte[] encodeSubscribers(SubscriptionListing<SubscriberStatus> listing) {
-    return PeerBytes.write(
+    return PeerCodec.write(
         VERSION,
         out -> {
           writeInts(out, listing.total(), listing.untracked(), listing.entries().size());
@@ -268,7 +268,7 @@ final class SubscriptionCodec {
   }
 
   private static byte[] encodeListeners(SubscriptionListing<ListenerStatus> listing) {
-    return PeerBytes.write(
+    return PeerCodec.write(
         VERSION,
         out -> {
           writeInts(
@@ -302,7 +302,7 @@ final class SubscriptionCodec {
 
   /** Encodes a page, and ends it early if long names make it too large. */
   private static byte[] encodeCounts(ListenerCounts page) {
-    return PeerBytes.write(
+    return PeerCodec.write(
         VERSION,
         out -> {
           out.writeInt(page.untracked());
@@ -336,7 +336,7 @@ final class SubscriptionCodec {
 
   /** Encodes all clients, and truncates each one's sample to an equal part of the size limit. */
   static byte[] encodeClients(SubscriptionListing<ClientSummary> listing) {
-    return PeerBytes.write(
+    return PeerCodec.write(
         VERSION,
         out -> {
           int size = listing.entries().size();
@@ -412,18 +412,18 @@ final class SubscriptionCodec {
   private static SubscriberStatus readStatus(
       DataInputStream in, @Nullable String client, String node) throws IOException {
     var id = new ClientIdentity("".equals(client) ? null : client, in.readUTF(), in.readUTF());
-    Kind kind = readKind(in);
+    WatchKind kind = readKind(in);
     String query = in.readUTF();
     return new SubscriberStatus(
         id, kind, query, in.readLong(), in.readLong(), in.readBoolean(), in.readLong(), node);
   }
 
-  private static void writeKind(DataOutputStream out, Kind kind) throws IOException {
-    out.writeByte(kind == Kind.STREAM ? 2 : 1);
+  private static void writeKind(DataOutputStream out, WatchKind kind) throws IOException {
+    out.writeByte(kind == WatchKind.STREAM ? 2 : 1);
   }
 
-  private static Kind readKind(DataInputStream in) throws IOException {
-    return in.readByte() == 2 ? Kind.STREAM : Kind.POLL;
+  private static WatchKind readKind(DataInputStream in) throws IOException {
+    return in.readByte() == 2 ? WatchKind.STREAM : WatchKind.POLL;
   }
 
   private static void writeOptional(DataOutputStream out, @Nullable String text)
@@ -444,7 +444,7 @@ final class SubscriptionCodec {
     }
   }
 
-  private static <T> List<T> readList(DataInputStream in, PeerBytes.Reader<T> element)
+  private static <T> List<T> readList(DataInputStream in, PeerCodec.Reader<T> element)
       throws IOException {
     List<T> list = new ArrayList<>();
     for (int remaining = in.readInt(); remaining > 0; remaining--) {

@@ -14,15 +14,15 @@ class AccessLimitsPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTells("limits.md", "Access control", rows());
+    LimitsPage.assertTable("limits.md", "Access control", rows());
   }
 
   private static List<String> rows() {
     return List.of(
         row("Tokens, users", number(AccessLimits.USERS_MAX) + " each"),
         row("Custom roles", number(AccessLimits.ROLES_MAX)),
-        row("Roles per token or user", number(AccessLimits.ROLES_OF_ONE_MAX)),
-        row("Grants per role", number(AccessLimits.GRANTS_OF_ROLE_MAX)),
+        row("Roles per token or user", number(AccessLimits.ROLES_PER_IDENTITY_MAX)),
+        row("Grants per role", number(AccessLimits.GRANTS_PER_ROLE_MAX)),
         row(
             "Token lifetime, if set",
             "%d s to %,d days",
@@ -36,14 +36,14 @@ class AccessLimitsPageTest {
         row(
             "Sessions per user",
             "%d; %d h idle, %d days in total",
-            AccessLimits.SIGN_INS_OF_USER_MAX,
+            AccessLimits.SESSIONS_PER_USER_MAX,
             AccessLimits.SIGN_IN_IDLE_MILLIS / HOUR_MILLIS,
             AccessLimits.SIGN_IN_MILLIS_MAX / HOUR_MILLIS / 24),
         row(
             "Failed sign-ins before throttling",
             "%d for a user, %d from an address",
-            AccessLimits.FAILURES_FREE_OF_USER,
-            AccessLimits.FAILURES_FREE_OF_ADDRESS),
+            AccessLimits.FREE_FAILURES_PER_USER,
+            AccessLimits.FREE_FAILURES_PER_ADDRESS),
         row(
             "Throttling delay",
             "%d to %d s",
@@ -52,7 +52,7 @@ class AccessLimitsPageTest {
         row(
             "Password checks per node",
             "%d at once, %d waiting",
-            AccessLimits.HASHES_AT_ONCE_MAX,
-            AccessLimits.HASHES_WAITING_MAX));
+            AccessLimits.CONCURRENT_HASHES_MAX,
+            AccessLimits.QUEUED_HASHES_MAX));
   }
 }

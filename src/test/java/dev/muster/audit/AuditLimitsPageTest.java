@@ -11,22 +11,22 @@ import org.junit.jupiter.api.Test;
 class AuditLimitsPageTest {
   @Test
   void documentsLimits() {
-    LimitsPage.assertTells(
+    LimitsPage.assertTable(
         "limits.md",
         "Audit log, per node",
         List.of(
             row("Text field (truncated)", number(AuditLimits.TEXT_CHARS_MAX) + " characters"),
             row(
                 "Denied or failed requests recorded per address",
-                number(AuditLimits.UNDONE_PER_ADDRESS_MAX) + " a minute"),
+                number(AuditLimits.FAILURES_PER_ADDRESS_MAX) + " a minute"),
             row(
                 "Denied or failed requests recorded in total",
-                number(AuditLimits.UNDONE_MAX) + " a minute"),
+                number(AuditLimits.FAILURES_MAX) + " a minute"),
             row(
                 "Retention in days",
-                number(AuditLimits.KEPT_MIN.toDays())
+                number(AuditLimits.RETENTION_MIN.toDays())
                     + " to "
-                    + number(AuditLimits.KEPT_MAX.toDays())),
+                    + number(AuditLimits.RETENTION_MAX.toDays())),
             row("Records scanned per page", mebibytes(AuditLimits.SEARCH_BYTES_MAX))));
   }
 }

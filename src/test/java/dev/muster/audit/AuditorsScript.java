@@ -30,8 +30,8 @@ public final class AuditorsScript {
     } catch (IOException missing) {
       return Assumptions.abort("python3 is not installed:" + missing.getMessage());
     }
-    String told = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, python.waitFor(), told);
-    return told;
+    String output = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, python.waitFor(), output);
+    return output;
   }
 }

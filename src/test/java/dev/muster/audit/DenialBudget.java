@@ -4,7 +4,7 @@ package dev.muster.audit;
 public final class DenialBudget {
   private DenialBudget() {}
 
-  public static void reset(Journal journal) {
-    journal.tellLeftOut();
+  public static void reset(AuditLog log) {
+    log.endFailureWindow();
   }
 }

@@ -4,7 +4,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Entry;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.time.Instant;
@@ -38,7 +38,7 @@ final class BackupFixtures {
                                   LOCK,
                                   Bytes.EMPTY,
                                   TreePMap.empty(),
-                                  new Life.Ephemeral(7),
+                                  new NodeLifetime.Ephemeral(7),
                                   false))))))
           .state();
   static final Backup BACKUP = Backup.of(STATE, TAKEN);
@@ -49,7 +49,7 @@ final class BackupFixtures {
     return new Command.Transact(
         List.of(),
         List.of(
-            new Change.Ensure(path.parent(), Life.persistent()),
+            new Change.Ensure(path.parent(), NodeLifetime.persistent()),
             new Change.Put(path, Bytes.utf8(value), TreePMap.empty())));
   }
 }

@@ -81,8 +81,8 @@ class ClusterRestoreTest {
     RaftConfig withAllMembers = configs.get("n1");
     configs.replaceAll((name, config) -> listingUpToItself(config, true));
     long revision = restore("n1", 1);
-    var refused = assertThrows(IllegalStateException.class, () -> open(configs.get("n1")).close());
-    assertTrue(refused.getMessage().contains("muster.cluster.join=false"), refused.getMessage());
+    var error = assertThrows(IllegalStateException.class, () -> open(configs.get("n1")).close());
+    assertTrue(error.getMessage().contains("muster.cluster.join=false"), error.getMessage());
 
     configs.put("n1", withAllMembers);
     start("n1", "n2", "n3");
@@ -231,10 +231,12 @@ class ClusterRestoreTest {
   }
 
   /** A member that joins the JGroups view counts as reachable until it has been silent for 2 s. */
-  private void awaitIgnored(String by, String name) throws Exception {
-    Await.until(name + " connects", () -> nodes.get(by).raftStatus().inTouch().containsKey(name));
+  private void awaitIgnored(String observer, String name) throws Exception {
     Await.until(
-        name + " is ignored", () -> !nodes.get(by).raftStatus().inTouch().containsKey(name));
+        name + " connects", () -> nodes.get(observer).raftStatus().reachable().containsKey(name));
+    Await.until(
+        name + " is ignored",
+        () -> !nodes.get(observer).raftStatus().reachable().containsKey(name));
   }
 
   private long write(String name, String value) throws Exception {

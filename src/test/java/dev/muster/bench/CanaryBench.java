@@ -111,19 +111,20 @@ public final class CanaryBench {
         .mapToObj(number -> "client-" + number)
         .filter(
             name ->
-                DeliveryRecorder.isTurnOf(name, now)
-                    && DeliveryRecorder.isTurnOf(name, now + DeliveryRecorder.TURN_MILLIS / 2))
+                DeliveryRecorder.isRenewalDue(name, now)
+                    && DeliveryRecorder.isRenewalDue(
+                        name, now + DeliveryRecorder.RENEWAL_WINDOW_MILLIS / 2))
         .limit(count)
         .toList();
   }
 
   /** Waits until the server has finished its background work too. */
   private long cpuNanosOnceIdle() throws InterruptedException {
-    long now = Jvm.cpuNanos(Measured.handles(cluster));
+    long now = Jvm.cpuNanos(Measurement.handles(cluster));
     for (int i = 0; i < 500; i++) {
       long before = now;
       Thread.sleep(IDLE_FOR.toMillis());
-      now = Jvm.cpuNanos(Measured.handles(cluster));
+      now = Jvm.cpuNanos(Measurement.handles(cluster));
       if (now - before <= IDLE_CPU.toNanos()) {
         return before;
       }

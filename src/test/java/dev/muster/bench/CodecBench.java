@@ -8,9 +8,9 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Entry;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
@@ -120,7 +120,7 @@ public final class CodecBench {
         NODES,
         NODES,
         1_700_000_000_000L,
-        new Tree(node(0, parents), State.EMPTY.tree().perishable()),
+        new Tree(node(0, parents), State.EMPTY.tree().expirable()),
         State.EMPTY.sessions(),
         State.EMPTY.proposers(),
         State.EMPTY.settings(),
@@ -141,7 +141,7 @@ public final class CodecBench {
             0,
             0,
             0,
-            Life.persistent());
+            NodeLifetime.persistent());
     return Node.assemble(
         Bytes.wrap(new byte[DATA_BYTES]), TreePMap.empty(), stat, TreePMap.fromSortedMap(children));
   }

@@ -28,7 +28,7 @@ final class Connection {
   private Connection(NetSocket socket) {
     this.socket = socket;
     socket.handler(this::receive);
-    socket.closeHandler(gone -> broken());
+    socket.closeHandler(ignored -> broken());
     socket.exceptionHandler(failure -> socket.close());
   }
 
@@ -51,12 +51,12 @@ final class Connection {
   }
 
   /** Sends a request and passes the status to the callback once the whole response has arrived. */
-  void send(Buffer request, IntConsumer whenAnswered) {
+  void send(Buffer request, IntConsumer onResponse) {
     if (closed) {
-      whenAnswered.accept(BROKEN);
+      onResponse.accept(BROKEN);
       return;
     }
-    waiting = whenAnswered;
+    waiting = onResponse;
     socket.write(request);
   }
 
@@ -66,14 +66,14 @@ final class Connection {
 
   private void broken() {
     closed = true;
-    answer(BROKEN);
+    complete(BROKEN);
   }
 
-  private void answer(int status) {
-    IntConsumer told = waiting;
+  private void complete(int status) {
+    IntConsumer callback = waiting;
     waiting = null;
-    if (told != null) {
-      told.accept(status);
+    if (callback != null) {
+      callback.accept(status);
     }
   }
 
@@ -86,7 +86,7 @@ final class Connection {
     int status = Integer.parseInt(received.getString(9, 12));
     if (received.length() >= bodyAt + (status == 304 || status == 204 ? 0 : bodyLength(bodyAt))) {
       received = null;
-      answer(status);
+      complete(status);
     }
   }
 

@@ -2,7 +2,7 @@ package dev.muster.bench;
 
 import dev.muster.bench.Load.Requests;
 import dev.muster.cluster.MusterClient;
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.MusterCluster;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -74,7 +74,7 @@ public final class CoordinationBench {
   }
 
   private Client open(URI node, int ttlSeconds) throws IOException {
-    Answer opened =
+    Response opened =
         admin
             .send(
                 node,
@@ -111,7 +111,7 @@ public final class CoordinationBench {
   }
 
   /** Measures acquire and release in a loop, with one lock and one session per connection. */
-  private void uncontended(Load load, MusterCluster cluster, Duration duration, String what)
+  private void uncontended(Load load, MusterCluster cluster, Duration duration, String label)
       throws Exception {
     List<Connection> connections = load.connect(cluster.uris(), IN_FLIGHT);
     List<Buffer> acquire = new ArrayList<>();
@@ -134,7 +134,7 @@ public final class CoordinationBench {
     print(
         "%s, %d locks and sessions: acquire + release %.0f/s; one request p50 %.1f ms, p99 %.1f ms;"
             + " %d failed",
-        what,
+        label,
         IN_FLIGHT,
         result.perSecond() / 2,
         result.latencies().percentileMillis(50),
@@ -147,19 +147,19 @@ public final class CoordinationBench {
    */
   private void handover(MusterCluster cluster, int times) throws Exception {
     List<Client> clients = new ArrayList<>();
-    List<CompletableFuture<Long>> told = new ArrayList<>();
+    List<CompletableFuture<Long>> grantedNanos = new ArrayList<>();
     for (int i = 0; i < CONTENDERS; i++) {
       clients.add(open(cluster.uris().get(i % cluster.uris().size()), HOUR_SECONDS));
-      told.add(claimLater(clients.get(i), "locks/contended/claims/"));
+      grantedNanos.add(claimLater(clients.get(i), "locks/contended/claims/"));
       awaitContenders(clients.get(0).node, "locks/contended", i + 1);
     }
     Latencies latencies = new Latencies();
-    told.get(0).get();
+    grantedNanos.get(0).get();
     for (int i = 0; i < times; i++) {
       int holder = i % CONTENDERS;
       int next = (i + 1) % CONTENDERS;
       Client leaving = clients.get(holder);
-      long begun = System.nanoTime();
+      long startNanos = System.nanoTime();
       admin
           .delete(
               leaving.node,
@@ -167,8 +167,8 @@ public final class CoordinationBench {
               SECRET,
               leaving.secret)
           .expect(200);
-      latencies.add(told.get(next).get() - begun);
-      told.set(holder, claimLater(leaving, "locks/contended/claims/"));
+      latencies.add(grantedNanos.get(next).get() - startNanos);
+      grantedNanos.set(holder, claimLater(leaving, "locks/contended/claims/"));
       awaitContenders(clients.get(0).node, "locks/contended", CONTENDERS);
     }
     print(
@@ -185,13 +185,13 @@ public final class CoordinationBench {
       Client leader = open(cluster.uris().get(i % cluster.uris().size()), TTL_SECONDS);
       Client next = open(cluster.uris().get((i + 1) % cluster.uris().size()), HOUR_SECONDS);
       claimLater(leader, election + "/candidates/").get();
-      CompletableFuture<Long> told = claimLater(next, election + "/candidates/");
+      CompletableFuture<Long> grantedNanos = claimLater(next, election + "/candidates/");
       awaitContenders(next.node, election, 2);
       admin
           .put(leader.node, "/api/v1/sessions/" + leader.id, null, SECRET, leader.secret)
           .expect(200);
-      long lastHeard = System.nanoTime();
-      latencies.add(told.get() - lastHeard);
+      long lastHeartbeatNanos = System.nanoTime();
+      latencies.add(grantedNanos.get() - lastHeartbeatNanos);
     }
     print(
         "fail-over of an election, ttl %d s: from the leader's last heartbeat until its successor"
@@ -207,7 +207,7 @@ public final class CoordinationBench {
    * Claims in the background. The future holds the time of the grant, by {@link System#nanoTime}.
    */
   private CompletableFuture<Long> claimLater(Client client, String claims) {
-    CompletableFuture<Long> told = new CompletableFuture<>();
+    CompletableFuture<Long> grantedNanos = new CompletableFuture<>();
     Thread waiting =
         new Thread(
             () -> {
@@ -222,28 +222,28 @@ public final class CoordinationBench {
                         "Prefer",
                         "wait=60")
                     .expect(200);
-                told.complete(System.nanoTime());
+                grantedNanos.complete(System.nanoTime());
               } catch (IOException | AssertionError failed) {
-                told.completeExceptionally(failed);
+                grantedNanos.completeExceptionally(failed);
               }
             });
     waiting.setDaemon(true);
     waiting.start();
-    return told;
+    return grantedNanos;
   }
 
   private void awaitContenders(URI node, String resource, int contenders) throws IOException {
     int found;
     do {
-      var shown =
+      var json =
           admin
               .get(node, NAMESPACE + "/" + resource + "?consistency=linearizable")
               .expect(200)
               .json();
       found =
           resource.startsWith("elections")
-              ? (shown.has("leader") ? 1 : 0) + shown.path("candidatesTotal").asInt()
-              : shown.path("holdersTotal").asInt() + shown.path("waitersTotal").asInt();
+              ? (json.has("leader") ? 1 : 0) + json.path("candidatesTotal").asInt()
+              : json.path("holdersTotal").asInt() + json.path("waitersTotal").asInt();
     } while (found < contenders);
   }
 

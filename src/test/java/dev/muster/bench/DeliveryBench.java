@@ -29,7 +29,7 @@ public final class DeliveryBench {
     }
   }
 
-  private static int argument(String[] arguments, int index, int otherwise) {
-    return arguments.length > index ? Integer.parseInt(arguments[index]) : otherwise;
+  private static int argument(String[] arguments, int index, int defaultValue) {
+    return arguments.length > index ? Integer.parseInt(arguments[index]) : defaultValue;
   }
 }

@@ -30,10 +30,10 @@ public final class DiscoveryBench {
   private static final String NAMESPACE = Instances.NAMESPACE;
   private static final int IN_FLIGHT = 64;
   private static final int BULKS_IN_FLIGHT = 8;
-  private static final int KEPT = 10_000;
+  private static final int RETAINED_INSTANCES = 10_000;
   private static final int QUERIED = 50;
   private static final String QUERIED_SERVICE = NAMESPACE + "/services/queried";
-  private static final String FIT = QUERIED_SERVICE + "/instances?health=passing";
+  private static final String PASSING_INSTANCES = QUERIED_SERVICE + "/instances?health=passing";
   private static final Duration CHANGES_EVERY = Duration.ofMillis(50);
 
   private final Set<String> chosen;
@@ -68,7 +68,7 @@ public final class DiscoveryBench {
         bench.measure(size);
       }
       if (bench.chosen.contains("million")) {
-        new Million(bench.directory, bench.quick).run();
+        new MillionInstances(bench.directory, bench.quick).run();
       }
     } finally {
       LoadBench.delete(bench.directory);
@@ -100,7 +100,7 @@ public final class DiscoveryBench {
         polls(load, cluster);
       }
       if (chosen.contains("gone") && size > 1) {
-        new Departure(load, cluster, admin).run(quick ? 3 : 10);
+        new InstanceRemoval(load, cluster, admin).run(quick ? 3 : 10);
       }
     }
   }
@@ -151,7 +151,7 @@ public final class DiscoveryBench {
    */
   private void deregister(Load load, List<Connection> connections, Instances instances, int from)
       throws Exception {
-    while (instances.count() > KEPT) {
+    while (instances.count() > RETAINED_INSTANCES) {
       AtomicInteger next = new AtomicInteger(from);
       int all = numbers.get();
       load.run(
@@ -163,10 +163,10 @@ public final class DiscoveryBench {
     }
   }
 
-  private Measured measured(
+  private Measurement measured(
       Load load, List<Connection> connections, Requests requests, MusterCluster cluster)
       throws Exception {
-    return Measured.of(load, connections, round, requests, cluster);
+    return Measurement.of(load, connections, round, requests, cluster);
   }
 
   private static void heading(String title) {
@@ -176,32 +176,32 @@ public final class DiscoveryBench {
   /**
    * Prints one row of results.
    *
-   * @param each the number of instances per request
+   * @param instancesPerRequest the number of instances per request
    */
-  private static void row(String name, List<Measured> results, int each) {
+  private static void row(String name, List<Measurement> results, int instancesPerRequest) {
     print(
         "%-44s %9.0f %8.2f %8.2f ms %5d %9.0f",
         name,
-        each * median(results, Measured::perSecond),
+        instancesPerRequest * median(results, Measurement::perSecond),
         median(results, result -> result.load().latencies().percentileMillis(50)),
         median(results, result -> result.load().latencies().percentileMillis(99)),
         results.stream().mapToInt(result -> result.load().failed()).sum(),
-        each * 1e6 / median(results, Measured::nodesMicros));
+        instancesPerRequest * 1e6 / median(results, Measurement::nodesMicros));
   }
 
   private void registrations(Load load, MusterCluster cluster, Instances instances)
       throws Exception {
-    List<Measured> single = new ArrayList<>();
-    List<Measured> bulk = new ArrayList<>();
+    List<Measurement> single = new ArrayList<>();
+    List<Measurement> bulk = new ArrayList<>();
     List<Connection> many = load.connect(cluster.uris(), IN_FLIGHT);
     List<Connection> few = load.connect(cluster.uris(), BULKS_IN_FLIGHT);
     for (int i = 0; i < rounds; i++) {
       int from = numbers.get();
       long before = instances.count();
-      Measured singles = measured(load, many, (c, n) -> register(instances, c), cluster);
+      Measurement singles = measured(load, many, (c, n) -> register(instances, c), cluster);
       single.add(singles);
       bulk.add(measured(load, few, (c, n) -> registerMany(instances, c), cluster));
-      demandThere(instances, before + numbers.get() - from - singles.load().failed());
+      requireInstanceCount(instances, before + numbers.get() - from - singles.load().failed());
       deregister(load, few, instances, from);
     }
     load.close(many);
@@ -212,42 +212,44 @@ public final class DiscoveryBench {
   }
 
   /** Checks the instance count, because a bulk request returns 200 even if entries fail. */
-  private static void demandThere(Instances instances, long expected) throws Exception {
-    long there = instances.count();
-    if (there < expected) {
+  private static void requireInstanceCount(Instances instances, long expected) throws Exception {
+    long actual = instances.count();
+    if (actual < expected) {
       throw new IllegalStateException(
-          there + " instances are registered, not at least " + expected);
+          actual + " instances are registered, not at least " + expected);
     }
   }
 
   private void heartbeats(Load load, MusterCluster cluster, Instances instances) throws Exception {
-    int from = numbers.getAndAdd(KEPT);
+    int from = numbers.getAndAdd(RETAINED_INSTANCES);
     List<Connection> many = load.connect(cluster.uris(), IN_FLIGHT);
     List<Connection> few = load.connect(cluster.uris(), BULKS_IN_FLIGHT);
-    for (int i = 0; i < KEPT; i += Instances.BULK) {
-      instances.demandRegistered(from + i);
+    for (int i = 0; i < RETAINED_INSTANCES; i += Instances.BULK) {
+      instances.registerOrFail(from + i);
     }
-    List<Measured> single = new ArrayList<>();
-    List<Measured> bulk = new ArrayList<>();
-    List<Measured> pings = new ArrayList<>();
+    List<Measurement> single = new ArrayList<>();
+    List<Measurement> bulk = new ArrayList<>();
+    List<Measurement> pings = new ArrayList<>();
     Requests ping = gets(cluster.uris(), "/api/v1/ping");
     for (int i = 0; i < rounds; i++) {
       pings.add(measured(load, many, ping, cluster));
-      single.add(measured(load, many, (c, n) -> instances.renew(c, from + n % KEPT), cluster));
+      single.add(
+          measured(
+              load, many, (c, n) -> instances.renew(c, from + n % RETAINED_INSTANCES), cluster));
       bulk.add(
           measured(
               load,
               few,
-              (c, n) -> instances.renewMany(c, from + n * Instances.BULK % KEPT),
+              (c, n) -> instances.renewMany(c, from + n * Instances.BULK % RETAINED_INSTANCES),
               cluster));
     }
     load.close(many);
     load.close(few);
-    heading("heartbeats of " + KEPT + " instances, all nodes");
+    heading("heartbeats of " + RETAINED_INSTANCES + " instances, all nodes");
     row("single, " + IN_FLIGHT + " in flight", single, 1);
     row("500 in a request, " + BULKS_IN_FLIGHT + " in flight", bulk, Instances.BULK);
     row("trivial endpoint, interleaved", pings, 1);
-    instances.demandRenewed(from);
+    instances.renewOrFail(from);
   }
 
   private static Requests gets(List<URI> nodes, String path, String... headers) {
@@ -277,25 +279,27 @@ public final class DiscoveryBench {
     registerQueried(node.get(0));
     Map<String, String> paths = new LinkedHashMap<>();
     paths.put("trivial endpoint, interleaved", "/api/v1/ping");
-    paths.put("plain", FIT);
-    paths.put("selector", FIT + "&where=version%3D2.1%2C%21tag.canary");
-    paths.put("nearest first, spilling over", FIT + "&zone=eu-1a&region=eu-1&spillBelow=3");
-    paths.put("compact", FIT + "&form=compact");
+    paths.put("plain", PASSING_INSTANCES);
+    paths.put("selector", PASSING_INSTANCES + "&where=version%3D2.1%2C%21tag.canary");
+    paths.put(
+        "nearest first, spilling over", PASSING_INSTANCES + "&zone=eu-1a&region=eu-1&spillBelow=3");
+    paths.put("compact", PASSING_INSTANCES + "&form=compact");
     heading("lists of " + QUERIED + " instances, one node, 64 in flight");
-    inTurns(load, cluster, node, paths);
+    measureInterleaved(load, cluster, node, paths);
     heading("the same while one of them changes 20 times a second");
     AtomicInteger builds = new AtomicInteger(1_000);
-    try (Repeated changes =
-        new Repeated(
+    try (PeriodicTask changes =
+        new PeriodicTask(
             CHANGES_EVERY, () -> registerQueried(node.get(0), 0, builds.incrementAndGet()))) {
-      inTurns(load, cluster, node, paths);
-      changes.demandSuccess();
+      measureInterleaved(load, cluster, node, paths);
+      changes.requireSuccess();
     }
   }
 
-  private void inTurns(Load load, MusterCluster cluster, List<URI> node, Map<String, String> paths)
+  private void measureInterleaved(
+      Load load, MusterCluster cluster, List<URI> node, Map<String, String> paths)
       throws Exception {
-    Map<String, List<Measured>> results = new LinkedHashMap<>();
+    Map<String, List<Measurement>> results = new LinkedHashMap<>();
     List<Connection> connections = load.connect(node, IN_FLIGHT);
     for (int i = 0; i < rounds; i++) {
       for (Map.Entry<String, String> path : paths.entrySet()) {
@@ -316,18 +320,18 @@ public final class DiscoveryBench {
     List<URI> node = cluster.uris().subList(0, 1);
     registerQueried(node.get(0));
     String instance = QUERIED_SERVICE + "/instances/instance-0";
-    String listTag = admin.get(node.get(0), FIT).expect(200).etag();
+    String listTag = admin.get(node.get(0), PASSING_INSTANCES).expect(200).etag();
     String instanceTag = admin.get(node.get(0), instance).expect(200).etag();
-    List<Measured> uncounted = new ArrayList<>();
-    List<Measured> unnamed = new ArrayList<>();
-    List<Measured> named = new ArrayList<>();
+    List<Measurement> uncounted = new ArrayList<>();
+    List<Measurement> unnamed = new ArrayList<>();
+    List<Measurement> named = new ArrayList<>();
     List<Connection> connections = load.connect(node, IN_FLIGHT);
     Requests byName =
         (c, n) ->
             Connection.encode(
                 "GET",
                 node.get(0),
-                FIT,
+                PASSING_INSTANCES,
                 null,
                 "If-None-Match",
                 listTag,
@@ -335,7 +339,9 @@ public final class DiscoveryBench {
                 "client-" + c);
     // Encoded per request, like the named polls, so that the client's cost is the same.
     Requests byAddress =
-        (c, n) -> Connection.encode("GET", node.get(0), FIT, null, "If-None-Match", listTag);
+        (c, n) ->
+            Connection.encode(
+                "GET", node.get(0), PASSING_INSTANCES, null, "If-None-Match", listTag);
     Requests ofOne =
         (c, n) ->
             Connection.encode("GET", node.get(0), instance, null, "If-None-Match", instanceTag);

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * followers and retry at once.
  */
 final class Failover {
-  private static final int WRITERS_OF_A_NODE = 4;
+  private static final int WRITERS_PER_NODE = 4;
   private static final Duration BEFORE = Duration.ofSeconds(2);
   private static final Duration AFTER = Duration.ofSeconds(12);
 
@@ -26,7 +26,7 @@ final class Failover {
     List<Thread> writers = new ArrayList<>();
     long end = System.nanoTime() + BEFORE.plus(AFTER).toNanos();
     for (URI node : followers) {
-      for (int i = 0; i < WRITERS_OF_A_NODE; i++) {
+      for (int i = 0; i < WRITERS_PER_NODE; i++) {
         String path = items + "failover-" + node.getPort() + "-" + i;
         Thread writer = new Thread(() -> write(node, path, end, gap));
         writers.add(writer);

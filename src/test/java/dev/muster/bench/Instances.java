@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /** Builds the requests for numbered instances, a hundred per service. */
 final class Instances {
   static final String NAMESPACE = "/api/v1/namespaces/bench";
-  static final int OF_A_SERVICE = 100;
+  static final int INSTANCES_PER_SERVICE = 100;
 
   /** The maximum number of instances in a bulk request. */
   static final int BULK = 500;
@@ -37,7 +37,7 @@ final class Instances {
   }
 
   static String service(int number) {
-    return "service-" + number / OF_A_SERVICE;
+    return "service-" + number / INSTANCES_PER_SERVICE;
   }
 
   static String path(int number) {
@@ -106,19 +106,20 @@ final class Instances {
   }
 
   /** Sends a bulk registration, and fails unless every entry succeeds. */
-  void demandRegistered(int from) throws IOException {
-    demand(json("register", from, Instances::registration));
+  void registerOrFail(int from) throws IOException {
+    sendOrFail(json("register", from, Instances::registration));
   }
 
   /** Sends a bulk renewal, and fails unless every entry succeeds. */
-  void demandRenewed(int from) throws IOException {
-    demand(json("renew", from, number -> name(number) + "}"));
+  void renewOrFail(int from) throws IOException {
+    sendOrFail(json("renew", from, number -> name(number) + "}"));
   }
 
-  private void demand(String body) throws IOException {
-    var answer = admin.send(nodes.get(0), "POST", NAMESPACE + "/instances", body, JSON).expect(200);
-    if (answer.json().path("failed").asInt() > 0) {
-      throw new IllegalStateException("some entries of a bulk request failed: " + answer);
+  private void sendOrFail(String body) throws IOException {
+    var response =
+        admin.send(nodes.get(0), "POST", NAMESPACE + "/instances", body, JSON).expect(200);
+    if (response.json().path("failed").asInt() > 0) {
+      throw new IllegalStateException("some entries of a bulk request failed: " + response);
     }
   }
 

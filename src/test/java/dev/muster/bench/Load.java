@@ -122,17 +122,17 @@ final class Load implements AutoCloseable {
       this.result = result;
     }
 
-    void fire(Connection connection, int which) {
-      long begun = System.nanoTime();
-      if (begun >= endNanos) {
-        end(begun);
+    void fire(Connection connection, int connectionIndex) {
+      long startNanos = System.nanoTime();
+      if (startNanos >= endNanos) {
+        end(startNanos);
         return;
       }
       connection.send(
-          requests.next(which, number++),
+          requests.next(connectionIndex, number++),
           status -> {
             if (status / 100 == 2 || status == 304) {
-              latencies.add(System.nanoTime() - begun);
+              latencies.add(System.nanoTime() - startNanos);
             } else {
               firstFailure = failed == 0 ? status : firstFailure;
               failed++;
@@ -140,7 +140,7 @@ final class Load implements AutoCloseable {
             if (status == Connection.BROKEN) {
               end(System.nanoTime());
             } else {
-              fire(connection, which);
+              fire(connection, connectionIndex);
             }
           });
     }

@@ -127,7 +127,7 @@ public final class LoadBench {
             + "  CPU each: nodes, client",
         VALUE_CHARS);
     for (int inFlight : IN_FLIGHT) {
-      List<Measured> results = new ArrayList<>();
+      List<Measurement> results = new ArrayList<>();
       List<Connection> connections = load.connect(cluster.uris(), inFlight);
       for (int i = 0; i < rounds; i++) {
         results.add(measured(load, connections, writes(cluster.uris()), cluster));
@@ -141,13 +141,13 @@ public final class LoadBench {
           median(results, result -> result.load().latencies().percentileMillis(95)),
           median(results, result -> result.load().latencies().percentileMillis(99)),
           results.stream().mapToInt(result -> result.load().failed()).sum(),
-          median(results, Measured::nodesMicros),
-          median(results, Measured::clientMicros));
+          median(results, Measurement::nodesMicros),
+          median(results, Measurement::clientMicros));
     }
   }
 
   private void reads(Load load, MusterCluster cluster) throws Exception {
-    againstPing("GETs of one config", ITEM, load, cluster);
+    compareWithPing("GETs of one config", ITEM, load, cluster);
   }
 
   /**
@@ -163,12 +163,12 @@ public final class LoadBench {
             "shop/application-prod.properties")) {
       publishLayer(first, layer);
     }
-    againstPing("effective configurations", EFFECTIVE, load, cluster);
-    try (Repeated changes =
-        new Repeated(
+    compareWithPing("effective configurations", EFFECTIVE, load, cluster);
+    try (PeriodicTask changes =
+        new PeriodicTask(
             CHANGES_EVERY, () -> publishLayer(first, "shop/application-prod.properties"))) {
-      againstPing("the same, changed 20 times a second", EFFECTIVE, load, cluster);
-      changes.demandSuccess();
+      compareWithPing("the same, changed 20 times a second", EFFECTIVE, load, cluster);
+      changes.requireSuccess();
     }
   }
 
@@ -184,10 +184,10 @@ public final class LoadBench {
         .expect(200, 201);
   }
 
-  private void againstPing(String title, String path, Load load, MusterCluster cluster)
+  private void compareWithPing(String title, String path, Load load, MusterCluster cluster)
       throws Exception {
-    List<Measured> gets = new ArrayList<>();
-    List<Measured> pings = new ArrayList<>();
+    List<Measurement> gets = new ArrayList<>();
+    List<Measurement> pings = new ArrayList<>();
     // Load a single node, which leaves CPU time for the client.
     List<URI> node = cluster.uris().subList(0, 1);
     List<Connection> connections = load.connect(node, 64);
@@ -206,39 +206,39 @@ public final class LoadBench {
         median(gets, result -> result.load().latencies().percentileMillis(99)),
         ping,
         get / ping,
-        median(gets, Measured::nodesMicros),
-        median(pings, Measured::nodesMicros),
-        median(gets, Measured::clientMicros),
+        median(gets, Measurement::nodesMicros),
+        median(pings, Measurement::nodesMicros),
+        median(gets, Measurement::clientMicros),
         gets.stream().mapToInt(result -> result.load().failed()).sum());
   }
 
-  private Measured measured(
+  private Measurement measured(
       Load load, List<Connection> connections, Requests requests, MusterCluster cluster)
       throws Exception {
-    return Measured.of(load, connections, round, requests, cluster);
+    return Measurement.of(load, connections, round, requests, cluster);
   }
 
   private void parked(Load load, MusterCluster cluster) throws Exception {
-    Parked parked = new Parked(load, cluster, ITEM);
-    List<Parked.Result> results = new ArrayList<>();
+    ParkedPolls parked = new ParkedPolls(load, cluster, ITEM);
+    List<ParkedPolls.Result> results = new ArrayList<>();
     for (int i = 0; i < rounds; i++) {
       results.add(parked.round(value()));
     }
     print(
         "%d parked long polls: the last notified after %.0f ms; heap %.1f KiB each, and %.1f KiB for"
             + " its connection; failed %d",
-        Parked.POLLS,
-        median(results, Parked.Result::lastMillis),
-        median(results, Parked.Result::pollBytes) / 1024,
-        median(results, Parked.Result::connectionBytes) / 1024,
-        results.stream().mapToInt(Parked.Result::failed).sum());
+        ParkedPolls.POLLS,
+        median(results, ParkedPolls.Result::lastMillis),
+        median(results, ParkedPolls.Result::pollBytes) / 1024,
+        median(results, ParkedPolls.Result::connectionBytes) / 1024,
+        results.stream().mapToInt(ParkedPolls.Result::failed).sum());
   }
 
   private void publish(Load load, MusterCluster cluster) throws Exception {
-    Latencies latencies = new Parked(load, cluster, ITEM).publishes(PUBLISHES, this::value);
+    Latencies latencies = new ParkedPolls(load, cluster, ITEM).publishes(PUBLISHES, this::value);
     print(
         "publish until the last of %d clients has it: p50 %.0f ms, p99 %.0f ms (%d publishes)",
-        Parked.CLIENTS,
+        ParkedPolls.CLIENTS,
         latencies.percentileMillis(50),
         latencies.percentileMillis(99),
         latencies.count());

@@ -26,11 +26,11 @@ public final class LogBench {
 
   private LogBench() {}
 
-  private interface Opening {
+  private interface LogOpener {
     Log open(Path directory) throws Exception;
   }
 
-  private static final Map<String, Opening> LOGS =
+  private static final Map<String, LogOpener> LOGS =
       Map.of(
           "DurableLog",
           directory -> DurableLog.open(directory, LogOptions.defaults()),

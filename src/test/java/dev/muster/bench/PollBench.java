@@ -74,11 +74,12 @@ public final class PollBench {
     return (parked - before) / (double) POLLS;
   }
 
-  private static Buffer request(URI node, int items, int of) {
+  private static Buffer request(URI node, int items, int application) {
     List<String> known = new ArrayList<>();
     for (int i = 0; i < items; i++) {
       known.add(
-          "{\"namespace\":\"shop\",\"name\":\"application-%d/part-%d.yaml\"}".formatted(of, i));
+          "{\"namespace\":\"shop\",\"name\":\"application-%d/part-%d.yaml\"}"
+              .formatted(application, i));
     }
     String body = "{\"items\":[" + String.join(",", known) + "]}";
     return Connection.encode(

@@ -2,8 +2,8 @@ package dev.muster.bench;
 
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Event;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import dev.muster.store.watch.Changes;
@@ -51,7 +51,8 @@ public final class WatchBench {
 
   private static Event event(long revision, Path path) {
     Stat stat =
-        new Stat(revision, 0, revision, 0, revision, 0, revision, 0, 0, 0, Life.persistent());
+        new Stat(
+            revision, 0, revision, 0, revision, 0, revision, 0, 0, 0, NodeLifetime.persistent());
     return new Event(
         revision,
         Event.Type.DATA_CHANGED,

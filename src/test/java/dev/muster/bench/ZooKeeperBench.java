@@ -40,9 +40,10 @@ public final class ZooKeeperBench {
   private final int rounds;
   private final Duration round;
   private final Duration warm;
-  private final List<Side> sides;
+  private final List<SystemUnderTest> systems;
 
-  private record Side(String name, List<String> addresses, List<ProcessHandle> processes) {}
+  private record SystemUnderTest(
+      String name, List<String> addresses, List<ProcessHandle> processes) {}
 
   /**
    * One round's result.
@@ -51,10 +52,10 @@ public final class ZooKeeperBench {
    */
   private record Sample(Result result, double micros) {}
 
-  private ZooKeeperBench(Set<String> arguments, List<Side> sides) {
+  private ZooKeeperBench(Set<String> arguments, List<SystemUnderTest> systems) {
     boolean quick = arguments.remove("quick");
     this.chosen = arguments;
-    this.sides = sides;
+    this.systems = systems;
     rounds = quick ? 3 : 5;
     round = Duration.ofSeconds(quick ? 3 : 8);
     warm = Duration.ofSeconds(Long.getLong("bench.warm-seconds", quick ? 10 : 60));
@@ -77,20 +78,22 @@ public final class ZooKeeperBench {
           cluster.nodes().stream().map(node -> "127.0.0.1:" + node.zooKeeperPort()).toList();
       List<ProcessHandle> processes =
           cluster.nodes().stream().map(node -> ProcessHandle.of(node.pid()).orElseThrow()).toList();
-      Side muster = new Side("Muster", addresses, processes);
-      Side other = new Side("ZooKeeper", ensemble.addresses(), ensemble.processes());
+      SystemUnderTest muster = new SystemUnderTest("Muster", addresses, processes);
+      SystemUnderTest other =
+          new SystemUnderTest("ZooKeeper", ensemble.addresses(), ensemble.processes());
       if (alone) {
         new ZooKeeperBench(chosen, List.of(muster)).measure();
         return;
       }
       int port = Ports.free();
-      Process hollow = HollowServer.launch(port);
+      Process noOpProcess = NoOpZooKeeperServer.launch(port);
       try {
-        Side nothing =
-            new Side("(no-op)", List.of("127.0.0.1:" + port), List.of(hollow.toHandle()));
-        new ZooKeeperBench(chosen, List.of(muster, other, nothing)).measure();
+        SystemUnderTest noOp =
+            new SystemUnderTest(
+                "(no-op)", List.of("127.0.0.1:" + port), List.of(noOpProcess.toHandle()));
+        new ZooKeeperBench(chosen, List.of(muster, other, noOp)).measure();
       } finally {
-        hollow.destroyForcibly();
+        noOpProcess.destroyForcibly();
       }
     } finally {
       LoadBench.delete(folder);
@@ -99,7 +102,7 @@ public final class ZooKeeperBench {
 
   private void measure() throws Exception {
     warmUp();
-    print("%d servers each, interleaved; medians", sides.get(0).addresses.size());
+    print("%d servers each, interleaved; medians", systems.get(0).addresses.size());
     print(
         "%-32s %9s %-10s %9s %9s %9s %9s %7s",
         "", "in flight", "", "per s", "p50 ms", "p99 ms", "CPU us", "failed");
@@ -125,10 +128,10 @@ public final class ZooKeeperBench {
 
   /** Warms up the servers. Before JIT compilation a request costs ten times as much. */
   private void warmUp() throws Exception {
-    long end = System.nanoTime() + warm.toNanos() * sides.size();
+    long end = System.nanoTime() + warm.toNanos() * systems.size();
     while (System.nanoTime() < end) {
-      for (Side side : sides) {
-        try (ZooKeeperLoad load = new ZooKeeperLoad(side.addresses, CONNECTIONS)) {
+      for (SystemUnderTest system : systems) {
+        try (ZooKeeperLoad load = new ZooKeeperLoad(system.addresses, CONNECTIONS)) {
           for (Work work : List.of(Work.SET, Work.GET, Work.CREATE)) {
             load.run(work, 128, Duration.ofSeconds(2));
           }
@@ -139,26 +142,26 @@ public final class ZooKeeperBench {
 
   private void compare(Work work, int inFlight) throws Exception {
     List<List<Sample>> samples =
-        sides.stream().map(side -> (List<Sample>) new ArrayList<Sample>()).toList();
+        systems.stream().map(system -> (List<Sample>) new ArrayList<Sample>()).toList();
     for (int i = 0; i < rounds; i++) {
-      for (int each = 0; each < sides.size(); each++) {
-        samples.get(each).add(sample(sides.get(each), work, inFlight));
+      for (int each = 0; each < systems.size(); each++) {
+        samples.get(each).add(sample(systems.get(each), work, inFlight));
       }
     }
-    for (int each = 0; each < sides.size(); each++) {
+    for (int each = 0; each < systems.size(); each++) {
       List<Sample> all = samples.get(each);
       print(
           "%-32s %9d %-10s %9.0f %9.2f %9.2f %9.0f %7d",
           work.title,
           inFlight,
-          sides.get(each).name,
+          systems.get(each).name,
           median(all, sample -> sample.result.perSecond()),
           median(all, sample -> sample.result.latencies().percentileMillis(50)),
           median(all, sample -> sample.result.latencies().percentileMillis(99)),
           median(all, Sample::micros),
           all.stream().mapToLong(sample -> sample.result.failed()).sum());
     }
-    if (sides.size() == 1) {
+    if (systems.size() == 1) {
       return;
     }
     List<Double> ratios = new ArrayList<>();
@@ -169,27 +172,27 @@ public final class ZooKeeperBench {
     print("%-32s %9d %-10s %9.2f", "", inFlight, "ratio", median(ratios, ratio -> ratio));
   }
 
-  private Sample sample(Side side, Work work, int inFlight) throws Exception {
+  private Sample sample(SystemUnderTest system, Work work, int inFlight) throws Exception {
     int connections = Math.min(CONNECTIONS, inFlight);
-    try (ZooKeeperLoad load = new ZooKeeperLoad(side.addresses, connections)) {
-      long before = Jvm.cpuNanos(side.processes);
+    try (ZooKeeperLoad load = new ZooKeeperLoad(system.addresses, connections)) {
+      long before = Jvm.cpuNanos(system.processes);
       Result result =
           work == Work.SESSIONS
               ? load.sessions(inFlight, round)
               : load.run(work, inFlight / connections, round);
-      double nanos = Jvm.cpuNanos(side.processes) - before;
+      double nanos = Jvm.cpuNanos(system.processes) - before;
       return new Sample(result, nanos / 1e3 / Math.max(1, result.latencies().count()));
     }
   }
 
   private void watches() throws Exception {
-    for (Side side : sides) {
+    for (SystemUnderTest system : systems) {
       String path = ZooKeeperLoad.node(0);
-      List<Latencies> told = new ArrayList<>();
-      ZooKeeper client = ZooKeeperLoad.connect(side.addresses.get(0));
-      try (Watchers watchers = new Watchers(side.addresses, WATCHERS, path)) {
+      List<Latencies> roundLatencies = new ArrayList<>();
+      ZooKeeper client = ZooKeeperLoad.connect(system.addresses.get(0));
+      try (ZooKeeperWatchers watchers = new ZooKeeperWatchers(system.addresses, WATCHERS, path)) {
         for (int i = 0; i < rounds * 3; i++) {
-          told.add(watchers.round(() -> client.setData(path, new byte[100], -1)));
+          roundLatencies.add(watchers.round(() -> client.setData(path, new byte[100], -1)));
         }
       } finally {
         client.close();
@@ -197,10 +200,10 @@ public final class ZooKeeperBench {
       print(
           "a change that %d sessions watch    %-10s p50 %.1f ms, p99 %.1f ms, the last %.1f ms",
           WATCHERS,
-          side.name,
-          median(told, latencies -> latencies.percentileMillis(50)),
-          median(told, latencies -> latencies.percentileMillis(99)),
-          median(told, latencies -> latencies.percentileMillis(100)));
+          system.name,
+          median(roundLatencies, latencies -> latencies.percentileMillis(50)),
+          median(roundLatencies, latencies -> latencies.percentileMillis(99)),
+          median(roundLatencies, latencies -> latencies.percentileMillis(100)));
     }
   }
 

@@ -92,7 +92,7 @@ final class ZooKeeperLoad implements AutoCloseable {
   private void create(String path) throws Exception {
     try {
       clients.get(0).create(path, DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-    } catch (KeeperException.NodeExistsException there) {
+    } catch (KeeperException.NodeExistsException alreadyExists) {
       // An earlier run created it.
     }
   }
@@ -222,7 +222,7 @@ final class ZooKeeperLoad implements AutoCloseable {
       }
     }
 
-    private void answered(int code) {
+    private void onResponse(int code) {
       latencies.add(System.nanoTime() - sentNanos);
       failed += code == 0 ? 0 : 1;
       next();
@@ -230,19 +230,19 @@ final class ZooKeeperLoad implements AutoCloseable {
 
     @Override
     public void processResult(int code, String path, Object context, String name) {
-      answered(code);
+      onResponse(code);
     }
 
     @Override
     public void processResult(
         int code, String path, Object context, org.apache.zookeeper.data.Stat stat) {
-      answered(code);
+      onResponse(code);
     }
 
     @Override
     public void processResult(
         int code, String path, Object context, byte[] data, org.apache.zookeeper.data.Stat stat) {
-      answered(code);
+      onResponse(code);
     }
   }
 }

@@ -17,13 +17,16 @@ class CheckProducerTest {
   private static final String LOOPBACK = "quarkus.http.host=127.0.0.1 ";
 
   private static AddressPolicy policy(String settings) {
-    Settings config = Settings.of(settings);
+    TestConfig config = TestConfig.of(settings);
     return new CheckProducer()
-        .policy(config.muster(), config.all(), Exposure.of(config.all(), config.muster()));
+        .policy(
+            config.muster(),
+            config.all(),
+            Exposure.authenticationMode(config.all(), config.muster()));
   }
 
   @Test
-  void aDevelopmentServerAllowsOnlyItsOwnMachine() throws Exception {
+  void developmentServerAllowsOnlyLocalAddresses() throws Exception {
     AddressPolicy policy = policy(LOOPBACK);
     assertTrue(policy.allows(InetAddress.getLoopbackAddress()));
     NetworkInterface.networkInterfaces()
@@ -34,7 +37,7 @@ class CheckProducerTest {
     assertFalse(policy.allows(other));
     assertEquals(
         InetAddress.getLoopbackAddress(),
-        policy.judge(List.of(other, InetAddress.getLoopbackAddress())));
+        policy.selectAddress(List.of(other, InetAddress.getLoopbackAddress())));
   }
 
   @ParameterizedTest
@@ -47,12 +50,12 @@ class CheckProducerTest {
         LOOPBACK + "muster.cluster.members=a@127.0.0.1:1,b@127.0.0.1:2",
         LOOPBACK + "muster.checks.allow="
       })
-  void anyOtherServerAllowsNothing(String settings) {
-    assertTrue(policy(settings).isNone());
+  void otherServersAllowNoAddresses(String settings) {
+    assertTrue(policy(settings).isDisabled());
   }
 
   @Test
-  void theSettingReplacesTheDefault() {
+  void settingReplacesDefault() {
     assertFalse(
         policy(LOOPBACK + "muster.checks.allow=127.0.0.9")
             .allows(InetAddress.getLoopbackAddress()));

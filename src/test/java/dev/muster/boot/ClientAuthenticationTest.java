@@ -14,12 +14,12 @@ class ClientAuthenticationTest {
   private final HttpServerOptions server =
       new HttpServerOptions().setKeyCertOptions(new PemKeyCertOptions());
 
-  private void customize(ClientAuth wanted) {
-    new ClientAuthentication(wanted).customizeHttpsServer(server);
+  private void customize(ClientAuth clientAuth) {
+    new ClientAuthentication(clientAuth).customizeHttpsServer(server);
   }
 
   @Test
-  void asksForCertificatesOfKnownIssuersOnly() {
+  void requiresServerCertificateAndTrustedCa() {
     customize(ClientAuth.NONE);
     assertThrows(CannotStartException.class, () -> customize(ClientAuth.REQUEST));
     server.setTrustOptions(TrustAllOptions.INSTANCE);

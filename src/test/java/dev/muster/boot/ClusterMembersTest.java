@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.raft.RaftConfig;
-import dev.muster.store.raft.tls.MemberFiles;
+import dev.muster.store.raft.tls.MemberTlsFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -28,11 +28,11 @@ class ClusterMembersTest {
     values.put("muster.data.dir", "somewhere");
     values.put("muster.data.snapshot-log-bytes", "1000000");
     values.values().removeIf(Objects::isNull);
-    return ClusterMembers.raftConfig(Settings.of(values).muster());
+    return ClusterMembers.raftConfig(TestConfig.of(values).muster());
   }
 
   @Test
-  void withoutMembersANodeIsAClusterOfItsOwn() {
+  void formsSingleNodeClusterWithoutMembers() {
     for (String none : new String[] {null, "", "  "}) {
       RaftConfig config = read("n1", none, null);
       assertEquals(List.of("n1"), config.members());
@@ -43,7 +43,7 @@ class ClusterMembersTest {
   }
 
   @Test
-  void membersAreReadAndTheOwnAddressIsTheOneToListenOn() {
+  void parsesMembersAndBindsOwnAddress() {
     RaftConfig config = read("b", "a@one:1, b@10.0.0.2:65535 ,c@three.example:7", null);
     assertEquals(List.of("a", "b", "c"), config.members());
     assertEquals("10.0.0.2", config.bindAddress());
@@ -53,7 +53,7 @@ class ClusterMembersTest {
   }
 
   @Test
-  void anAddressOfIpV6LosesItsBrackets() {
+  void stripsBracketsFromIpV6Address() {
     RaftConfig config = read("a", "a@[::1]:7800,b@[::1]:7801,c@[::1]:7802", null);
     assertEquals("::1", config.bindAddress());
     assertEquals(List.of("::1:7800", "::1:7801", "::1:7802"), config.initialHosts());
@@ -78,38 +78,38 @@ class ClusterMembersTest {
           a b |                   | A-Z a-z 0-9
           a | a@h:1,b@h:2,c@h:3,d@h:4,e@h:5,f@h:6,g@h:7,i@h:8 | 1 to 7
           """)
-  void whatIsWrongIsSaid(String name, String members, String said) {
-    IllegalArgumentException refused =
+  void explainsInvalidMembers(String name, String members, String expected) {
+    IllegalArgumentException error =
         assertThrows(IllegalArgumentException.class, () -> read(name, members, null));
-    assertTrue(refused.getMessage().contains(said), refused.getMessage());
+    assertTrue(error.getMessage().contains(expected), error.getMessage());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"PT0S", "PT-1S", "PT0.099S", "PT5M0.001S", "PT2562047788015215H"})
-  void timeoutsOutOfBoundsAreRefused(String timeout) {
-    MusterConfig config = Settings.of("muster.request.timeout=" + timeout).muster();
-    IllegalArgumentException refused =
+  void rejectsTimeoutOutOfRange(String timeout) {
+    MusterConfig config = TestConfig.of("muster.request.timeout=" + timeout).muster();
+    IllegalArgumentException error =
         assertThrows(IllegalArgumentException.class, () -> ClusterMembers.raftConfig(config));
-    assertTrue(refused.getMessage().contains("muster.request.timeout"), refused.getMessage());
+    assertTrue(error.getMessage().contains("muster.request.timeout"), error.getMessage());
   }
 
   @Test
-  void tlsNeedsAllItsFiles() {
+  void requiresAllTlsFiles() {
     String members = "muster.cluster.members=n1@h:1,n2@h:2,n3@h:3 ";
     String tls = "muster.cluster.tls.";
     String all = members + tls + "certificate=a " + tls + "key=b " + tls + "ca=c";
     assertEquals(
-        new MemberFiles(Path.of("a"), Path.of("b"), Path.of("c"), null),
-        ClusterMembers.raftConfig(Settings.of(all).muster()).tls());
-    assertNull(ClusterMembers.raftConfig(Settings.of(members).muster()).tls());
+        new MemberTlsFiles(Path.of("a"), Path.of("b"), Path.of("c"), null),
+        ClusterMembers.raftConfig(TestConfig.of(all).muster()).tls());
+    assertNull(ClusterMembers.raftConfig(TestConfig.of(members).muster()).tls());
     for (String missing : List.of("certificate", "key", "ca")) {
       MusterConfig partial =
-          Settings.of(all.replaceFirst(" " + Pattern.quote(tls + missing) + "=.", "")).muster();
-      IllegalArgumentException refused =
+          TestConfig.of(all.replaceFirst(" " + Pattern.quote(tls + missing) + "=.", "")).muster();
+      IllegalArgumentException error =
           assertThrows(IllegalArgumentException.class, () -> ClusterMembers.raftConfig(partial));
-      assertTrue(refused.getMessage().endsWith("Missing: " + tls + missing), refused.getMessage());
+      assertTrue(error.getMessage().endsWith("Missing: " + tls + missing), error.getMessage());
     }
-    MusterConfig nothingButAName = Settings.of(members + tls + "name=members").muster();
-    assertThrows(IllegalArgumentException.class, () -> ClusterMembers.raftConfig(nothingButAName));
+    MusterConfig nameOnly = TestConfig.of(members + tls + "name=members").muster();
+    assertThrows(IllegalArgumentException.class, () -> ClusterMembers.raftConfig(nameOnly));
   }
 }

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 class DataDirectoryTest {
   @Test
-  void othersOnTheMachineReadNothingInIt(@TempDir Path temporary) throws Exception {
+  void createsOwnerOnlyDirectoryAndKeepsExistingPermissions(@TempDir Path temporary)
+      throws Exception {
     Path directory = temporary.resolve("var").resolve("data");
     DataDirectory.create(directory);
     assertEquals("rwx------", permissions(directory));

@@ -23,9 +23,9 @@ import org.xbill.DNS.Type;
 
 /** Tests a node that has DNS enabled. */
 @QuarkusTest
-@TestProfile(DnsProducerTest.On.class)
+@TestProfile(DnsProducerTest.DnsEnabled.class)
 class DnsProducerTest {
-  public static class On implements QuarkusTestProfile {
+  public static class DnsEnabled implements QuarkusTestProfile {
     @Override
     public Map<String, String> getConfigOverrides() {
       return Map.of(
@@ -44,7 +44,7 @@ class DnsProducerTest {
   int port;
 
   @Test
-  void whatRegistersIsFoundByDns() throws IOException {
+  void resolvesRegisteredInstance() throws IOException {
     given().put("/api/v1/namespaces/shop").then().statusCode(201);
     given()
         .contentType("application/json")
@@ -56,9 +56,9 @@ class DnsProducerTest {
     resolver.setPort(port);
     resolver.setTimeout(Duration.ofSeconds(30));
     Name name = Name.fromString("payment.shop.cluster.example.");
-    Message answer = resolver.send(Message.newQuery(Record.newRecord(name, Type.A, DClass.IN)));
-    assertEquals(1, answer.getSection(Section.ANSWER).size());
-    Record record = answer.getSection(Section.ANSWER).get(0);
+    Message response = resolver.send(Message.newQuery(Record.newRecord(name, Type.A, DClass.IN)));
+    assertEquals(1, response.getSection(Section.ANSWER).size());
+    Record record = response.getSection(Section.ANSWER).get(0);
     assertEquals("10.0.0.7", record.rdataToString());
     assertEquals(2, record.getTTL());
     given()

@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.access.Admittance;
+import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.store.raft.RaftConfig;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ExposureTest {
-  private static Admittance admittance(String settings) {
-    Settings config = Settings.of(settings);
-    return Exposure.of(config.all(), config.muster());
+  private static AuthenticationMode mode(String settings) {
+    TestConfig config = TestConfig.of(settings);
+    return Exposure.authenticationMode(config.all(), config.muster());
   }
 
   @ParameterizedTest
@@ -29,8 +29,8 @@ class ExposureTest {
     "quarkus.http.host=10.0.0.1 muster.insecure.plain-http=true muster.insecure.no-tokens=true,"
         + " EVERYBODY",
   })
-  void whoIsLetInDependsOnWhoReachesTheNode(String settings, Admittance admittance) {
-    assertEquals(admittance, admittance(settings));
+  void authenticationModeDependsOnBindAddress(String settings, AuthenticationMode mode) {
+    assertEquals(mode, mode(settings));
   }
 
   /** A listener without authentication must not expose local-only data to the network. */
@@ -42,8 +42,9 @@ class ExposureTest {
     "127.0.0.1, TOKENS, false",
     "0.0.0.0, EVERYBODY, true",
   })
-  void whoIsTrustedDependsOnWhereTheyCanBe(String address, Admittance admittance, boolean trusted) {
-    assertEquals(trusted, Exposure.trustsAllAt(address, admittance));
+  void anonymousAccessDependsOnListenerAddress(
+      String address, AuthenticationMode mode, boolean trusted) {
+    assertEquals(trusted, Exposure.trustsAnonymousClientsAt(address, mode));
   }
 
   @ParameterizedTest
@@ -54,11 +55,10 @@ class ExposureTest {
         "quarkus.http.host=10.0.0.1 muster.insecure.no-tokens=true",
         "quarkus.http.host=no-such-name.invalid",
       })
-  void plainHttpForOthersHasToBeWanted(String settings) {
-    CannotStartException refused =
-        assertThrows(CannotStartException.class, () -> admittance(settings));
-    assertEquals(StartFailures.CONFIGURATION, refused.exitCode());
-    assertTrue(refused.getMessage().contains("muster.insecure.plain-http=true"));
+  void exposedPlainHttpRequiresOptIn(String settings) {
+    CannotStartException error = assertThrows(CannotStartException.class, () -> mode(settings));
+    assertEquals(StartFailures.CONFIGURATION, error.exitCode());
+    assertTrue(error.getMessage().contains("muster.insecure.plain-http=true"));
   }
 
   @ParameterizedTest
@@ -68,10 +68,10 @@ class ExposureTest {
     "muster.cluster.members=n1@10.0.0.1:1, false",
     "muster.cluster.members=n1@10.0.0.1:1 muster.insecure.plain-members=true, true"
   })
-  void aSingleNodeOpensItsClusterPortOnlyIfThatIsAllowed(String settings, boolean opens) {
-    MusterConfig muster = Settings.of(settings).muster();
+  void singleNodeOpensClusterPortOnlyIfAllowed(String settings, boolean opens) {
+    MusterConfig muster = TestConfig.of(settings).muster();
     RaftConfig raft = ClusterMembers.raftConfig(muster);
-    Exposure.ofMembers(raft, muster);
+    Exposure.checkClusterPort(raft, muster);
     assertEquals(opens, raft.hasClusterPort());
   }
 
@@ -88,16 +88,16 @@ class ExposureTest {
         + " muster.cluster.tls.certificate=a muster.cluster.tls.key=b muster.cluster.tls.ca=c,"
         + " true",
   })
-  void membersWithoutTlsForOthersHaveToBeWanted(String settings, boolean starts) {
-    MusterConfig muster = Settings.of(settings.replace(';', ',')).muster();
+  void exposedClusterPortWithoutTlsRequiresOptIn(String settings, boolean starts) {
+    MusterConfig muster = TestConfig.of(settings.replace(';', ',')).muster();
     RaftConfig raft = ClusterMembers.raftConfig(muster);
     if (starts) {
-      Exposure.ofMembers(raft, muster);
+      Exposure.checkClusterPort(raft, muster);
     } else {
-      CannotStartException refused =
-          assertThrows(CannotStartException.class, () -> Exposure.ofMembers(raft, muster));
-      assertEquals(StartFailures.CONFIGURATION, refused.exitCode());
-      assertTrue(refused.getMessage().contains("muster.insecure.plain-members=true"));
+      CannotStartException error =
+          assertThrows(CannotStartException.class, () -> Exposure.checkClusterPort(raft, muster));
+      assertEquals(StartFailures.CONFIGURATION, error.exitCode());
+      assertTrue(error.getMessage().contains("muster.insecure.plain-members=true"));
     }
   }
 }

@@ -4,21 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.secret.Keys;
 import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.TestMasterKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SecretsProducerTest {
   private static MasterKeys keys(String settings) {
-    return new SecretsProducer().masterKeys(Settings.of(settings).muster());
+    return new SecretsProducer().masterKeys(TestConfig.of(settings).muster());
   }
 
   @Test
-  void aCommandHasSomeOfTheKeys() {
+  void mixesInlineAndCommandKeys() {
     String settings = "muster.secrets.keys=b:command,%s muster.secrets.key-command=/bin/sh";
-    assertEquals("b", keys(settings.formatted(Keys.text("a"))).current());
+    assertEquals("b", keys(settings.formatted(TestMasterKeys.text("a"))).currentId());
     assertEquals(MasterKeys.NONE, keys(""));
   }
 
@@ -31,9 +31,9 @@ class SecretsProducerTest {
     "muster.secrets.key-command=/no/such/program, muster.secrets.key-command: The program"
         + " /no/such/program does not exist",
   })
-  void aNodeDoesNotStartWithSettingsThatAreWrong(String settings, String what) {
-    CannotStartException told = assertThrows(CannotStartException.class, () -> keys(settings));
-    assertEquals(StartFailures.CONFIGURATION, told.exitCode());
-    assertTrue(told.getMessage().contains(what), told::toString);
+  void invalidSettingsFailStartup(String settings, String expected) {
+    CannotStartException error = assertThrows(CannotStartException.class, () -> keys(settings));
+    assertEquals(StartFailures.CONFIGURATION, error.exitCode());
+    assertTrue(error.getMessage().contains(expected), error::toString);
   }
 }

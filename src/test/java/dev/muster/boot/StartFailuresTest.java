@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 class StartFailuresTest {
   /** A missing certificate must not be reported as a problem with the data directory. */
   @Test
-  void aSettingThatIsWrongIsNamed() {
-    String said = "muster.cluster.tls: cannot read tls.crt";
-    CannotStartException told =
-        StartFailures.ofNode(
-            new IllegalArgumentException(said, new NoSuchFileException("tls.crt")),
+  void namesInvalidSetting() {
+    String message = "muster.cluster.tls: cannot read tls.crt";
+    CannotStartException error =
+        StartFailures.storeFailure(
+            new IllegalArgumentException(message, new NoSuchFileException("tls.crt")),
             Path.of("data"),
             "127.0.0.1:7800");
-    assertEquals(said, told.getMessage());
-    assertEquals(StartFailures.CONFIGURATION, told.exitCode());
+    assertEquals(message, error.getMessage());
+    assertEquals(StartFailures.CONFIGURATION, error.exitCode());
   }
 }

@@ -1,6 +1,6 @@
 package dev.muster.boot;
 
-import dev.muster.store.replicated.MemoryPeers;
+import dev.muster.store.replicated.peer.MemoryPeers;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Produces;

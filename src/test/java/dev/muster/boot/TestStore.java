@@ -30,7 +30,7 @@ public class TestStore {
             });
     var store = new LocalStore(System::currentTimeMillis, executor);
     for (Feature feature : Feature.values()) {
-      store.submitElsewhere(new Command.EnableFeature(feature));
+      store.submitFromOtherNode(new Command.EnableFeature(feature));
     }
     return store;
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ZooKeeperProducerTest {
 
   @Test
-  void itsMetersAreThere() {
+  void exportsZooKeeperMetrics() {
     given()
         .get("/q/metrics")
         .then()

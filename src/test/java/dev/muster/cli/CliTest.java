@@ -35,7 +35,7 @@ class CliTest {
 
   private record Run(int exit, String out, String err) {
     JsonNode json() throws IOException {
-      return Api.JSON.readTree(out);
+      return ApiClient.JSON.readTree(out);
     }
   }
 
@@ -196,7 +196,7 @@ class CliTest {
             pid.toString());
     Http.await("the command runs", () -> pid.toFile().length() > 0);
     exits(3, "lock", "job", "--wait", "0", "--", "true");
-    JsonNode lock = Api.JSON.readTree(given().get(api("/locks/job")).asString());
+    JsonNode lock = ApiClient.JSON.readTree(given().get(api("/locks/job")).asString());
     given()
         .delete(api("/locks/job/claims/" + lock.findValue("session").asText() + "?force=true"))
         .then()
@@ -243,7 +243,7 @@ class CliTest {
   void printsAValidationErrorOnce() throws IOException {
     String invalid = file("a.json", "{");
     String problem = exits(1, "config", "put", "a.json", invalid, "--json").err;
-    String message = Api.JSON.readTree(problem).at("/problems/0/message").textValue();
+    String message = ApiClient.JSON.readTree(problem).at("/problems/0/message").textValue();
     for (Run run :
         List.of(
             exits(1, "config", "put", "a.json", invalid),
@@ -255,7 +255,7 @@ class CliTest {
   @Test
   void doctorFindsEachFault() throws IOException {
     JsonNode broken =
-        Api.JSON.readTree(
+        ApiClient.JSON.readTree(
             """
     {"ready": false, "failuresTolerated": 0, "dataBytes": 9, "dataBudgetBytes": 10, "silentNodes": ["n3"], "nodes": [
       {"name": "n1", "version": "1", "diskFreeBytes": 5, "digest": {"applied": 7, "sha256": "a"}},

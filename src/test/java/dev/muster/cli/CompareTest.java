@@ -119,7 +119,7 @@ class CompareTest {
   }
 
   @Test
-  void neverReportsEqualityForWhatItCouldNotRead() {
+  void neverReportsUnreadableDataAsEqual() {
     responses.put("GET /application/default", NO_SOURCES);
     assertTrue(exits(2, "spring").out.contains("nothing to compare"));
 

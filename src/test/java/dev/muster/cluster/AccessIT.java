@@ -24,38 +24,39 @@ class AccessIT {
   @TempDir Path data;
 
   @Test
-  void thereIsOneFirstTokenAndAllNodesKnowItForEver() throws Exception {
+  void createsOneBootstrapTokenThatSurvivesRestarts() throws Exception {
     Path logs = Path.of("target", "cluster-logs", "AccessIT");
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
       cluster.nodes().forEach(node -> node.set("muster.access.tokens-on-loopback", "true"));
-      MusterProcess alone = cluster.nodes().get(0).start();
-      Path proposal = alone.data().resolve("admin-token.pending");
+      MusterProcess firstNode = cluster.nodes().get(0).start();
+      Path proposal = firstNode.data().resolve("admin-token.pending");
       Await.until(
           MusterProcess.READY_WITHIN, () -> "a token is proposed", () -> Files.exists(proposal));
-      assertFalse(Files.exists(file(alone)), "A token that is not valid yet must not be offered.");
+      assertFalse(
+          Files.exists(tokenFile(firstNode)), "A token that is not valid yet must not be offered.");
       cluster.start();
-      List<Path> files = cluster.nodes().stream().map(AccessIT::file).toList();
+      List<Path> files = cluster.nodes().stream().map(AccessIT::tokenFile).toList();
       Await.until(
           MusterProcess.READY_WITHIN,
           () -> "one node stores the bootstrap token: " + files,
           () -> {
-            List<Path> kept = files.stream().filter(Files::exists).toList();
-            return kept.size() == 1
-                && send(cluster.nodes().get(0), "GET", "ping", read(kept)) == 200;
+            List<Path> existing = files.stream().filter(Files::exists).toList();
+            return existing.size() == 1
+                && send(cluster.nodes().get(0), "GET", "ping", read(existing)) == 200;
           });
       String token = read(files);
-      awaitAnswer(cluster, token, 200);
+      awaitStatus(cluster, token, 200);
 
       cluster.nodes().forEach(MusterProcess::kill);
       cluster.start();
-      awaitAnswer(cluster, token, 200);
+      awaitStatus(cluster, token, 200);
 
       assertEquals(200, send(cluster.nodes().get(0), "DELETE", "access/tokens/admin", token));
-      awaitAnswer(cluster, token, 401);
+      awaitStatus(cluster, token, 401);
     }
   }
 
-  private static Path file(MusterProcess node) {
+  private static Path tokenFile(MusterProcess node) {
     return node.data().resolve("admin-token");
   }
 
@@ -63,14 +64,14 @@ class AccessIT {
     for (Path file : files) {
       try {
         return Files.readString(file).strip();
-      } catch (IOException notThisOne) {
+      } catch (IOException missing) {
         // Another node holds the token.
       }
     }
     return "";
   }
 
-  private static void awaitAnswer(MusterCluster cluster, String token, int status) {
+  private static void awaitStatus(MusterCluster cluster, String token, int status) {
     for (MusterProcess node : cluster.nodes()) {
       Await.until(
           MusterProcess.READY_WITHIN,
@@ -88,7 +89,7 @@ class AccessIT {
             .build();
     try {
       return HTTP.send(request, BodyHandlers.discarding()).statusCode();
-    } catch (IOException notThere) {
+    } catch (IOException unreachable) {
       return 0;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -37,42 +37,42 @@ class AuditIT {
   @TempDir private Path data;
 
   @Test
-  void nothingThatWasAnsweredIsMissingAfterAKill() throws Exception {
+  void recordsEveryAcknowledgedWriteDespiteKill() throws Exception {
     Path logs = Path.of("target", "cluster-logs", "AuditIT");
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
       cluster.start();
       MusterProcess killed = cluster.nodes().get(1);
       client.put(killed.uri(), "/api/v1/namespaces/shop", "").expect(201);
 
-      Set<String> answered = new ConcurrentSkipListSet<>();
+      Set<String> acknowledged = new ConcurrentSkipListSet<>();
       List<CompletableFuture<Void>> writers = new ArrayList<>();
       for (int i = 0; i < WRITERS; i++) {
         String prefix = "w" + i + "-";
-        writers.add(CompletableFuture.runAsync(() -> write(killed.uri(), prefix, answered)));
+        writers.add(CompletableFuture.runAsync(() -> write(killed.uri(), prefix, acknowledged)));
       }
       Await.until(
           Duration.ofSeconds(60),
           () -> "100 writes are acknowledged",
-          () -> answered.size() >= 100);
+          () -> acknowledged.size() >= 100);
       killed.kill();
       CompletableFuture.allOf(writers.toArray(CompletableFuture[]::new)).get(60, TimeUnit.SECONDS);
 
       URI other = cluster.nodes().get(0).uri();
-      JsonNode without = audit(other, "");
-      assertEquals("n2", without.path("silentNodes").path(0).asText(), without.toString());
+      JsonNode partialPage = audit(other, "");
+      assertEquals("n2", partialPage.path("silentNodes").path(0).asText(), partialPage.toString());
 
       cluster.start();
       Set<String> recorded = new TreeSet<>();
       String cursor = "";
       do {
-        JsonNode page = whole(other, cursor);
+        JsonNode page = awaitCompletePage(other, cursor);
         page.path("records")
             .forEach(
                 record ->
                     assertTrue(recorded.add(record.path("subject").asText()), record.toString()));
         cursor = page.path("next").asText();
       } while (!cursor.isEmpty());
-      Set<String> missing = new TreeSet<>(answered);
+      Set<String> missing = new TreeSet<>(acknowledged);
       missing.removeAll(recorded);
       assertEquals(Set.of(), missing);
 
@@ -92,7 +92,7 @@ class AuditIT {
   }
 
   @Test
-  void aByteThatIsChangedOnTheDiskIsFound() throws Exception {
+  void detectsTamperingOnDisk() throws Exception {
     Path logs = Path.of("target", "cluster-logs", "AuditIT-disk");
     try (MusterCluster cluster = new MusterCluster(1, data, logs)) {
       URI node = cluster.start().uris().get(0);
@@ -117,8 +117,8 @@ class AuditIT {
       assertEquals(
           "Record " + changed + " was modified after record " + next + " was written.",
           fault(node));
-      String told = export(node);
-      assertTrue(told.contains("n1 is broken between " + changed + " and " + next), told);
+      String output = export(node);
+      assertTrue(output.contains("n1 is broken between " + changed + " and " + next), output);
     }
   }
 
@@ -162,7 +162,7 @@ class AuditIT {
   }
 
   /** Returns a page that includes every node. Retries, because a busy node is left out. */
-  private JsonNode whole(URI node, String cursor) {
+  private JsonNode awaitCompletePage(URI node, String cursor) {
     AtomicReference<JsonNode> page = new AtomicReference<>();
     Await.until(
         Duration.ofSeconds(60),
@@ -175,15 +175,15 @@ class AuditIT {
   }
 
   /** Writes until the node is killed. */
-  private void write(URI node, String prefix, Set<String> answered) {
+  private void write(URI node, String prefix, Set<String> acknowledged) {
     try {
       for (int i = 0; ; i++) {
         String subject = "namespaces/shop/configs/" + prefix + i;
         if (client.put(node, "/api/v1/" + subject, "a").status() == 201) {
-          answered.add(subject);
+          acknowledged.add(subject);
         }
       }
-    } catch (IOException gone) {
+    } catch (IOException nodeKilled) {
       // The test has killed the node.
     }
   }

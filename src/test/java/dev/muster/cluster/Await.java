@@ -18,7 +18,7 @@ public final class Await {
   /**
    * Returns once the condition holds. At the deadline, fails with the last exception as the cause.
    */
-  public static void until(Duration deadline, Supplier<String> what, Condition condition) {
+  public static void until(Duration deadline, Supplier<String> description, Condition condition) {
     long end = System.nanoTime() + deadline.toNanos();
     Exception last = null;
     while (true) {
@@ -29,12 +29,12 @@ public final class Await {
         last = null;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new AssertionError("interrupted while waiting: " + what.get(), e);
+        throw new AssertionError("interrupted while waiting: " + description.get(), e);
       } catch (Exception e) {
         last = e;
       }
       if (System.nanoTime() > end) {
-        throw new AssertionError("not within " + deadline + ": " + what.get(), last);
+        throw new AssertionError("not within " + deadline + ": " + description.get(), last);
       }
       pause();
     }

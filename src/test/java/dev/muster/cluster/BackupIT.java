@@ -9,7 +9,7 @@ import dev.muster.backup.Backup;
 import dev.muster.backup.BackupFiles;
 import dev.muster.backup.BackupFormat;
 import dev.muster.backup.ClusterRestore;
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import java.io.ByteArrayOutputStream;
@@ -81,8 +81,8 @@ class BackupIT {
       curator.start();
       cache.start();
       for (int round = 0; round < 2; round++) {
-        Answer changed = put(items + "a.txt", "lost");
-        Answer created = put(items + "b.txt", "lost");
+        Response changed = put(items + "a.txt", "lost");
+        Response created = put(items + "b.txt", "lost");
         awaitCached(cache, "lost", "lost");
         long highest = acquireLock("later");
         assertTrue(highest > token);
@@ -103,7 +103,7 @@ class BackupIT {
           assertEquals(
               410,
               assertThrows(
-                      EventStream.RefusedException.class,
+                      EventStream.StreamRejectedException.class,
                       () -> new EventStream(uri(watched), seen).close())
                   .status);
         }
@@ -130,7 +130,7 @@ class BackupIT {
     put(items + "extra.txt", "extra");
     put(items + "rotated.txt", "second-password");
 
-    Answer plan = restore(backup, "edited", "mode=mirror&dryRun=true&diff=true").expect(200);
+    Response plan = restore(backup, "edited", "mode=mirror&dryRun=true&diff=true").expect(200);
     assertEquals(
         List.of("replace", "delete", "replace", "unchanged"),
         plan.json().findValuesAsText("action"));
@@ -160,14 +160,14 @@ class BackupIT {
     Backup backup = download().extract("deleted", "");
     send("DELETE", namespace + "?force=true", null).expect(200);
 
-    Answer plan = restore(backup, "deleted", "dryRun=true").expect(200);
+    Response plan = restore(backup, "deleted", "dryRun=true").expect(200);
     assertEquals(6, plan.json().path("created").asInt());
     get(namespace).expect(404);
     restore(backup, "deleted", "mode=merge", "If-Match", plan.etag()).expect(200);
 
     assertEquals("Billing", get(namespace).json().path("description").asText());
     assertEquals("hunter2", get(namespace + "/configs/key.txt").text());
-    assertTrue(Content.of(Configs.find(download().state(), "deleted", "key.txt")).isSealed());
+    assertTrue(Content.of(Configs.find(download().state(), "deleted", "key.txt")).isEncrypted());
     assertEquals(large, get(namespace + "/configs/large4.txt").text());
     assertEquals("schema-violation", send("PUT", namespace + "/configs/a.json", "[]", JSON).code());
     assertEquals(List.of("done"), audited("action=namespace.restore&subject=namespaces/deleted"));
@@ -183,7 +183,7 @@ class BackupIT {
         {"grants": [{"verbs": ["read"], "on": "/"}, {"verbs": ["admin", "publish"], "on": "/namespaces/team"}]}
         """,
         JSON);
-    Answer token =
+    Response token =
         send("POST", "/access/tokens", "{\"name\":\"team\",\"roles\":[\"team\"]}", JSON)
             .expect(201);
     String[] team = {"Authorization", "Bearer " + token.json().path("token").asText()};
@@ -263,7 +263,7 @@ class BackupIT {
     return BackupFiles.read(file);
   }
 
-  private static Answer restore(Backup backup, String namespace, String query, String... headers)
+  private static Response restore(Backup backup, String namespace, String query, String... headers)
       throws Exception {
     var bytes = new ByteArrayOutputStream();
     BackupFormat.write(backup, bytes);
@@ -275,22 +275,22 @@ class BackupIT {
         HTTP.send(
             (headers.length == 0 ? request : request.headers(headers)).build(),
             BodyHandlers.ofString());
-    return new Answer(node.uri(), response.statusCode(), response.headers(), response.body());
+    return new Response(node.uri(), response.statusCode(), response.headers(), response.body());
   }
 
-  private static Answer poll(String path, Answer known) throws IOException {
+  private static Response poll(String path, Response known) throws IOException {
     return get(path, "If-None-Match", known.etag(), "Prefer", "wait=10");
   }
 
-  private static Answer get(String path, String... headers) throws IOException {
+  private static Response get(String path, String... headers) throws IOException {
     return send("GET", path, null, headers);
   }
 
-  private static Answer put(String path, String body, String... headers) throws IOException {
+  private static Response put(String path, String body, String... headers) throws IOException {
     return send("PUT", path, body, headers).expect(200, 201);
   }
 
-  private static Answer send(String method, String path, String body, String... headers)
+  private static Response send(String method, String path, String body, String... headers)
       throws IOException {
     return CLIENT.send(node.uri(), method, API + path, body, headers);
   }

@@ -9,14 +9,15 @@ import java.util.List;
 
 /** Watches several items with batch polls. */
 final class BatchSubscriber extends Subscriber {
-  BatchSubscriber(Setting setting, String name, int home, boolean roams, List<String> items) {
-    super(setting, name, home, roams, items);
+  BatchSubscriber(
+      SharedContext shared, String name, int home, boolean rotatesNodes, List<String> items) {
+    super(shared, name, home, rotatesNodes, items);
   }
 
   @Override
-  void ask() {
+  void requestChanges() {
     JsonArray items = new JsonArray();
-    known.forEach(
+    itemRevisions.forEach(
         (item, revision) ->
             items.add(
                 new JsonObject()
@@ -25,7 +26,7 @@ final class BatchSubscriber extends Subscriber {
                     .put("revision", revision)));
     Buffer body =
         new JsonObject()
-            .put("revision", state())
+            .put("revision", storeRevision())
             .put("content", true)
             .put("items", items)
             .toBuffer();
@@ -33,31 +34,32 @@ final class BatchSubscriber extends Subscriber {
         HttpMethod.POST,
         "/poll",
         body,
-        this::take,
+        this::handleResponse,
         "Content-Type",
         "application/json",
         "Prefer",
         "wait=" + WAIT_SECONDS);
   }
 
-  private void take(HttpClientResponse response, int attempt) {
+  private void handleResponse(HttpClientResponse response, int attempt) {
     response
         .body()
-        .onFailure(failure -> elsewhere(attempt))
+        .onFailure(failure -> failOver(attempt))
         .onSuccess(
             body -> {
               if (!isNewest(attempt)) {
                 return;
               }
               if (response.statusCode() != 200) {
-                surprise(response, attempt);
+                reportUnexpected(response, attempt);
                 return;
               }
-              JsonObject answer = body.toJsonObject();
-              toldOfState(answer.getLong("revision"));
-              for (Object each : answer.getJsonArray("changed")) {
+              JsonObject json = body.toJsonObject();
+              recordStoreRevision(json.getLong("revision"));
+              for (Object each : json.getJsonArray("changed")) {
                 JsonObject item = (JsonObject) each;
-                told(item.getString("name"), item.getLong("revision"), item.getString("content"));
+                recordItem(
+                    item.getString("name"), item.getLong("revision"), item.getString("content"));
               }
               next();
             });

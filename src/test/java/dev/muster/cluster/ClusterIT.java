@@ -34,19 +34,19 @@ class ClusterIT {
   @TempDir Path data;
 
   @Test
-  void keepsItsPromisesThroughFaults() throws Exception {
+  void guaranteesHoldUnderEachFault() throws Exception {
     List<Fault> faults = Soak.shuffled(List.of(Fault.values()));
     run(
         nemesis -> {
           for (Fault fault : faults) {
-            nemesis.strike(fault);
+            nemesis.inject(fault);
           }
         });
   }
 
   @Test
   @Tag("soak")
-  void keepsItsPromisesForLong() throws Exception {
+  void guaranteesHoldUnderRandomFaults() throws Exception {
     Random random = new Random(seed);
     List<Fault> faults = List.of(Fault.values());
     long end =
@@ -54,16 +54,16 @@ class ClusterIT {
     run(
         nemesis -> {
           while (System.nanoTime() < end) {
-            nemesis.strike(faults.get(random.nextInt(faults.size())));
+            nemesis.inject(faults.get(random.nextInt(faults.size())));
           }
         });
   }
 
-  private interface Strikes {
-    void on(Nemesis nemesis) throws IOException;
+  private interface FaultSchedule {
+    void injectWith(Nemesis nemesis) throws IOException;
   }
 
-  private void run(Strikes strikes) throws Exception {
+  private void run(FaultSchedule schedule) throws Exception {
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
       // A low threshold makes every node take many snapshots and restart from them.
       cluster.nodes().forEach(node -> node.set("muster.data.snapshot-log-bytes", "200000"));
@@ -72,10 +72,10 @@ class ClusterIT {
       workload.start();
       Nemesis nemesis = new Nemesis(cluster, workload, seed);
       try {
-        strikes.on(nemesis);
+        schedule.injectWith(nemesis);
         long last = workload.finish();
         List<String> violations =
-            new ArrayList<>(new Judge(workload).violations(cluster.uris(), last));
+            new ArrayList<>(new WorkloadChecker(workload).violations(cluster.uris(), last));
         Set<String> digests = cluster.digests();
         if (digests.size() != 1) {
           violations.add("the replicas differ: " + digests);

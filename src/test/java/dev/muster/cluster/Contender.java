@@ -1,9 +1,9 @@
 package dev.muster.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.history.History;
-import dev.muster.cluster.history.Outcome;
+import dev.muster.cluster.history.OperationResult;
 import dev.muster.cluster.history.Request;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -24,56 +24,61 @@ import java.util.concurrent.TimeUnit;
 final class Contender implements Runnable {
   static final long TTL_SECONDS = 3;
   private static final int WAIT_SECONDS = 10;
-  private static final Duration GONE_WITHIN = Duration.ofSeconds(90);
+  private static final Duration EXPIRY_TIMEOUT = Duration.ofSeconds(90);
   private static final String SECRET = "Muster-Session-Secret";
 
   private final String name;
-  private final Contention fight;
+  private final Contention contention;
   private final Random random;
   private int node;
-  private Presence presence;
+  private RenewedSession renewedSession;
   private long number;
 
-  Contender(String name, Contention fight, int firstNode, long seed) {
+  Contender(String name, Contention contention, int firstNode, long seed) {
     this.name = name;
-    this.fight = fight;
+    this.contention = contention;
     this.node = firstNode;
     this.random = new Random(seed);
   }
 
   /** A session and the task that renews it. */
-  private record Presence(String id, String secret, ScheduledFuture<?> heartbeat) {
-    void fallSilent() {
+  private record RenewedSession(String id, String secret, ScheduledFuture<?> heartbeat) {
+    void stopHeartbeats() {
       heartbeat.cancel(false);
     }
   }
 
   /** The resources to claim. */
   private record Target(String collection, List<String> names, String body) {
-    String path(Presence presence) {
+    String path(RenewedSession renewedSession) {
       String claims = collection.equals("elections") ? "/candidates/" : "/claims/";
-      return Contention.BASE + collection + "/" + String.join(",", names) + claims + presence.id;
+      return Contention.BASE
+          + collection
+          + "/"
+          + String.join(",", names)
+          + claims
+          + renewedSession.id;
     }
   }
 
   @Override
   public void run() {
-    while (fight.isWorking()) {
-      if (presence == null) {
-        open();
+    while (contention.isWorking()) {
+      if (renewedSession == null) {
+        openSession();
       } else {
-        contend(target());
+        contend(randomTarget());
       }
     }
-    if (presence != null) {
-      presence.fallSilent();
+    if (renewedSession != null) {
+      renewedSession.stopHeartbeats();
     }
   }
 
-  private void open() {
+  private void openSession() {
     try {
-      Answer opened =
-          fight.client.send(
+      Response opened =
+          contention.client.send(
               uri(),
               "POST",
               "/api/v1/sessions",
@@ -85,124 +90,126 @@ final class Contender implements Runnable {
         String secret = opened.json().path("secret").asText();
         URI[] at = {uri()};
         ScheduledFuture<?> heartbeat =
-            fight.heartbeats.scheduleWithFixedDelay(
+            contention.heartbeats.scheduleWithFixedDelay(
                 () -> at[0] = heartbeat(at[0], id, secret),
                 TTL_SECONDS * 250,
                 TTL_SECONDS * 250,
                 TimeUnit.MILLISECONDS);
-        presence = new Presence(id, secret, heartbeat);
+        renewedSession = new RenewedSession(id, secret, heartbeat);
         return;
       }
     } catch (IOException e) {
       // Try the next node.
     }
-    another();
+    switchNode();
   }
 
   /** Renews the session and returns the node for the next heartbeat. */
   private URI heartbeat(URI at, String id, String secret) {
     try {
-      int status = fight.client.put(at, "/api/v1/sessions/" + id, null, SECRET, secret).status();
+      int status =
+          contention.client.put(at, "/api/v1/sessions/" + id, null, SECRET, secret).status();
       if (status == 200 || status == 404) {
         return at;
       }
     } catch (IOException e) {
       // Try the next node.
     }
-    List<URI> nodes = fight.nodes;
+    List<URI> nodes = contention.nodes;
     return nodes.get((nodes.indexOf(at) + 1) % nodes.size());
   }
 
-  private Target target() {
-    int what = random.nextInt(100);
-    if (what < 55) {
-      List<String> locks = fight.resources("locks");
-      String first = some(locks);
-      String second = some(locks);
-      boolean read = what < 15;
+  private Target randomTarget() {
+    int roll = random.nextInt(100);
+    if (roll < 55) {
+      List<String> locks = contention.resources("locks");
+      String first = randomName(locks);
+      String second = randomName(locks);
+      boolean read = roll < 15;
       String body = "{\"mode\":\"" + (read ? "read" : "write") + "\"}";
-      return what < 45 || first.equals(second)
+      return roll < 45 || first.equals(second)
           ? new Target("locks", List.of(first), body)
           : new Target("locks", List.of(first, second), body);
     }
-    return what < 80
-        ? new Target("elections", List.of(some(fight.resources("elections"))), "{}")
+    return roll < 80
+        ? new Target("elections", List.of(randomName(contention.resources("elections"))), "{}")
         : new Target(
             "semaphores",
-            List.of(some(fight.resources("semaphores"))),
+            List.of(randomName(contention.resources("semaphores"))),
             "{\"permits\":" + (1 + random.nextInt(2)) + "}");
   }
 
-  private String some(List<String> resources) {
+  private String randomName(List<String> resources) {
     String resource = resources.get(random.nextInt(resources.size()));
     return resource.substring(resource.indexOf('/') + 1);
   }
 
   private void contend(Target target) {
-    long asked = System.nanoTime();
-    Answer held = claim(target);
+    long requestedNanos = System.nanoTime();
+    Response held = claim(target);
     if (held == null) {
       return;
     }
-    long told = System.nanoTime();
+    long grantedNanos = System.nanoTime();
     Map<String, Long> tokens = tokens(target, held.json());
     tokens.forEach(
         (resource, token) ->
-            fight.acquisitions.add(
-                new ContentionJudge.Acquisition(resource, presence.id, token, asked, told)));
-    fight.granted();
+            contention.acquisitions.add(
+                new ContentionChecker.Acquisition(
+                    resource, renewedSession.id, token, requestedNanos, grantedNanos)));
+    contention.recordGrant();
     int writes = 1 + random.nextInt(3);
     for (int i = 0; i < writes; i++) {
       tokens.forEach(this::write);
     }
-    int end = random.nextInt(100);
-    if (end < 3) {
-      die();
-    } else if (end < 8) {
-      sleepBeyondTheTtl(tokens);
+    int roll = random.nextInt(100);
+    if (roll < 3) {
+      crash();
+    } else if (roll < 8) {
+      writeAfterSessionExpiry(tokens);
     } else {
       release(target);
     }
   }
 
   /** Waits for a grant. Returns null if the wait times out or the session has ended. */
-  private Answer claim(Target target) {
+  private Response claim(Target target) {
     while (true) {
       try {
-        Answer answer =
-            fight.client.put(
+        Response response =
+            contention.client.put(
                 uri(),
-                target.path(presence),
+                target.path(renewedSession),
                 target.body,
                 "Content-Type",
                 "application/json",
                 "Prefer",
                 "wait=" + WAIT_SECONDS,
                 SECRET,
-                presence.secret);
-        switch (answer.status()) {
+                renewedSession.secret);
+        switch (response.status()) {
           case 200 -> {
-            return answer;
+            return response;
           }
           case 404 -> {
-            presence.fallSilent();
-            presence = null;
+            renewedSession.stopHeartbeats();
+            renewedSession = null;
             return null;
           }
           case 409 -> {
-            if (!answer.code().equals("not-acquired")) {
-              surprise(target.path(presence), answer);
+            if (!response.code().equals("not-acquired")) {
+              reportUnexpected(target.path(renewedSession), response);
             }
             return null;
           }
-          case 503 -> another();
+          case 503 -> switchNode();
           default -> {
-            surprise(target.path(presence), answer);
+            reportUnexpected(target.path(renewedSession), response);
             return null;
           }
         }
       } catch (IOException e) {
-        another();
+        switchNode();
       }
     }
   }
@@ -224,91 +231,93 @@ final class Contender implements Runnable {
   private void release(Target target) {
     for (int tries = 0; tries < 20; tries++) {
       try {
-        Answer answer = fight.client.delete(uri(), target.path(presence), SECRET, presence.secret);
-        if (answer.status() == 404) {
-          presence.fallSilent();
-          presence = null;
+        Response response =
+            contention.client.delete(
+                uri(), target.path(renewedSession), SECRET, renewedSession.secret);
+        if (response.status() == 404) {
+          renewedSession.stopHeartbeats();
+          renewedSession = null;
         }
-        if (answer.status() != 503) {
+        if (response.status() != 503) {
           return; // Released now, or by an earlier attempt whose response was lost.
         }
       } catch (IOException e) {
         // Try the next node.
       }
-      another();
+      switchNode();
     }
   }
 
   /** Simulates a crash: stops the heartbeats and releases nothing. */
-  private void die() {
-    presence.fallSilent();
-    fight.deaths.add(new ContentionJudge.Death(presence.id, System.nanoTime()));
-    presence = null;
+  private void crash() {
+    renewedSession.stopHeartbeats();
+    contention.crashes.add(new ContentionChecker.Crash(renewedSession.id, System.nanoTime()));
+    renewedSession = null;
   }
 
   /** Simulates a process pause: lets the session expire, then writes with the stale tokens. */
-  private void sleepBeyondTheTtl(Map<String, Long> tokens) {
-    String session = presence.id;
-    die();
+  private void writeAfterSessionExpiry(Map<String, Long> tokens) {
+    String session = renewedSession.id;
+    crash();
     Await.until(
-        GONE_WITHIN,
+        EXPIRY_TIMEOUT,
         () -> "session " + session + " expires",
         () -> {
-          another();
-          return fight.client.get(uri(), "/api/v1/sessions/" + session).status() == 404;
+          switchNode();
+          return contention.client.get(uri(), "/api/v1/sessions/" + session).status() == 404;
         });
     tokens.forEach(this::write);
   }
 
   /** Makes a fenced write and records its outcome. The token may be stale. */
   private void write(String resource, long token) {
-    String value = ContentionJudge.value(resource, token, number++) + "." + name;
+    String value = ContentionChecker.value(resource, token, number++) + "." + name;
     String item = resource.replace('/', '.');
-    History.Call call = fight.history.invoke(name, item, new Request.Write(value));
+    History.Call call = contention.history.invoke(name, item, new Request.Write(value));
     try {
-      Answer answer =
-          fight.client.put(
+      Response response =
+          contention.client.put(
               uri(),
               Contention.BASE + "configs/" + item,
               value,
               "Content-Type",
-              Marked.type(value),
+              TaggedValue.type(value),
               "Muster-Fence",
               resource + "=" + token);
-      switch (answer.status()) {
-        case 200, 201 -> call.returned(new Outcome.Done(answer.modifiedRevision()));
+      switch (response.status()) {
+        case 200, 201 -> call.returned(new OperationResult.Done(response.modifiedRevision()));
         case 412 -> {
-          call.returned(new Outcome.Failed());
-          if (!answer.code().equals("stale-token")) {
-            surprise("a write", answer);
+          call.returned(new OperationResult.Failed());
+          if (!response.code().equals("stale-token")) {
+            reportUnexpected("a write", response);
           }
         }
-        case 409 -> call.returned(new Outcome.Failed()); // Contention: nothing was written.
+        case 409 -> call.returned(new OperationResult.Failed()); // Contention: nothing was written.
         case 503 ->
             call.returned(
-                answer.json().path("outcome").asText().equals("not-done")
-                    ? new Outcome.Failed()
-                    : new Outcome.Unknown());
-        default -> surprise("a write", answer);
+                response.json().path("outcome").asText().equals("not-done")
+                    ? new OperationResult.Failed()
+                    : new OperationResult.Unknown());
+        default -> reportUnexpected("a write", response);
       }
     } catch (ConnectException | HttpConnectTimeoutException e) {
-      call.returned(new Outcome.Failed());
-      another();
+      call.returned(new OperationResult.Failed());
+      switchNode();
     } catch (IOException e) {
-      call.returned(new Outcome.Unknown());
-      another();
+      call.returned(new OperationResult.Unknown());
+      switchNode();
     }
   }
 
-  private void surprise(String what, Answer answer) {
-    fight.surprises.add(name + ": " + what + " returned " + answer);
+  private void reportUnexpected(String description, Response response) {
+    contention.anomalies.add(name + ": " + description + " returned " + response);
   }
 
   private URI uri() {
-    return fight.nodes.get(Math.floorMod(node, fight.nodes.size()));
+    return contention.nodes.get(Math.floorMod(node, contention.nodes.size()));
   }
 
-  private void another() {
+  private void switchNode() {
     node++;
     Await.pause();
   }

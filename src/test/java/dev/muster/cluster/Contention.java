@@ -1,6 +1,6 @@
 package dev.muster.cluster;
 
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.history.History;
 import java.io.IOException;
 import java.net.URI;
@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * A workload of {@link Contender}s that compete for locks, elections and semaphores, with watches
  * that record every grant and write.
  */
-final class Contention implements UnderWork, AutoCloseable {
+final class Contention implements FaultWorkload, AutoCloseable {
   static final String NAMESPACE = "contention";
   static final String BASE = "/api/v1/namespaces/" + NAMESPACE + "/";
   static final int READER = 1;
@@ -35,14 +35,14 @@ final class Contention implements UnderWork, AutoCloseable {
   private static final int LOCK_DELAY_SECONDS = 1;
 
   final History history = new History();
-  final Queue<ContentionJudge.Acquisition> acquisitions = new ConcurrentLinkedQueue<>();
-  final Queue<ContentionJudge.Death> deaths = new ConcurrentLinkedQueue<>();
-  final Queue<String> surprises = new ConcurrentLinkedQueue<>();
+  final Queue<ContentionChecker.Acquisition> acquisitions = new ConcurrentLinkedQueue<>();
+  final Queue<ContentionChecker.Crash> crashes = new ConcurrentLinkedQueue<>();
+  final Queue<String> anomalies = new ConcurrentLinkedQueue<>();
   final ScheduledExecutorService heartbeats = Executors.newScheduledThreadPool(4);
   final MusterClient client = new MusterClient(REQUEST_TIMEOUT);
   final List<URI> nodes;
 
-  private final Queue<ContentionJudge.Trouble> troubles = new ConcurrentLinkedQueue<>();
+  private final Queue<ContentionChecker.FaultWindow> outages = new ConcurrentLinkedQueue<>();
   private final AtomicLong grants = new AtomicLong();
   private final Map<String, Integer> capacities = new LinkedHashMap<>();
   private final List<GrantLog> logs = new ArrayList<>();
@@ -68,7 +68,7 @@ final class Contention implements UnderWork, AutoCloseable {
       client.putJson(first, BASE + semaphore, Map.of("permits", PERMITS)).expect(200);
     }
     // One lock has a lock delay, which applies when its holder's session expires.
-    Answer last =
+    Response last =
         client
             .putJson(first, BASE + "locks/lock-0", Map.of("lockDelaySeconds", LOCK_DELAY_SECONDS))
             .expect(200);
@@ -90,9 +90,9 @@ final class Contention implements UnderWork, AutoCloseable {
   }
 
   /** Starts the contenders. */
-  void start(int many, long seed) {
+  void start(int count, long seed) {
     Random random = new Random(seed);
-    for (int i = 0; i < many; i++) {
+    for (int i = 0; i < count; i++) {
       Contender contender = new Contender("c" + i, this, i, random.nextLong());
       Thread thread = new Thread(contender, "contender-" + i);
       thread.setDaemon(true);
@@ -109,7 +109,7 @@ final class Contention implements UnderWork, AutoCloseable {
     return capacities.keySet().stream().filter(name -> name.startsWith(kind)).toList();
   }
 
-  void granted() {
+  void recordGrant() {
     grants.incrementAndGet();
   }
 
@@ -121,8 +121,8 @@ final class Contention implements UnderWork, AutoCloseable {
   public void nextPhase() {}
 
   @Override
-  public void recovered(long struckNanos) {
-    troubles.add(new ContentionJudge.Trouble(struckNanos, System.nanoTime()));
+  public void recovered(long faultStartNanos) {
+    outages.add(new ContentionChecker.FaultWindow(faultStartNanos, System.nanoTime()));
   }
 
   @Override
@@ -145,7 +145,7 @@ final class Contention implements UnderWork, AutoCloseable {
     long revision = 0;
     for (GrantLog log : logs) {
       // A settings change serves as the last event of this resource.
-      Answer last =
+      Response last =
           client
               .putJson(
                   nodes.get(0),
@@ -157,9 +157,9 @@ final class Contention implements UnderWork, AutoCloseable {
       log.endAt(last.revision());
       revision = last.revision();
     }
-    Answer last =
+    Response last =
         client
-            .put(nodes.get(0), BASE + "configs/end", "end", "Content-Type", Marked.type("end"))
+            .put(nodes.get(0), BASE + "configs/end", "end", "Content-Type", TaggedValue.type("end"))
             .expect(201);
     writes.endAt(Math.max(revision, last.modifiedRevision()));
     for (Thread listener : listeners) {
@@ -172,12 +172,13 @@ final class Contention implements UnderWork, AutoCloseable {
 
   /** Returns the violated guarantees. Call it after {@link #finish}. */
   List<String> violations() {
-    List<String> violations = new ArrayList<>(surprises);
-    ContentionJudge judge =
-        new ContentionJudge(capacities, List.copyOf(acquisitions), List.copyOf(troubles));
-    logs.forEach(log -> violations.addAll(judge.grants(log.resource(), log.events())));
-    violations.addAll(judge.deaths(List.copyOf(deaths), Duration.ofSeconds(Contender.TTL_SECONDS)));
-    violations.addAll(judge.writes(writes.watched()));
+    List<String> violations = new ArrayList<>(anomalies);
+    ContentionChecker checker =
+        new ContentionChecker(capacities, List.copyOf(acquisitions), List.copyOf(outages));
+    logs.forEach(log -> violations.addAll(checker.checkGrants(log.resource(), log.events())));
+    violations.addAll(
+        checker.checkCrashes(List.copyOf(crashes), Duration.ofSeconds(Contender.TTL_SECONDS)));
+    violations.addAll(checker.checkWrites(writes.watched()));
     violations.addAll(dev.muster.cluster.history.Linearizability.violations(history.operations()));
     return violations;
   }

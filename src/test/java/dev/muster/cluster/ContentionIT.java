@@ -46,19 +46,19 @@ class ContentionIT {
   @TempDir Path data;
 
   @Test
-  void keepsItsPromisesThroughFaults() throws Exception {
+  void guaranteesHoldUnderEachFault() throws Exception {
     List<Fault> faults = Soak.shuffled(FAULTS);
     run(
         nemesis -> {
           for (Fault fault : faults) {
-            nemesis.strike(fault);
+            nemesis.inject(fault);
           }
         });
   }
 
   @Test
   @Tag("soak")
-  void keepsItsPromisesForLong() throws Exception {
+  void guaranteesHoldUnderRandomFaults() throws Exception {
     Random random = new Random(seed);
     long end =
         System.nanoTime() + Duration.ofMinutes(Long.getLong("muster.soak.minutes", 10)).toNanos();
@@ -67,23 +67,23 @@ class ContentionIT {
     run(
         nemesis -> {
           while (System.nanoTime() < end) {
-            nemesis.strike(faults.get(random.nextInt(faults.size())));
+            nemesis.inject(faults.get(random.nextInt(faults.size())));
           }
         });
   }
 
   /** A control that shows that the checker can fail. */
   @Test
-  void aServerThatIgnoresFencesIsFoundOut() throws Exception {
+  void detectsAServerThatIgnoresFences() throws Exception {
     Path control = ControlBuild.with("dev.muster.coordination.sync.FencedStore", data);
     try (MusterCluster cluster = new MusterCluster(1, data, logs)) {
       cluster.nodes().forEach(node -> node.build(control));
       cluster.start();
-      try (Contention fight = new Contention(cluster.uris())) {
-        fight.start(CONTENDERS, seed);
-        fight.awaitProgress(GRANTS_OF_CONTROL, GRANTS_WITHIN);
-        fight.finish();
-        List<String> violations = fight.violations();
+      try (Contention contention = new Contention(cluster.uris())) {
+        contention.start(CONTENDERS, seed);
+        contention.awaitProgress(GRANTS_OF_CONTROL, GRANTS_WITHIN);
+        contention.finish();
+        List<String> violations = contention.violations();
         assertTrue(
             violations.stream().anyMatch(each -> each.contains("landed at revision")),
             () -> "no write with a stale token was found, only " + violations);
@@ -106,25 +106,25 @@ class ContentionIT {
     }
   }
 
-  private interface Strikes {
-    void on(Nemesis nemesis) throws Exception;
+  private interface FaultSchedule {
+    void injectWith(Nemesis nemesis) throws Exception;
   }
 
-  private void run(Strikes strikes) throws Exception {
+  private void run(FaultSchedule schedule) throws Exception {
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
       cluster.nodes().forEach(node -> node.set("muster.data.snapshot-log-bytes", "1000000"));
       cluster.start();
-      try (Contention fight = new Contention(cluster.uris());
+      try (Contention contention = new Contention(cluster.uris());
           LateRenewals renewals = new LateRenewals(cluster.uris(), seed)) {
-        fight.start(CONTENDERS, seed);
-        fight.awaitProgress(GRANTS_BEFORE, GRANTS_WITHIN);
-        Nemesis nemesis = new Nemesis(cluster, fight, seed);
+        contention.start(CONTENDERS, seed);
+        contention.awaitProgress(GRANTS_BEFORE, GRANTS_WITHIN);
+        Nemesis nemesis = new Nemesis(cluster, contention, seed);
         List<String> violations = new ArrayList<>();
         Throwable failure = null;
         try {
-          strikes.on(nemesis);
-          fight.finish();
-          violations.addAll(fight.violations());
+          schedule.injectWith(nemesis);
+          contention.finish();
+          violations.addAll(contention.violations());
           Await.until(
               GRANTS_WITHIN,
               () -> "enough renewed leases have expired",
@@ -138,7 +138,7 @@ class ContentionIT {
         } catch (Exception | AssertionError e) {
           failure = e;
         } finally {
-          fight.history.writeTo(logs.resolve("history.txt"));
+          contention.history.writeTo(logs.resolve("history.txt"));
           Files.write(logs.resolve("faults.txt"), nemesis.notes());
           Files.write(logs.resolve("violations.txt"), violations);
         }

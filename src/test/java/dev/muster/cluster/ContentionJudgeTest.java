@@ -3,12 +3,12 @@ package dev.muster.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.cluster.ContentionJudge.Acquisition;
-import dev.muster.cluster.ContentionJudge.Death;
-import dev.muster.cluster.ContentionJudge.Happening;
-import dev.muster.cluster.ContentionJudge.Trouble;
-import dev.muster.cluster.history.Sighting;
-import dev.muster.cluster.history.Watcher;
+import dev.muster.cluster.ContentionChecker.Acquisition;
+import dev.muster.cluster.ContentionChecker.Crash;
+import dev.muster.cluster.ContentionChecker.FaultWindow;
+import dev.muster.cluster.ContentionChecker.ResourceEvent;
+import dev.muster.cluster.history.ObservedValue;
+import dev.muster.cluster.history.WatchHistory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,37 +23,37 @@ class ContentionJudgeTest {
   private static final Duration TTL = Duration.ofSeconds(3);
   private static final long SECOND = 1_000_000_000;
 
-  private static ContentionJudge judge(Trouble... troubles) {
-    return judge(List.of(), troubles);
+  private static ContentionChecker checker(FaultWindow... outages) {
+    return checker(List.of(), outages);
   }
 
-  private static ContentionJudge judge(List<Acquisition> acquisitions, Trouble... troubles) {
-    return new ContentionJudge(
-        Map.of(LOCK, Contention.WRITER, ELECTION, 1), acquisitions, List.of(troubles));
+  private static ContentionChecker checker(List<Acquisition> acquisitions, FaultWindow... outages) {
+    return new ContentionChecker(
+        Map.of(LOCK, Contention.WRITER, ELECTION, 1), acquisitions, List.of(outages));
   }
 
   /** Returns an event that arrived at the given second. */
-  private static Happening event(
+  private static ResourceEvent event(
       String type, String session, long token, long revision, long second) {
     int permits = type.equals("elected") ? 1 : Contention.WRITER;
-    return new Happening(type, session, permits, token, revision, second * SECOND);
+    return new ResourceEvent(type, session, permits, token, revision, second * SECOND);
   }
 
-  private static Happening event(String type, String session, long token, long revision) {
+  private static ResourceEvent event(String type, String session, long token, long revision) {
     return event(type, session, token, revision, revision);
   }
 
-  private static void finds(String what, List<String> violations) {
-    assertTrue(violations.stream().anyMatch(each -> each.contains(what)), violations::toString);
+  private static void assertViolation(String expected, List<String> violations) {
+    assertTrue(violations.stream().anyMatch(each -> each.contains(expected)), violations::toString);
   }
 
   @Test
-  void whatIsAsPromisedIsInnocent() {
-    ContentionJudge judge =
-        judge(
+  void acceptsValidRun() {
+    ContentionChecker checker =
+        checker(
             List.of(
                 new Acquisition(LOCK, "one", 1, 0, 10), new Acquisition(LOCK, "two", 4, 5, 40)));
-    List<Happening> events =
+    List<ResourceEvent> events =
         List.of(
             event("granted", "one", 1, 1),
             event("queued", "two", -1, 2),
@@ -65,25 +65,26 @@ class ContentionJudgeTest {
             event("left", "three", -1, 6),
             event("granted", "three", 6, 6));
 
-    assertEquals(List.of(), judge.grants(LOCK, events));
-    assertEquals(List.of(), judge.deaths(List.of(new Death("two", 4 * SECOND)), TTL));
-    assertEquals(List.of(), judge.writes(written(5, 4)));
+    assertEquals(List.of(), checker.checkGrants(LOCK, events));
+    assertEquals(List.of(), checker.checkCrashes(List.of(new Crash("two", 4 * SECOND)), TTL));
+    assertEquals(List.of(), checker.checkWrites(written(5, 4)));
   }
 
   @Test
-  void twoHoldersAreFound() {
-    finds(
+  void detectsTwoHolders() {
+    assertViolation(
         "exceeds the capacity",
-        judge()
-            .grants(LOCK, List.of(event("granted", "one", 1, 1), event("granted", "two", 2, 2))));
+        checker()
+            .checkGrants(
+                LOCK, List.of(event("granted", "one", 1, 1), event("granted", "two", 2, 2))));
   }
 
   @Test
-  void tokensThatDoNotGrowAreFound() {
-    finds(
+  void detectsDecreasingTokens() {
+    assertViolation(
         "follows token 3",
-        judge()
-            .grants(
+        checker()
+            .checkGrants(
                 LOCK,
                 List.of(
                     event("granted", "one", 3, 3),
@@ -92,11 +93,11 @@ class ContentionJudgeTest {
   }
 
   @Test
-  void whoOvertakesIsFound() {
-    finds(
+  void detectsQueueJumping() {
+    assertViolation(
         "overtakes two",
-        judge()
-            .grants(
+        checker()
+            .checkGrants(
                 LOCK,
                 List.of(
                     event("granted", "one", 1, 1),
@@ -108,14 +109,14 @@ class ContentionJudgeTest {
   }
 
   @Test
-  void aGrantThatIsOlderThanOneThatWasToldBeforeIsFound() {
-    ContentionJudge judge =
-        judge(
+  void detectsGrantsOutOfRealTimeOrder() {
+    ContentionChecker checker =
+        checker(
             List.of(
                 new Acquisition(LOCK, "two", 3, 0, 10), new Acquisition(LOCK, "one", 1, 20, 30)));
-    finds(
+    assertViolation(
         "was requested after",
-        judge.grants(
+        checker.checkGrants(
             LOCK,
             List.of(
                 event("granted", "one", 1, 1),
@@ -124,42 +125,44 @@ class ContentionJudgeTest {
   }
 
   @Test
-  void writesPastTheEndOfATokenAreFound() {
-    ContentionJudge judge = judge();
-    judge.grants(LOCK, List.of(event("granted", "one", 1, 1), event("gone", "one", 1, 3)));
+  void detectsWritesWithStaleToken() {
+    ContentionChecker checker = checker();
+    checker.checkGrants(LOCK, List.of(event("granted", "one", 1, 1), event("gone", "one", 1, 3)));
 
-    assertEquals(List.of(), judge.writes(written(2, 1)));
-    finds("landed at revision 3", judge.writes(written(3, 1)));
-    finds("never granted", judge.writes(written(2, 9)));
+    assertEquals(List.of(), checker.checkWrites(written(2, 1)));
+    assertViolation("landed at revision 3", checker.checkWrites(written(3, 1)));
+    assertViolation("never granted", checker.checkWrites(written(2, 9)));
   }
 
-  private static List<Watcher> written(long revision, long token) {
-    Sighting sighting = new Sighting(revision, "item", ContentionJudge.value(LOCK, token, 0));
-    return List.of(new Watcher("writes", "", 0, revision, List.of(sighting)));
+  private static List<WatchHistory> written(long revision, long token) {
+    ObservedValue observation =
+        new ObservedValue(revision, "item", ContentionChecker.value(LOCK, token, 0));
+    return List.of(new WatchHistory("writes", "", 0, revision, List.of(observation)));
   }
 
   @Test
-  void aDeadOneThatStaysInTheWayIsFound() {
-    List<Happening> events =
+  void detectsCrashedHolderThatIsNotEvicted() {
+    List<ResourceEvent> events =
         List.of(event("granted", "one", 1, 1, 1), event("gone", "one", 1, 2, 40));
-    List<Death> deaths = List.of(new Death("one", 2 * SECOND));
+    List<Crash> crashes = List.of(new Crash("one", 2 * SECOND));
 
-    ContentionJudge calm = judge();
-    calm.grants(LOCK, events);
-    finds("blocked others for PT38S", calm.deaths(deaths, TTL));
-    finds("never released", calm.deaths(List.of(new Death("two", 0)), TTL));
+    ContentionChecker withoutOutage = checker();
+    withoutOutage.checkGrants(LOCK, events);
+    assertViolation("blocked others for PT38S", withoutOutage.checkCrashes(crashes, TTL));
+    assertViolation(
+        "never released", withoutOutage.checkCrashes(List.of(new Crash("two", 0)), TTL));
 
-    ContentionJudge troubled = judge(new Trouble(3 * SECOND, 30 * SECOND));
-    troubled.grants(LOCK, events);
-    assertEquals(List.of(), troubled.deaths(deaths, TTL));
+    ContentionChecker withOutage = checker(new FaultWindow(3 * SECOND, 30 * SECOND));
+    withOutage.checkGrants(LOCK, events);
+    assertEquals(List.of(), withOutage.checkCrashes(crashes, TTL));
   }
 
   @Test
-  void anElectionThatNobodyWinsThoughSomebodyStandsIsFound() {
-    finds(
+  void detectsStalledElection() {
+    assertViolation(
         "without a leader",
-        judge()
-            .grants(
+        checker()
+            .checkGrants(
                 ELECTION,
                 List.of(
                     event("elected", "one", 1, 1, 1),

@@ -1,6 +1,6 @@
 package dev.muster.cluster;
 
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpClient;
@@ -35,7 +35,7 @@ public final class Delivery {
 
   private final MusterCluster cluster;
   private final Size size;
-  private final DeliveryBook book = new DeliveryBook();
+  private final DeliveryLog recorder = new DeliveryLog();
   private final MusterClient client = new MusterClient(Duration.ofSeconds(5));
   private final List<String> items = new ArrayList<>();
   private final List<Subscriber> subscribers = new ArrayList<>();
@@ -66,56 +66,60 @@ public final class Delivery {
                   .setMaxPoolSize(size.clients * 2)
                   .setConnectTimeout(2_000)
                   .setKeepAliveTimeout(60));
-      subscribe(new Subscriber.Setting(vertx, http, cluster.uris(), book, API));
-      onLoop(vertx, () -> subscribers.forEach(Subscriber::ask));
-      publishThroughAPause(vertx);
+      subscribe(new Subscriber.SharedContext(vertx, http, cluster.uris(), recorder, API));
+      onLoop(vertx, () -> subscribers.forEach(Subscriber::requestChanges));
+      publishDuringFollowerPause(vertx);
       Await.until(
           DELIVERED_WITHIN,
-          () -> "every client has the last value of each item; " + lacking(),
-          () -> lacking().isEmpty());
-      onLoop(vertx, () -> subscribers.forEach(Subscriber::end));
+          () -> "every client has the last value of each item; " + missingUpdates(),
+          () -> missingUpdates().isEmpty());
+      onLoop(vertx, () -> subscribers.forEach(Subscriber::stop));
     } catch (AssertionError lost) {
-      book.violation(lost.getMessage());
+      recorder.addViolation(lost.getMessage());
     } finally {
       vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
-    return new Report(book.violations(), book.latencies());
+    return new Report(recorder.violations(), recorder.latencies());
   }
 
-  private List<String> lacking() {
-    return subscribers.stream().flatMap(each -> each.lacks(last).stream()).limit(20).toList();
+  private List<String> missingUpdates() {
+    return subscribers.stream()
+        .flatMap(each -> each.missingUpdates(last).stream())
+        .limit(20)
+        .toList();
   }
 
   /** Creates the clients: 40% use batch polls, 30% long polls and 30% streams. */
-  private void subscribe(Subscriber.Setting setting) {
+  private void subscribe(Subscriber.SharedContext shared) {
     Random random = new Random(size.clients);
     for (int i = 0; i < size.clients; i++) {
       int home = i % 3;
-      boolean roams = i % 2 == 0;
+      boolean rotatesNodes = i % 2 == 0;
       int kind = i % 10;
       if (kind < 4) {
-        List<String> some = new ArrayList<>();
+        List<String> batch = new ArrayList<>();
         for (int j = 0;
             j < BATCH_ITEMS - kind;
             j +=
                 1) { // Batches are above or below the size up to which the server watches each item
-                     // separately.
-          some.add(items.get((i * 7 + j * (kind + 1)) % items.size()));
+          // separately.
+          batch.add(items.get((i * 7 + j * (kind + 1)) % items.size()));
         }
-        List<String> distinct = some.stream().distinct().limit(kind < 2 ? 99 : 10).toList();
-        subscribers.add(new BatchSubscriber(setting, "batch-" + i, home, roams, distinct));
+        List<String> distinct = batch.stream().distinct().limit(kind < 2 ? 99 : 10).toList();
+        subscribers.add(new BatchSubscriber(shared, "batch-" + i, home, rotatesNodes, distinct));
       } else if (kind < 7) {
         String item = items.get(random.nextInt(items.size()));
-        subscribers.add(new PollSubscriber(setting, "poll-" + i, home, roams, item));
+        subscribers.add(new PollSubscriber(shared, "poll-" + i, home, rotatesNodes, item));
       } else {
         String folder = "f" + random.nextInt(FOLDERS);
-        List<String> in = items.stream().filter(item -> item.startsWith(folder + "/")).toList();
-        subscribers.add(new StreamSubscriber(setting, "stream-" + i, home, folder, in));
+        List<String> folderItems =
+            items.stream().filter(item -> item.startsWith(folder + "/")).toList();
+        subscribers.add(new StreamSubscriber(shared, "stream-" + i, home, folder, folderItems));
       }
     }
   }
 
-  private void publishThroughAPause(Vertx vertx) throws Exception {
+  private void publishDuringFollowerPause(Vertx vertx) throws Exception {
     MusterProcess leader = cluster.leader();
     int follower = cluster.nodes().indexOf(leader) == 0 ? 1 : 0;
     CountDownLatch done = new CountDownLatch(PUBLISHERS);
@@ -130,7 +134,7 @@ public final class Delivery {
                 try {
                   publish(number, start);
                 } catch (RuntimeException | Error failure) {
-                  book.violation("a publisher failed: " + failure);
+                  recorder.addViolation("a publisher failed: " + failure);
                   failed.set(true);
                 } finally {
                   done.countDown();
@@ -184,7 +188,7 @@ public final class Delivery {
   private static void onLoop(Vertx vertx, Runnable task) {
     CountDownLatch done = new CountDownLatch(1);
     vertx.runOnContext(
-        here -> {
+        ignored -> {
           task.run();
           done.countDown();
         });
@@ -199,15 +203,15 @@ public final class Delivery {
   private void publish(int publisher, long startNanos) {
     Random random = new Random(publisher);
     Map<String, Long> revisions = new ConcurrentHashMap<>();
-    int share = size.publishes / PUBLISHERS;
-    for (int i = 0; i < share; i++) {
+    int publishCount = size.publishes / PUBLISHERS;
+    for (int i = 0; i < publishCount; i++) {
       long dueNanos = startNanos + (long) i * PUBLISHERS * 1_000_000_000L / size.perSecond;
       while (System.nanoTime() < dueNanos) {
         Await.pause();
       }
       // Publish each item once first, so that all of them exist.
-      int of = items.size() / PUBLISHERS;
-      int index = i < of ? i : random.nextInt(of);
+      int ownedItems = items.size() / PUBLISHERS;
+      int index = i < ownedItems ? i : random.nextInt(ownedItems);
       String item = items.get(index * PUBLISHERS + publisher);
       publish(item, i, revisions, random);
       published.incrementAndGet();
@@ -215,13 +219,13 @@ public final class Delivery {
   }
 
   private void publish(String item, long sequence, Map<String, Long> revisions, Random random) {
-    String content = DeliveryBook.content(item, sequence);
-    book.sending(content);
+    String content = DeliveryLog.content(item, sequence);
+    recorder.recordSent(content);
     boolean written = false;
     while (!written) {
       long revision = revisions.getOrDefault(item, 0L);
       try {
-        Answer answer =
+        Response response =
             client.put(
                 node(random),
                 ITEMS + item,
@@ -230,9 +234,9 @@ public final class Delivery {
                 "text/plain",
                 revision == 0 ? "If-None-Match" : "If-Match",
                 revision == 0 ? "*" : "\"" + revision + "\"");
-        written = answer.status() == 200 || answer.status() == 201;
+        written = response.status() == 200 || response.status() == 201;
         if (written) {
-          revisions.put(item, answer.modifiedRevision());
+          revisions.put(item, response.modifiedRevision());
         }
       } catch (IOException unknown) {
         Await.pause();
@@ -249,15 +253,15 @@ public final class Delivery {
       String item, String content, Map<String, Long> revisions, Random random) {
     while (true) {
       try {
-        Answer answer = client.get(node(random), ITEMS + item + "?consistency=linearizable");
-        if (answer.status() == 200) {
-          revisions.put(item, answer.modifiedRevision());
-          return answer.text().equals(content);
+        Response response = client.get(node(random), ITEMS + item + "?consistency=linearizable");
+        if (response.status() == 200) {
+          revisions.put(item, response.modifiedRevision());
+          return response.text().equals(content);
         }
-        if (answer.status() == 404) {
+        if (response.status() == 404) {
           return false;
         }
-      } catch (IOException none) {
+      } catch (IOException failed) {
         Await.pause();
       }
     }
@@ -266,7 +270,7 @@ public final class Delivery {
   /** Returns a random node that is not paused. */
   private URI node(Random random) {
     MusterProcess stopped = paused;
-    List<MusterProcess> going = cluster.nodes().stream().filter(node -> node != stopped).toList();
-    return going.get(random.nextInt(going.size())).uri();
+    List<MusterProcess> running = cluster.nodes().stream().filter(node -> node != stopped).toList();
+    return running.get(random.nextInt(running.size())).uri();
   }
 }

@@ -16,13 +16,13 @@ class DeliveryIT {
   @TempDir Path data;
 
   @Test
-  void nobodyIsToldAnythingOlderAndNobodyMissesTheLastValue() throws Exception {
+  void deliversInOrderUpToLastValue() throws Exception {
     run(new Delivery.Size(100, 1_000, 150));
   }
 
   @Test
   @Tag("soak")
-  void norDoAThousandClientsOfTenThousandPublishes() throws Exception {
+  void deliversInOrderToThousandClients() throws Exception {
     run(new Delivery.Size(1_000, 10_000, 100));
   }
 

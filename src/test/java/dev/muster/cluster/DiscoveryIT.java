@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.cluster.Fleet.Member;
+import dev.muster.cluster.Fleet.FleetInstance;
 import dev.muster.cluster.Fleet.Service;
-import dev.muster.cluster.ServiceWatcher.Seen;
+import dev.muster.cluster.ServiceWatcher.InstanceEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("extended")
 class DiscoveryIT {
-  private static final Fleet.Size TOGETHER = new Fleet.Size(2, 20, 500, 0, 10, 0);
+  private static final Fleet.Size MASS_EXPIRY = new Fleet.Size(2, 20, 500, 0, 10, 0);
 
   /**
    * How far the pause exceeds the TTL, so that every lease looks expired by the paused leader's
@@ -53,8 +53,8 @@ class DiscoveryIT {
   /** The same limit for ten times as many instances. */
   private static final Duration ALL_REMOVED_WITHIN = Duration.ofSeconds(30);
 
-  private static final Duration TOLD_WITHIN = Duration.ofSeconds(60);
-  private static final int SHOWN = 20;
+  private static final Duration PROPAGATION_TIMEOUT = Duration.ofSeconds(60);
+  private static final int VIOLATIONS_SHOWN = 20;
   private static final int WRITERS = 4;
 
   private final Path logs = Path.of("target", "cluster-logs", "DiscoveryIT-" + System.nanoTime());
@@ -73,7 +73,7 @@ class DiscoveryIT {
 
   @Test
   @Tag("soak")
-  void noneThatLivesIsRemovedAndAllThatFallSilentAre() throws Exception {
+  void keepsLiveInstancesAndRemovesSilentOnes() throws Exception {
     Fleet.Size size = new Fleet.Size(2, 10, 500, 15, 45, 5);
     MusterCluster cluster = start();
     Fleet fleet = fleet(size, cluster).prepare("").start();
@@ -84,42 +84,42 @@ class DiscoveryIT {
     first.kill();
     cluster.leader();
     first.start().awaitReady();
-    fleet.awaitHeardAfter(killed + size.ttl().toNanos());
-    assertNothingHappened(fleet, cluster, Set.of());
+    fleet.awaitHeartbeatsAfter(killed + size.ttl().toNanos());
+    assertLiveInstancesUnchanged(fleet, cluster, Set.of());
 
     pause(cluster.leader(), size.ttl().plus(PAUSE));
-    fleet.awaitHeardAfter(System.nanoTime() + size.ttl().toNanos());
-    assertNothingHappened(fleet, cluster, Set.of());
+    fleet.awaitHeartbeatsAfter(System.nanoTime() + size.ttl().toNanos());
+    assertLiveInstancesUnchanged(fleet, cluster, Set.of());
 
     // Silence only a fifth of each service, to stay below its protection threshold.
-    Set<Member> silent = new HashSet<>(fleet.silence(member -> member.number % 5 == 0));
+    Set<FleetInstance> silent = new HashSet<>(fleet.silence(instance -> instance.number % 5 == 0));
     assertEquals(2_000, silent.size());
     long since = System.nanoTime();
     awaitRemoved(silent, size.ttl().plus(size.grace()));
     System.out.printf(
         "%s: %d gone %.1f s after the last heartbeat%n", size, silent.size(), seconds(since));
-    assertNothingHappened(fleet, cluster, silent);
+    assertLiveInstancesUnchanged(fleet, cluster, silent);
   }
 
   @Test
-  void leasesThatEndTogetherDoNotKeepWritesFromBeingAcknowledged() throws Exception {
+  void massLeaseExpiryDoesNotBlockWrites() throws Exception {
     MusterCluster cluster = start();
-    Fleet fleet = fleet(TOGETHER, cluster).prepare("{\"protectionThreshold\": 1.0}").start();
+    Fleet fleet = fleet(MASS_EXPIRY, cluster).prepare("{\"protectionThreshold\": 1.0}").start();
     try (SteadyWrites writes = new SteadyWrites(cluster.uris(), WRITERS)) {
-      writes.awaitSome();
+      writes.awaitProgress();
       Await.until(
-          TOLD_WITHIN,
+          PROPAGATION_TIMEOUT,
           () -> "all nodes know of all leases",
-          () -> cluster.uris().stream().allMatch(node -> sessions(node) == TOGETHER.total()));
+          () -> cluster.uris().stream().allMatch(node -> sessions(node) == MASS_EXPIRY.total()));
       fleet.silenceTogether();
       long silent = System.nanoTime();
       Await.until(
-          TOGETHER.ttl().plus(ALL_REMOVED_WITHIN),
+          MASS_EXPIRY.ttl().plus(ALL_REMOVED_WITHIN),
           () -> "all leases have expired",
           () -> cluster.uris().stream().allMatch(node -> sessions(node) == 0));
-      System.out.printf("%s: gone %.1f s after the last heartbeat%n", TOGETHER, seconds(silent));
-      writes.awaitSome();
-      assertEquals(List.of(), writes.refused());
+      System.out.printf("%s: gone %.1f s after the last heartbeat%n", MASS_EXPIRY, seconds(silent));
+      writes.awaitProgress();
+      assertEquals(List.of(), writes.failures());
     }
     assertEquals(1, cluster.digests().size(), "the replicas differ");
     for (URI node : cluster.uris()) {
@@ -142,7 +142,8 @@ class DiscoveryIT {
   }
 
   private void watch(Fleet fleet, MusterCluster cluster) {
-    long registered = fleet.members().stream().mapToLong(Member::revision).max().orElseThrow();
+    long registered =
+        fleet.instances().stream().mapToLong(FleetInstance::revision).max().orElseThrow();
     for (Service service : fleet.services()) {
       ServiceWatcher watcher =
           new ServiceWatcher(service, cluster.uris(), watchers.size(), registered);
@@ -175,58 +176,61 @@ class DiscoveryIT {
   }
 
   /** Waits until the instances are removed, and checks that none was removed early. */
-  private void awaitRemoved(Set<Member> silent, Duration lives) {
-    Map<String, Member> byName =
+  private void awaitRemoved(Set<FleetInstance> silent, Duration lifetime) {
+    Map<String, FleetInstance> byName =
         silent.stream().collect(Collectors.toMap(DiscoveryIT::name, Function.identity()));
     Await.until(
-        lives.plus(REMOVED_WITHIN),
+        lifetime.plus(REMOVED_WITHIN),
         () -> "all of " + silent.size() + " are gone; " + removed().size() + " are",
         () -> removed().keySet().containsAll(byName.keySet()));
     List<String> early = new ArrayList<>();
     removed()
         .forEach(
             (name, nanos) -> {
-              Member member = byName.get(name);
-              if (member != null && nanos - member.sentNanos() < lives.toNanos()) {
-                early.add(name + " after " + (nanos - member.sentNanos()) / 1e9 + " s");
+              FleetInstance instance = byName.get(name);
+              if (instance != null && nanos - instance.sentNanos() < lifetime.toNanos()) {
+                early.add(name + " after " + (nanos - instance.sentNanos()) / 1e9 + " s");
               }
             });
-    assertEquals(List.of(), shown(early), "removed before ttl and grace were over");
+    assertEquals(List.of(), truncate(early), "removed before ttl and grace were over");
   }
 
   /** Returns when each instance's deletion event arrived. */
   private Map<String, Long> removed() {
     return watchers.stream()
-        .flatMap(watcher -> watcher.seen().stream())
-        .filter(seen -> seen.what().equals("deleted"))
-        .collect(Collectors.toMap(DiscoveryIT::name, Seen::nanos, Math::min));
+        .flatMap(watcher -> watcher.events().stream())
+        .filter(event -> event.change().equals("deleted"))
+        .collect(Collectors.toMap(DiscoveryIT::name, InstanceEvent::nanos, Math::min));
   }
 
   /**
    * Checks that every instance not in {@code gone} is listed by every node and has never changed.
    */
-  private void assertNothingHappened(Fleet fleet, MusterCluster cluster, Set<Member> gone)
-      throws IOException {
-    assertEquals(List.of(), shown(fleet.late()), "the test sent these heartbeats too late");
-    awaitTold(cluster);
+  private void assertLiveInstancesUnchanged(
+      Fleet fleet, MusterCluster cluster, Set<FleetInstance> gone) throws IOException {
+    assertEquals(List.of(), truncate(fleet.late()), "the test sent these heartbeats too late");
+    awaitWatchersCaughtUp(cluster);
     Set<String> expected = gone.stream().map(DiscoveryIT::name).collect(Collectors.toSet());
     List<String> touched =
         watchers.stream()
-            .flatMap(watcher -> watcher.seen().stream())
-            .filter(seen -> !expected.contains(name(seen)))
-            .map(Seen::toString)
+            .flatMap(watcher -> watcher.events().stream())
+            .filter(event -> !expected.contains(name(event)))
+            .map(InstanceEvent::toString)
             .toList();
-    assertEquals(List.of(), shown(touched), "watchers received events for live instances");
-    assertEquals(List.of(), shown(fleet.lost()), "heartbeats of live instances returned 404");
+    assertEquals(List.of(), truncate(touched), "watchers received events for live instances");
+    assertEquals(List.of(), truncate(fleet.lost()), "heartbeats of live instances returned 404");
     assertEquals(1, cluster.digests().size(), "the replicas differ");
     Map<Service, Map<String, Long>> registered =
-        fleet.members().stream()
-            .filter(member -> !gone.contains(member))
+        fleet.instances().stream()
+            .filter(instance -> !gone.contains(instance))
             .collect(
                 Collectors.groupingBy(
-                    member -> member.service,
+                    instance -> instance.service,
                     Collectors.toMap(
-                        member -> member.id, Member::revision, Long::max, TreeMap::new)));
+                        instance -> instance.id,
+                        FleetInstance::revision,
+                        Long::max,
+                        TreeMap::new)));
     for (URI node : cluster.uris()) {
       for (Service service : fleet.services()) {
         assertEquals(registered.get(service), list(node, service), () -> service + " of " + node);
@@ -235,7 +239,7 @@ class DiscoveryIT {
   }
 
   /** Changes each service and waits for the event, so that all earlier events have arrived too. */
-  private void awaitTold(MusterCluster cluster) throws IOException {
+  private void awaitWatchersCaughtUp(MusterCluster cluster) throws IOException {
     for (ServiceWatcher watcher : watchers) {
       String settings = "{\"description\": \"%d\"}".formatted(System.nanoTime());
       long revision =
@@ -250,9 +254,9 @@ class DiscoveryIT {
               .revision();
       assertTrue(revision > 0);
       Await.until(
-          TOLD_WITHIN,
+          PROPAGATION_TIMEOUT,
           () -> watcher.service() + " is watched up to revision " + revision,
-          () -> watcher.heard() >= revision);
+          () -> watcher.lastRevision() >= revision);
     }
   }
 
@@ -274,15 +278,15 @@ class DiscoveryIT {
     return (System.nanoTime() - sinceNanos) / 1e9;
   }
 
-  private static String name(Member member) {
-    return member.service.path() + "/" + member.id;
+  private static String name(FleetInstance instance) {
+    return instance.service.path() + "/" + instance.id;
   }
 
-  private static String name(Seen seen) {
-    return seen.service().path() + "/" + seen.id();
+  private static String name(InstanceEvent event) {
+    return event.service().path() + "/" + event.id();
   }
 
-  private static List<String> shown(List<String> violations) {
-    return violations.stream().limit(SHOWN).toList();
+  private static List<String> truncate(List<String> violations) {
+    return violations.stream().limit(VIOLATIONS_SHOWN).toList();
   }
 }

@@ -14,7 +14,7 @@ import java.time.Duration;
 
 /** Reads server-sent events as the HTML standard specifies. Not thread-safe, except for closing. */
 final class EventStream implements AutoCloseable {
-  private static final Duration ANSWER_WITHIN = Duration.ofSeconds(8);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(8);
   private static final HttpClient HTTP =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
@@ -33,11 +33,11 @@ final class EventStream implements AutoCloseable {
   record Event(String id, String type, String data) {}
 
   /** Thrown if the server responds with a status other than 200. */
-  static final class RefusedException extends IOException {
+  static final class StreamRejectedException extends IOException {
     private static final long serialVersionUID = 1L;
     final int status;
 
-    RefusedException(int status, String body) {
+    StreamRejectedException(int status, String body) {
       super(status + " " + body);
       this.status = status;
     }
@@ -52,7 +52,7 @@ final class EventStream implements AutoCloseable {
     HttpRequest.Builder request =
         MusterClient.request(uri)
             .header("Accept", "text/event-stream")
-            .timeout(ANSWER_WITHIN); // Limits only the wait for the headers.
+            .timeout(RESPONSE_TIMEOUT); // Limits only the wait for the headers.
     if (lastEventId != null) {
       request.header("Last-Event-ID", lastEventId);
     }
@@ -61,7 +61,7 @@ final class EventStream implements AutoCloseable {
       body = response.body();
       if (response.statusCode() != 200) {
         try (body) {
-          throw new RefusedException(
+          throw new StreamRejectedException(
               response.statusCode(), new String(body.readAllBytes(), StandardCharsets.UTF_8));
         }
       }
@@ -76,10 +76,10 @@ final class EventStream implements AutoCloseable {
   Event next() throws IOException {
     String type = "message";
     StringBuilder data = new StringBuilder();
-    boolean any = false;
+    boolean hasFields = false;
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       if (line.isEmpty()) {
-        if (any) {
+        if (hasFields) {
           return new Event(id, type, data.toString());
         }
         continue;
@@ -92,11 +92,11 @@ final class EventStream implements AutoCloseable {
         case "id" -> id = value;
         case "event" -> {
           type = value;
-          any = true;
+          hasFields = true;
         }
         case "data" -> {
           data.append(data.length() == 0 ? "" : "\n").append(value);
-          any = true;
+          hasFields = true;
         }
         default -> {
           // The standard says to ignore comments and unknown fields.

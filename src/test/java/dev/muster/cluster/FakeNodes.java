@@ -21,10 +21,10 @@ import java.util.concurrent.Executors;
  * checkers of the cluster tests detect such bugs.
  */
 final class FakeNodes implements AutoCloseable {
-  private static final int HONEST_FOR = 60;
-  private static final int LIE_ONE_IN = 10;
+  private static final int CORRECT_UNTIL_REVISION = 60;
+  private static final int BUG_ONE_IN = 10;
 
-  enum Lie {
+  enum Bug {
     NONE,
     STALE_READ,
     LOST_WRITE,
@@ -39,7 +39,7 @@ final class FakeNodes implements AutoCloseable {
 
   private record Event(long revision, String key, String value) {}
 
-  private final Lie lie;
+  private final Bug bug;
   private final Random random = new Random(1);
   private final List<HttpServer> servers = new ArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -50,8 +50,8 @@ final class FakeNodes implements AutoCloseable {
   private long revision;
   private boolean closed;
 
-  FakeNodes(Lie lie) throws IOException {
-    this.lie = lie;
+  FakeNodes(Bug bug) throws IOException {
+    this.bug = bug;
     for (int i = 0; i < 3; i++) {
       HttpServer server =
           HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -78,8 +78,8 @@ final class FakeNodes implements AutoCloseable {
     threads.shutdownNow();
   }
 
-  private boolean lies(Lie how) {
-    return lie == how && revision > HONEST_FOR && random.nextInt(LIE_ONE_IN) == 0;
+  private boolean triggers(Bug candidate) {
+    return bug == candidate && revision > CORRECT_UNTIL_REVISION && random.nextInt(BUG_ONE_IN) == 0;
   }
 
   private void handle(HttpExchange exchange) throws IOException {
@@ -90,7 +90,7 @@ final class FakeNodes implements AutoCloseable {
       if (key.equals("configs")) {
         stream(exchange);
       } else if (!path.contains("/configs/")) {
-        answer(exchange, 201, null, "{}");
+        respond(exchange, 201, null, "{}");
       } else {
         item(exchange, key, body);
       }
@@ -111,7 +111,7 @@ final class FakeNodes implements AutoCloseable {
           missing(exchange);
         } else {
           change(key, null);
-          answer(exchange, 204, null, "");
+          respond(exchange, 204, null, "");
         }
       }
       default -> {
@@ -121,7 +121,7 @@ final class FakeNodes implements AutoCloseable {
           missing(exchange);
         } else if (ifMatch != null
             && !ifMatch.equals(quoted(item.revision))
-            && !(lie == Lie.BLIND_SWAP && revision > HONEST_FOR)) {
+            && !(bug == Bug.BLIND_SWAP && revision > CORRECT_UNTIL_REVISION)) {
           conflict(exchange, item.revision);
         } else {
           put(exchange, key, body);
@@ -132,17 +132,17 @@ final class FakeNodes implements AutoCloseable {
 
   private void put(HttpExchange exchange, String key, String body) throws IOException {
     // Spare the keys whose last write the workload waits for.
-    if (!Workload.POLLED.contains(key) && lies(Lie.LOST_WRITE)) {
-      answer(exchange, 200, ++revision, "{}");
+    if (!Workload.POLLED.contains(key) && triggers(Bug.LOST_WRITE)) {
+      respond(exchange, 200, ++revision, "{}");
       return;
     }
     change(key, body);
     long written = revision;
-    answer(exchange, 200, written, "{}");
+    respond(exchange, 200, written, "{}");
     String again = repeatLater.remove(key);
     if (again != null) {
       change(key, again);
-    } else if (lies(Lie.DOUBLE_APPLY)) {
+    } else if (triggers(Bug.DOUBLE_APPLY)) {
       repeatLater.put(key, body);
     }
   }
@@ -151,7 +151,7 @@ final class FakeNodes implements AutoCloseable {
       throws IOException, InterruptedException {
     Item item = items.get(key);
     boolean linearizable = exchange.getRequestURI().toString().contains("linearizable");
-    if (linearizable && lies(Lie.STALE_READ) && previous.get(key) != null) {
+    if (linearizable && triggers(Bug.STALE_READ) && previous.get(key) != null) {
       item = previous.get(key);
     }
     if (ifNoneMatch != null) {
@@ -167,10 +167,10 @@ final class FakeNodes implements AutoCloseable {
     if (item == null) {
       missing(exchange);
     } else if (quoted(item.revision).equals(ifNoneMatch)) {
-      answer(exchange, 304, item.revision, "");
+      respond(exchange, 304, item.revision, "");
     } else {
-      exchange.getResponseHeaders().set("Content-Type", Marked.type(item.value));
-      answer(exchange, 200, item.revision, item.value);
+      exchange.getResponseHeaders().set("Content-Type", TaggedValue.type(item.value));
+      respond(exchange, 200, item.revision, item.value);
     }
   }
 
@@ -192,10 +192,10 @@ final class FakeNodes implements AutoCloseable {
         for (; next < events.size(); next++) {
           Event event = events.get(next);
           // Spare the keys whose last write the workload waits for.
-          boolean missed = !Workload.POLLED.contains(event.key) && lies(Lie.MISSED_EVENT);
+          boolean missed = !Workload.POLLED.contains(event.key) && triggers(Bug.MISSED_EVENT);
           if (event.revision > after && !missed) {
             text.append(event(event));
-            if (lies(Lie.REPEATED_EVENT)) {
+            if (triggers(Bug.REPEATED_EVENT)) {
               text.append(event(event));
             }
           }
@@ -210,7 +210,7 @@ final class FakeNodes implements AutoCloseable {
     return event.value == null
         ? "id: %d%nevent: delete%ndata: {\"name\":\"%s\"}%n%n".formatted(event.revision, event.key)
         : "id: %d%nevent: put%ndata: {\"name\":\"%s\",\"contentType\":\"%s\"}%n%n"
-            .formatted(event.revision, event.key, Marked.type(event.value));
+            .formatted(event.revision, event.key, TaggedValue.type(event.value));
   }
 
   private void change(String key, String value) {
@@ -243,17 +243,17 @@ final class FakeNodes implements AutoCloseable {
 
   private void problem(HttpExchange exchange, int status, String body) throws IOException {
     exchange.getResponseHeaders().set("Content-Type", "application/problem+json");
-    answer(exchange, status, null, body);
+    respond(exchange, status, null, body);
   }
 
-  private void answer(HttpExchange exchange, int status, Long etag, String body)
+  private void respond(HttpExchange exchange, int status, Long etag, String body)
       throws IOException {
     byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
     if (etag != null) {
       exchange.getResponseHeaders().set("ETag", quoted(etag));
     }
-    long told = lies(Lie.NO_MIN_REVISION) ? revision - 50 : revision;
-    exchange.getResponseHeaders().set("Muster-Revision", Long.toString(told));
+    long reportedRevision = triggers(Bug.NO_MIN_REVISION) ? revision - 50 : revision;
+    exchange.getResponseHeaders().set("Muster-Revision", Long.toString(reportedRevision));
     boolean empty = status == 304 || status == 204;
     exchange.sendResponseHeaders(status, empty ? -1 : bytes.length);
     if (!empty) {

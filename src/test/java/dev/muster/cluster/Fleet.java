@@ -3,7 +3,7 @@ package dev.muster.cluster;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -29,28 +29,28 @@ public final class Fleet implements AutoCloseable {
   private static final int BULK_MAX = 500;
 
   /** Short enough for several retries within a TTL if a node does not respond. */
-  private static final Duration HEARD_ANSWER_WITHIN = Duration.ofSeconds(3);
+  private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(3);
 
   /** Long, because bulk registrations are expensive and queue on the nodes. */
-  private static final Duration REGISTERED_ANSWER_WITHIN = Duration.ofSeconds(30);
+  private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(30);
 
   private static final int REGISTERING_MAX = 6;
   private static final Duration REGISTERED_WITHIN = Duration.ofMinutes(3);
-  private static final Duration HEARD_WITHIN = Duration.ofSeconds(60);
-  private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final Duration ACKNOWLEDGED_WITHIN = Duration.ofSeconds(60);
+  private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final int NOT_FOUND = 404;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Size size;
   private final List<URI> nodes;
-  private final MusterClient registrar = new MusterClient(REGISTERED_ANSWER_WITHIN);
-  private final MusterClient client = new MusterClient(HEARD_ANSWER_WITHIN);
+  private final MusterClient registrar = new MusterClient(REGISTRATION_TIMEOUT);
+  private final MusterClient client = new MusterClient(HEARTBEAT_TIMEOUT);
   private final Semaphore registering = new Semaphore(REGISTERING_MAX);
-  private final List<Member> members = new ArrayList<>();
+  private final List<FleetInstance> instances = new ArrayList<>();
   private final List<Agent> agents = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private final Queue<String> lost = new ConcurrentLinkedQueue<>();
-  private final CountDownLatch last = new CountDownLatch(1);
+  private final CountDownLatch lastHeartbeatSignal = new CountDownLatch(1);
   private volatile boolean closed;
 
   /**
@@ -58,10 +58,15 @@ public final class Fleet implements AutoCloseable {
    *
    * @param services services per namespace
    * @param instances instances per service
-   * @param alone instances per service that send their own heartbeats
+   * @param unbatched instances per service that send their own heartbeats
    */
   public record Size(
-      int namespaces, int services, int instances, int alone, int ttlSeconds, int graceSeconds) {
+      int namespaces,
+      int services,
+      int instances,
+      int unbatched,
+      int ttlSeconds,
+      int graceSeconds) {
     public int total() {
       return namespaces * services * instances;
     }
@@ -76,7 +81,7 @@ public final class Fleet implements AutoCloseable {
   }
 
   /** One instance and its heartbeat history. Times are by {@link System#nanoTime}. */
-  public static final class Member {
+  public static final class FleetInstance {
     final Service service;
     final String id;
     final int number;
@@ -88,12 +93,12 @@ public final class Fleet implements AutoCloseable {
     private volatile long sentNanos;
 
     /** When the latest acknowledged heartbeat was sent. */
-    private volatile long heardNanos;
+    private volatile long acknowledgedSentNanos;
 
     /** An upper bound of the longest interval between two heartbeats, as a node saw it. */
     private volatile long gapNanos;
 
-    private Member(Service service, int number) {
+    private FleetInstance(Service service, int number) {
       this.service = service;
       this.number = number;
       this.id = "i-" + number;
@@ -119,32 +124,32 @@ public final class Fleet implements AutoCloseable {
     this.size = size;
     this.nodes = nodes;
     for (int n = 0; n < size.namespaces; n++) {
-      List<Member> together = new ArrayList<>();
+      List<FleetInstance> batched = new ArrayList<>();
       // Interleave the services, so that each agent has instances of all of them.
       for (int i = 0; i < size.instances; i++) {
         for (int s = 0; s < size.services; s++) {
-          Member member = new Member(new Service("fleet-" + n, "service-" + s), i);
-          members.add(member);
-          if (i < size.alone) {
-            agents.add(new Agent(List.of(member), agents.size()));
+          FleetInstance instance = new FleetInstance(new Service("fleet-" + n, "service-" + s), i);
+          instances.add(instance);
+          if (i < size.unbatched) {
+            agents.add(new Agent(List.of(instance), agents.size()));
           } else {
-            together.add(member);
+            batched.add(instance);
           }
         }
       }
-      for (int from = 0; from < together.size(); from += BULK_MAX) {
-        int to = Math.min(together.size(), from + BULK_MAX);
-        agents.add(new Agent(List.copyOf(together.subList(from, to)), agents.size()));
+      for (int from = 0; from < batched.size(); from += BULK_MAX) {
+        int to = Math.min(batched.size(), from + BULK_MAX);
+        agents.add(new Agent(List.copyOf(batched.subList(from, to)), agents.size()));
       }
     }
   }
 
   public List<Service> services() {
-    return members.stream().map(member -> member.service).distinct().toList();
+    return instances.stream().map(instance -> instance.service).distinct().toList();
   }
 
-  List<Member> members() {
-    return members;
+  List<FleetInstance> instances() {
+    return instances;
   }
 
   /**
@@ -166,7 +171,7 @@ public final class Fleet implements AutoCloseable {
   /** Registers all instances and starts their heartbeats. */
   public Fleet start() {
     for (Agent agent : agents) {
-      Thread thread = new Thread(agent, "agent-" + agent.home);
+      Thread thread = new Thread(agent, "agent-" + agent.nodeIndex);
       thread.setDaemon(true);
       threads.add(thread);
       thread.start();
@@ -175,34 +180,34 @@ public final class Fleet implements AutoCloseable {
         REGISTERED_WITHIN,
         () ->
             "all instances are registered; missing: "
-                + members.stream().filter(m -> m.revision == 0).count(),
-        () -> members.stream().allMatch(member -> member.revision > 0));
+                + instances.stream().filter(m -> m.revision == 0).count(),
+        () -> instances.stream().allMatch(instance -> instance.revision > 0));
     return this;
   }
 
   /**
    * Waits until every instance has an acknowledged heartbeat that was sent after the given time.
    */
-  void awaitHeardAfter(long nanos) {
-    Duration within = HEARD_WITHIN.plusNanos(Math.max(0, nanos - System.nanoTime()));
+  void awaitHeartbeatsAfter(long nanos) {
+    Duration within = ACKNOWLEDGED_WITHIN.plusNanos(Math.max(0, nanos - System.nanoTime()));
     Await.until(
         within,
         () -> "all heartbeats are acknowledged",
-        () -> agents.stream().allMatch(agent -> agent.isHeardAfter(nanos)));
+        () -> agents.stream().allMatch(agent -> agent.hasHeartbeatsAfter(nanos)));
   }
 
   /**
    * Stops the heartbeats of the matching instances and returns those instances. None of their
    * heartbeats is in flight afterwards.
    */
-  List<Member> silence(Predicate<Member> whom) {
-    agents.forEach(agent -> agent.silence(whom));
-    return members.stream().filter(whom).toList();
+  List<FleetInstance> silence(Predicate<FleetInstance> filter) {
+    agents.forEach(agent -> agent.silence(filter));
+    return instances.stream().filter(filter).toList();
   }
 
   /** Sends one last heartbeat for all instances at once, so that their leases expire together. */
   public void silenceTogether() throws InterruptedException {
-    last.countDown();
+    lastHeartbeatSignal.countDown();
     for (Thread thread : threads) {
       thread.join();
     }
@@ -218,27 +223,29 @@ public final class Fleet implements AutoCloseable {
    * nodes.
    */
   List<String> late() {
-    return members.stream()
-        .filter(member -> member.gapNanos >= size.ttl().toNanos())
-        .map(member -> member.service.name + "/" + member.id + " " + member.gapNanos / 1e9 + " s")
+    return instances.stream()
+        .filter(instance -> instance.gapNanos >= size.ttl().toNanos())
+        .map(
+            instance ->
+                instance.service.name + "/" + instance.id + " " + instance.gapNanos / 1e9 + " s")
         .toList();
   }
 
   @Override
   public void close() {
     closed = true;
-    last.countDown();
+    lastHeartbeatSignal.countDown();
     threads.forEach(LockSupport::unpark);
   }
 
   /** Registers and renews some instances of one namespace. */
   private final class Agent implements Runnable {
-    private List<Member> mine;
-    private int home;
+    private List<FleetInstance> assigned;
+    private int nodeIndex;
 
-    Agent(List<Member> mine, int home) {
-      this.mine = mine;
-      this.home = home;
+    Agent(List<FleetInstance> assigned, int nodeIndex) {
+      this.assigned = assigned;
+      this.nodeIndex = nodeIndex;
     }
 
     @Override
@@ -247,102 +254,104 @@ public final class Fleet implements AutoCloseable {
       long pauseNanos = ThreadLocalRandom.current().nextLong(everyNanos);
       try {
         registering.acquire();
-        say("register");
+        sendWithRetries("register");
         registering.release();
         boolean isLast = false;
         while (!closed && !isLast) {
-          isLast = last.await(pauseNanos, TimeUnit.NANOSECONDS);
-          long begun = System.nanoTime();
-          say("renew");
-          pauseNanos = Math.max(0, everyNanos - (System.nanoTime() - begun));
+          isLast = lastHeartbeatSignal.await(pauseNanos, TimeUnit.NANOSECONDS);
+          long startNanos = System.nanoTime();
+          sendWithRetries("renew");
+          pauseNanos = Math.max(0, everyNanos - (System.nanoTime() - startNanos));
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
     }
 
-    synchronized void silence(Predicate<Member> whom) {
-      mine = mine.stream().filter(whom.negate()).toList();
+    synchronized void silence(Predicate<FleetInstance> filter) {
+      assigned = assigned.stream().filter(filter.negate()).toList();
     }
 
-    synchronized boolean isHeardAfter(long nanos) {
-      return mine.stream().allMatch(member -> member.heardNanos - nanos > 0);
+    synchronized boolean hasHeartbeatsAfter(long nanos) {
+      return assigned.stream().allMatch(instance -> instance.acknowledgedSentNanos - nanos > 0);
     }
 
     /** Tries the nodes in turn until the action has completed for every instance. */
-    private synchronized void say(String action) {
-      List<Member> left = mine;
-      while (!left.isEmpty() && !closed) {
+    private synchronized void sendWithRetries(String action) {
+      List<FleetInstance> pending = assigned;
+      while (!pending.isEmpty() && !closed) {
         long sent = System.nanoTime();
-        left.forEach(member -> member.sentNanos = sent);
+        pending.forEach(instance -> instance.sentNanos = sent);
         try {
-          left = send(action, left, sent);
+          pending = send(action, pending, sent);
         } catch (IOException failed) {
           // The node is down or paused.
         }
-        if (!left.isEmpty()) {
-          home++;
-          LockSupport.parkNanos(AGAIN_NANOS);
+        if (!pending.isEmpty()) {
+          nodeIndex++;
+          LockSupport.parkNanos(RETRY_DELAY_NANOS);
         }
       }
     }
 
     /** Sends one request and returns the instances that need a retry. */
-    private List<Member> send(String action, List<Member> some, long sent) throws IOException {
-      URI node = nodes.get(home % nodes.size());
-      if (some.size() == 1 && action.equals("renew")) {
-        Member one = some.get(0);
+    private List<FleetInstance> send(String action, List<FleetInstance> batch, long sent)
+        throws IOException {
+      URI node = nodes.get(nodeIndex % nodes.size());
+      if (batch.size() == 1 && action.equals("renew")) {
+        FleetInstance one = batch.get(0);
         String path = one.service.path() + "/instances/" + one.id + "/lease";
-        return settle(one, client.put(node, path, "").status(), sent) ? List.of() : some;
+        return recordResult(one, client.put(node, path, "").status(), sent) ? List.of() : batch;
       }
-      String path = "/api/v1/namespaces/" + some.get(0).service.namespace + "/instances";
+      String path = "/api/v1/namespaces/" + batch.get(0).service.namespace + "/instances";
       MusterClient used = action.equals("register") ? registrar : client;
-      Answer answer =
-          used.send(node, "POST", path, body(action, some), "Content-Type", "application/json");
-      if (answer.status() != 200) {
-        return some;
+      Response response =
+          used.send(node, "POST", path, body(action, batch), "Content-Type", "application/json");
+      if (response.status() != 200) {
+        return batch;
       }
-      List<Member> left = new ArrayList<>();
-      JsonNode results = answer.json().path("results");
-      for (int i = 0; i < some.size(); i++) {
+      List<FleetInstance> pending = new ArrayList<>();
+      JsonNode results = response.json().path("results");
+      for (int i = 0; i < batch.size(); i++) {
         JsonNode result = results.path(i);
-        if (!settle(some.get(i), result.path("status").asInt(), sent)) {
-          left.add(some.get(i));
+        if (!recordResult(batch.get(i), result.path("status").asInt(), sent)) {
+          pending.add(batch.get(i));
         } else if (action.equals("register")) {
-          some.get(i).revision = result.path("revision").asLong();
+          batch.get(i).revision = result.path("revision").asLong();
         }
       }
-      return left;
+      return pending;
     }
 
-    private boolean settle(Member member, int status, long sent) {
+    private boolean recordResult(FleetInstance instance, int status, long sent) {
       if (status / 100 != 2 && status != NOT_FOUND) {
         return false;
       }
-      if (member.heardNanos != 0) {
-        long gap = System.nanoTime() - member.heardNanos;
-        member.gapNanos = Math.max(member.gapNanos, gap);
+      if (instance.acknowledgedSentNanos != 0) {
+        long gap = System.nanoTime() - instance.acknowledgedSentNanos;
+        instance.gapNanos = Math.max(instance.gapNanos, gap);
       }
-      member.heardNanos = sent;
+      instance.acknowledgedSentNanos = sent;
       if (status == NOT_FOUND) {
-        lost.add(member.service.name + "/" + member.id);
+        lost.add(instance.service.name + "/" + instance.id);
       }
       return true;
     }
 
-    private String body(String action, List<Member> some) {
+    private String body(String action, List<FleetInstance> batch) {
       List<Map<String, Object>> entries = new ArrayList<>();
-      for (Member member : some) {
+      for (FleetInstance instance : batch) {
         Map<String, Object> entry = new LinkedHashMap<>();
-        entry.put("service", member.service.name);
-        entry.put("id", member.id);
+        entry.put("service", instance.service.name);
+        entry.put("id", instance.id);
         if (action.equals("register")) {
-          Map<String, Object> instance = new LinkedHashMap<>();
-          instance.put("address", "10.0." + member.number / 250 + "." + (member.number % 250 + 1));
-          instance.put("port", 8080);
-          instance.put("ttlSeconds", size.ttlSeconds);
-          instance.put("graceSeconds", size.graceSeconds);
-          entry.put("instance", instance);
+          Map<String, Object> registration = new LinkedHashMap<>();
+          registration.put(
+              "address", "10.0." + instance.number / 250 + "." + (instance.number % 250 + 1));
+          registration.put("port", 8080);
+          registration.put("ttlSeconds", size.ttlSeconds);
+          registration.put("graceSeconds", size.graceSeconds);
+          entry.put("instance", registration);
         }
         entries.add(entry);
       }

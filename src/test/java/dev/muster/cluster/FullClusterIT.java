@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -256,7 +256,7 @@ class FullClusterIT {
     return json("POST", API + "/sessions", "{'ttlSeconds':600}").expect(201).json();
   }
 
-  private Answer asSession(String method, String path, JsonNode session) throws IOException {
+  private Response asSession(String method, String path, JsonNode session) throws IOException {
     String secret = session.path("secret").asText();
     return client.send(
         node.uri(), method, path.formatted(session.path("id").asText()), "", SECRET, secret);
@@ -270,11 +270,11 @@ class FullClusterIT {
     return Double.parseDouble(sample.group(1));
   }
 
-  private Answer call(String method, String path, String body) throws IOException {
+  private Response call(String method, String path, String body) throws IOException {
     return client.send(node.uri(), method, path, body);
   }
 
-  private Answer json(String method, String path, String body) throws IOException {
+  private Response json(String method, String path, String body) throws IOException {
     return client.send(
         node.uri(), method, path, body.replace('\'', '"'), "Content-Type", "application/json");
   }

@@ -2,7 +2,7 @@ package dev.muster.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.muster.cluster.ContentionJudge.Happening;
+import dev.muster.cluster.ContentionChecker.ResourceEvent;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -17,9 +17,9 @@ final class GrantLog implements AutoCloseable {
 
   private final List<URI> nodes;
   private final String resource;
-  private final List<Happening> events = new ArrayList<>();
+  private final List<ResourceEvent> events = new ArrayList<>();
   private int node;
-  private long heard;
+  private long lastRevision;
   private volatile EventStream open;
   private volatile long endRevision = Long.MAX_VALUE;
 
@@ -27,7 +27,7 @@ final class GrantLog implements AutoCloseable {
     this.nodes = nodes;
     this.node = firstNode;
     this.resource = resource;
-    this.heard = after;
+    this.lastRevision = after;
   }
 
   String resource() {
@@ -35,7 +35,7 @@ final class GrantLog implements AutoCloseable {
   }
 
   /** Returns the events in order. Call it after the thread has ended. */
-  List<Happening> events() {
+  List<ResourceEvent> events() {
     return events;
   }
 
@@ -45,9 +45,9 @@ final class GrantLog implements AutoCloseable {
   }
 
   void run() {
-    while (heard < endRevision) {
+    while (lastRevision < endRevision) {
       URI uri = nodes.get(node++ % nodes.size()).resolve(Contention.BASE + resource);
-      try (EventStream stream = new EventStream(uri, Long.toString(heard))) {
+      try (EventStream stream = new EventStream(uri, Long.toString(lastRevision))) {
         open = stream;
         listen(stream);
       } catch (IOException e) {
@@ -58,31 +58,31 @@ final class GrantLog implements AutoCloseable {
 
   private void listen(EventStream stream) throws IOException {
     // Only a revision's last event has an id, so a partly received revision is sent again.
-    events.removeIf(event -> event.revision() > heard);
+    events.removeIf(event -> event.revision() > lastRevision);
     for (EventStream.Event event = stream.next(); event != null; event = stream.next()) {
       if (event.type().equals("reset")) {
         throw new AssertionError(resource + ": the server no longer has the events, " + event);
       }
       if (!event.type().equals("bookmark")) {
-        events.add(happening(event));
+        events.add(toResourceEvent(event));
       }
       if (!event.id().isEmpty()) {
-        heard = Math.max(heard, Long.parseLong(event.id()));
+        lastRevision = Math.max(lastRevision, Long.parseLong(event.id()));
       }
-      if (heard >= endRevision) {
+      if (lastRevision >= endRevision) {
         return;
       }
     }
   }
 
-  private static Happening happening(EventStream.Event event) throws IOException {
+  private static ResourceEvent toResourceEvent(EventStream.Event event) throws IOException {
     JsonNode data = JSON.readTree(event.data());
     int permits =
         data.has("mode")
             ? data.path("mode").asText().equals("write") ? Contention.WRITER : Contention.READER
             : data.path("permits").asInt(1);
     long token = data.path(data.has("term") ? "term" : "token").asLong(-1);
-    return new Happening(
+    return new ResourceEvent(
         event.type(),
         data.path("session").asText(),
         permits,

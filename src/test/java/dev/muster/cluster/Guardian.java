@@ -43,14 +43,14 @@ public final class Guardian {
   }
 
   public static void guard(Process process) throws IOException {
-    instance().tell("+" + process.pid());
+    instance().sendLine("+" + process.pid());
     var unused =
         process
             .onExit()
             .thenAccept(
                 ended -> {
                   try {
-                    instance().tell("-" + ended.pid());
+                    instance().sendLine("-" + ended.pid());
                   } catch (IOException e) {
                     // Unreachable: the instance was created when the process was registered.
                     throw new IllegalStateException(e);
@@ -58,7 +58,7 @@ public final class Guardian {
                 });
   }
 
-  private synchronized void tell(String line) {
+  private synchronized void sendLine(String line) {
     pipe.print(line + "\n");
     pipe.flush();
   }

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ImageIT {
   private static final Path LOGS = Path.of("target", "cluster-logs", "ImageIT");
   private static final Path PACKAGE = Path.of("target", "quarkus-app");
-  private static final String PACKAGE_OF_THE_IMAGE = "/muster/target/quarkus-app/";
+  private static final String PACKAGE_IN_IMAGE = "/muster/target/quarkus-app/";
   private static final long TRAINED_WITHIN_MINUTES = 4;
 
   @TempDir Path folder;
 
   @Test
-  void theServerStartsWithWhatItsJvmHasLearned() throws Exception {
+  void startsWithAotCache() throws Exception {
     String java = System.getenv("JAVA25_HOME");
     assumeTrue(java != null, "needs a JDK of 25 or newer, which JAVA25_HOME names");
     String path = Path.of(java, "bin") + ":" + System.getenv("PATH");
@@ -64,7 +64,7 @@ class ImageIT {
     Path source =
         copy.from().isEmpty()
             ? Path.of(copy.source())
-            : PACKAGE.resolve(copy.source().replace(PACKAGE_OF_THE_IMAGE, ""));
+            : PACKAGE.resolve(copy.source().replace(PACKAGE_IN_IMAGE, ""));
     Path target = folder.resolve(copy.target());
     if (Files.isRegularFile(source)) {
       target = target.resolve(source.getFileName());

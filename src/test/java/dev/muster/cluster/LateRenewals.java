@@ -1,6 +1,6 @@
 package dev.muster.cluster;
 
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.history.RenewalChecker;
 import java.io.IOException;
 import java.net.URI;
@@ -28,7 +28,7 @@ final class LateRenewals implements AutoCloseable {
   private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
   private final List<URI> nodes;
 
-  private enum Kind {
+  private enum RenewalType {
     SESSION,
     HEARTBEAT,
     REGISTRATION
@@ -38,17 +38,17 @@ final class LateRenewals implements AutoCloseable {
     this.nodes = nodes;
     http.put(nodes.get(0), NAMESPACE, null).expect(200, 201);
     for (int client = 0; client < CLIENTS; client++) {
-      Kind kind = Kind.values()[client % Kind.values().length];
+      RenewalType type = RenewalType.values()[client % RenewalType.values().length];
       Random random = new Random(seed * CLIENTS + client);
-      threads.execute(() -> run(kind, random));
+      threads.execute(() -> run(type, random));
     }
   }
 
-  private void run(Kind kind, Random random) {
+  private void run(RenewalType type, Random random) {
     while (!threads.isShutdown()) {
       try {
         TimeUnit.MILLISECONDS.sleep(random.nextInt(POLL_MILLIS));
-        renewLate(kind, random);
+        renewLate(type, random);
       } catch (IOException nodeDown) {
         // The next lease starts on another node.
       } catch (InterruptedException closed) {
@@ -57,13 +57,13 @@ final class LateRenewals implements AutoCloseable {
     }
   }
 
-  private void renewLate(Kind kind, Random random) throws IOException, InterruptedException {
+  private void renewLate(RenewalType type, Random random) throws IOException, InterruptedException {
     // A service each, so that mass-failure protection keeps no instance.
     String instance = NAMESPACE + "/services/s" + random.nextLong(Long.MAX_VALUE) + "/instances/i";
     Map<String, ?> registration =
         Map.of("address", "10.0.0.1", "port", 80, "ttlSeconds", 2, "graceSeconds", 0);
-    Answer opened =
-        kind == Kind.SESSION
+    Response opened =
+        type == RenewalType.SESSION
             ? http.send(
                 node(random),
                 "POST",
@@ -75,14 +75,14 @@ final class LateRenewals implements AutoCloseable {
     if (opened.status() / 100 != 2) {
       return;
     }
-    String id = opened.json().path(kind == Kind.SESSION ? "id" : "session").asText();
+    String id = opened.json().path(type == RenewalType.SESSION ? "id" : "session").asText();
     String session = "/api/v1/sessions/" + id;
     TimeUnit.MILLISECONDS.sleep(TTL_MILLIS + random.nextInt(EXPIRY_DELAY_MILLIS));
 
     long sentAtNanos = System.nanoTime();
     String secret = opened.json().path("secret").asText();
-    Answer renewed =
-        switch (kind) {
+    Response renewed =
+        switch (type) {
           case SESSION -> http.put(node(random), session, null, "Muster-Session-Secret", secret);
           case HEARTBEAT -> http.put(node(random), instance + "/lease", null);
           case REGISTRATION -> http.putJson(node(random), instance, registration);

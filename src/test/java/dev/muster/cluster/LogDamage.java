@@ -89,8 +89,8 @@ final class LogDamage {
 
   private void write(ByteBuffer content, int at) throws IOException {
     try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
-      for (long place = at; content.hasRemaining(); ) {
-        place += file.write(content, place);
+      for (long position = at; content.hasRemaining(); ) {
+        position += file.write(content, position);
       }
       file.force(false);
     }

@@ -3,8 +3,8 @@ package dev.muster.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.cluster.MusterClient.Answer;
-import dev.muster.config.secret.Keys;
+import dev.muster.cluster.MusterClient.Response;
+import dev.muster.config.secret.TestMasterKeys;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -34,26 +34,26 @@ class MasterKeyIT {
   @TempDir private Path folder;
 
   @Test
-  void isChangedWhileSecretsAreUsed() throws Exception {
-    String command = Keys.command(folder);
+  void rotatesKeyWhileSecretsAreInUse() throws Exception {
+    String command = TestMasterKeys.command(folder);
     Path logs = Path.of("target", "cluster-logs", "MasterKeyIT");
     try (MusterCluster cluster = new MusterCluster(3, folder, logs)) {
-      cluster.nodes().forEach(node -> node.set("muster.secrets.keys", Keys.text("old")));
+      cluster.nodes().forEach(node -> node.set("muster.secrets.keys", TestMasterKeys.text("old")));
       cluster.start();
       URI first = cluster.uris().get(0);
       client.put(first, "/api/v1/namespaces/shop", "").expect(201);
       client.put(first, SECRET + "?secret=true", "password: 0").expect(201);
 
-      Set<String> wrong = new ConcurrentSkipListSet<>();
+      Set<String> keyErrors = new ConcurrentSkipListSet<>();
       List<SecretUser> users = new ArrayList<>();
-      users.add(new SecretUser(cluster.uris(), wrong, (at, i) -> client.get(at, SECRET)));
+      users.add(new SecretUser(cluster.uris(), keyErrors, (at, i) -> client.get(at, SECRET)));
       users.add(
           new SecretUser(
-              cluster.uris(), wrong, (at, i) -> client.put(at, SECRET, "password: " + i)));
+              cluster.uris(), keyErrors, (at, i) -> client.put(at, SECRET, "password: " + i)));
       users.forEach(Thread::start);
       cluster.nodes().forEach(node -> node.set("muster.secrets.key-command", command));
-      restart(cluster, Keys.text("old") + ",new:command");
-      restart(cluster, "new:command," + Keys.text("old"));
+      restart(cluster, TestMasterKeys.text("old") + ",new:command");
+      restart(cluster, "new:command," + TestMasterKeys.text("old"));
       Await.until(
           REWRAPPED_WITHIN, () -> "nothing needs the old key", () -> isRewrapped(cluster.leader()));
       restart(cluster, "new:command");
@@ -62,7 +62,7 @@ class MasterKeyIT {
         System.out.printf("secrets were unavailable for at most %d ms%n", longest.toMillis());
         assertTrue(longest.compareTo(FAILOVER_MAX) < 0, () -> "unavailable for " + longest);
       }
-      assertEquals(Set.of(), wrong);
+      assertEquals(Set.of(), keyErrors);
       for (URI node : cluster.uris()) {
         assertTrue(client.get(node, SECRET).expect(200).text().startsWith("password: "));
       }
@@ -91,27 +91,27 @@ class MasterKeyIT {
   }
 
   @FunctionalInterface
-  private interface Use {
-    Answer at(URI node, int number) throws IOException;
+  private interface SecretOperation {
+    Response send(URI node, int number) throws IOException;
   }
 
   /** Repeats an operation on the nodes in turn and measures the longest time without a success. */
   private static final class SecretUser extends Thread {
     private final List<URI> nodes;
-    private final Set<String> wrong;
-    private final Use use;
+    private final Set<String> keyErrors;
+    private final SecretOperation operation;
     private volatile boolean ended;
     private long longestNanos;
 
     /**
      * Creates the thread.
      *
-     * @param wrong receives the key errors, which no node may ever return
+     * @param keyErrors receives the key errors, which no node may ever return
      */
-    SecretUser(List<URI> nodes, Set<String> wrong, Use use) {
+    SecretUser(List<URI> nodes, Set<String> keyErrors, SecretOperation operation) {
       this.nodes = nodes;
-      this.wrong = wrong;
-      this.use = use;
+      this.keyErrors = keyErrors;
+      this.operation = operation;
       setDaemon(true);
     }
 
@@ -120,12 +120,12 @@ class MasterKeyIT {
       long last = System.nanoTime();
       for (int i = 1; !ended; i++) {
         try {
-          Answer answer = use.at(nodes.get(i % nodes.size()), i);
-          if (answer.status() == 200) {
+          Response response = operation.send(nodes.get(i % nodes.size()), i);
+          if (response.status() == 200) {
             longestNanos = Math.max(longestNanos, System.nanoTime() - last);
             last = System.nanoTime();
-          } else if (Set.of("no-master-key", "damaged-secret").contains(answer.code())) {
-            wrong.add(answer.toString());
+          } else if (Set.of("no-master-key", "damaged-secret").contains(response.code())) {
+            keyErrors.add(response.toString());
           }
         } catch (IOException restarting) {
           // Try the next node.

@@ -76,7 +76,7 @@ class MembershipIT {
     workload.awaitProgress(20, WITHIN);
 
     long last = workload.finish();
-    assertEquals(List.of(), new Judge(workload).violations(cluster.uris(), last));
+    assertEquals(List.of(), new WorkloadChecker(workload).violations(cluster.uris(), last));
     assertEquals(1, cluster.digests().size());
     assertEquals(
         List.of("n1", "n2", "n3", "n6"), status().path("members").findValuesAsText("name"));

@@ -3,7 +3,7 @@ package dev.muster.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ class MemoryIT {
     try (MusterProcess node = new MusterProcess("n1", directory.resolve("data"), directory)) {
       URI uri = node.jvm(heap(256)).start().awaitReady().uri();
       prepare(uri);
-      List<Future<Answer>> writes =
+      List<Future<Response>> writes =
           IntStream.range(0, 50)
               .mapToObj(
                   i ->
@@ -68,7 +68,7 @@ class MemoryIT {
               .toList();
       readRenewAndDelete(uri);
       Set<Integer> statuses = new TreeSet<>();
-      for (Future<Answer> write : writes) {
+      for (Future<Response> write : writes) {
         statuses.add(write.get().expect(201, 503, 507).status());
       }
       assertTrue(statuses.contains(201), statuses::toString);

@@ -34,7 +34,7 @@ public final class MusterClient {
   }
 
   /** A node's response, with any status. */
-  public record Answer(URI node, int status, HttpHeaders headers, String text) {
+  public record Response(URI node, int status, HttpHeaders headers, String text) {
 
     /** Returns the {@code Muster-Revision} header, or -1 if it is absent. */
     public long revision() {
@@ -70,7 +70,7 @@ public final class MusterClient {
     }
 
     /** Returns this response if it has one of the statuses, and fails otherwise. */
-    public Answer expect(int... statuses) {
+    public Response expect(int... statuses) {
       for (int expected : statuses) {
         if (status == expected) {
           return this;
@@ -92,19 +92,19 @@ public final class MusterClient {
     return token == null ? request : request.header("Authorization", "Bearer " + token);
   }
 
-  public Answer get(URI node, String path, String... headers) throws IOException {
+  public Response get(URI node, String path, String... headers) throws IOException {
     return send(node, "GET", path, null, headers);
   }
 
-  public Answer put(URI node, String path, String body, String... headers) throws IOException {
+  public Response put(URI node, String path, String body, String... headers) throws IOException {
     return send(node, "PUT", path, body, headers);
   }
 
-  public Answer delete(URI node, String path, String... headers) throws IOException {
+  public Response delete(URI node, String path, String... headers) throws IOException {
     return send(node, "DELETE", path, null, headers);
   }
 
-  public Answer putJson(URI node, String path, Map<String, ?> body) throws IOException {
+  public Response putJson(URI node, String path, Map<String, ?> body) throws IOException {
     return put(node, path, JSON.writeValueAsString(body), "Content-Type", "application/json");
   }
 
@@ -114,7 +114,7 @@ public final class MusterClient {
    * @throws java.net.ConnectException if the connection failed, so the request had no effect
    * @throws IOException on a timeout or a broken connection; the request may have taken effect
    */
-  public Answer send(URI node, String method, String path, String body, String... headers)
+  public Response send(URI node, String method, String path, String body, String... headers)
       throws IOException {
     HttpRequest.Builder request =
         request(node.resolve(path))
@@ -124,9 +124,10 @@ public final class MusterClient {
       request.headers(headers);
     }
     try {
-      HttpResponse<String> response =
+      HttpResponse<String> httpResponse =
           http.send(request.build(), BodyHandlers.ofString(StandardCharsets.UTF_8));
-      return new Answer(node, response.statusCode(), response.headers(), response.body());
+      return new Response(
+          node, httpResponse.statusCode(), httpResponse.headers(), httpResponse.body());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);

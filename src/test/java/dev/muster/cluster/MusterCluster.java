@@ -1,6 +1,6 @@
 package dev.muster.cluster;
 
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -92,25 +92,25 @@ public final class MusterCluster implements AutoCloseable {
    * digests. Identical replicas yield one digest.
    */
   public Set<String> digests() {
-    List<Answer> answers = new ArrayList<>();
+    List<Response> responses = new ArrayList<>();
     Await.until(
         AGREED_WITHIN,
         () ->
             "all nodes have applied the same entries: "
-                + answers.stream().map(Answer::text).toList(),
+                + responses.stream().map(Response::text).toList(),
         () -> {
-          answers.clear();
+          responses.clear();
           for (MusterProcess node : nodes) {
-            answers.add(client.get(node.uri(), "/api/v1/cluster/digest").expect(200));
+            responses.add(client.get(node.uri(), "/api/v1/cluster/digest").expect(200));
           }
-          return answers.stream()
+          return responses.stream()
                   .map(answer -> answer.json().path("applied").asLong())
                   .distinct()
                   .count()
               == 1;
         });
-    return answers.stream()
-        .map(Answer::json)
+    return responses.stream()
+        .map(Response::json)
         .map(
             json ->
                 "applied %s revision %s chain %s sha256 %s"

@@ -47,7 +47,7 @@ public final class MusterProcess implements AutoCloseable {
   private final int zooKeeperPort = Ports.free();
   private final List<String> jvmOptions = new ArrayList<>(JVM_OPTIONS);
   private final Map<String, String> properties = new TreeMap<>();
-  private List<String> otherCommand = List.of();
+  private List<String> customCommand = List.of();
   private volatile URI uri;
   private Path jar;
   private Process process;
@@ -81,12 +81,12 @@ public final class MusterProcess implements AutoCloseable {
 
   /** Replaces the command for later starts. The properties and JVM options are then ignored. */
   MusterProcess command(List<String> command) {
-    otherCommand = command;
+    customCommand = command;
     return this;
   }
 
   /** Sets the address at which a custom command serves HTTP. */
-  void answersAt(URI otherUri) {
+  void setUri(URI otherUri) {
     uri = otherUri;
   }
 
@@ -113,7 +113,7 @@ public final class MusterProcess implements AutoCloseable {
       Files.createDirectories(logs);
       log = logs.resolve(name + "-" + ++starts + ".log");
       process =
-          new ProcessBuilder(otherCommand.isEmpty() ? command() : otherCommand)
+          new ProcessBuilder(customCommand.isEmpty() ? command() : customCommand)
               .directory(data.toFile())
               .redirectErrorStream(true)
               .redirectOutput(log.toFile())

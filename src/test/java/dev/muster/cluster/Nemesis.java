@@ -24,11 +24,11 @@ final class Nemesis {
   private static final int EXIT_UNREADABLE = 72;
 
   private final MusterCluster cluster;
-  private final UnderWork workload;
+  private final FaultWorkload workload;
   private final Random random;
   private final List<String> notes = new ArrayList<>();
 
-  Nemesis(MusterCluster cluster, UnderWork workload, long seed) {
+  Nemesis(MusterCluster cluster, FaultWorkload workload, long seed) {
     this.cluster = cluster;
     this.workload = workload;
     this.random = new Random(seed);
@@ -53,7 +53,7 @@ final class Nemesis {
   }
 
   /** Injects a fault, and returns once all nodes are ready and writes are acknowledged again. */
-  void strike(Fault fault) throws IOException {
+  void inject(Fault fault) throws IOException {
     notes.add(fault + " begins");
     workload.nextPhase();
     workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
@@ -65,7 +65,7 @@ final class Nemesis {
       case PAUSE_LEADER -> pause(cluster.leader());
       case STOP_SUCCESSOR -> stopSuccessor(cluster.leader());
       case STOP_LEADER -> stop(cluster.leader());
-      case EMPTY_DATA -> empty(follower());
+      case EMPTY_DATA -> wipeData(follower());
       case TORN_APPEND -> tearAppend(follower());
       case TORN_RECORD -> tearRecord(follower());
       case FLIPPED_BIT -> flipBit(follower());
@@ -129,7 +129,7 @@ final class Nemesis {
     killAndRestart(node);
   }
 
-  private void empty(MusterProcess node) {
+  private void wipeData(MusterProcess node) {
     node.kill();
     node.emptyData();
     workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
@@ -149,19 +149,19 @@ final class Nemesis {
   private void tearRecord(MusterProcess node) throws IOException {
     node.kill();
     LogDamage.of(node.data()).tearLastRecord();
-    startOrRefuse(node);
+    startOnCorruptLog(node);
   }
 
   private void flipBit(MusterProcess node) throws IOException {
     node.kill();
     LogDamage.of(node.data()).flipBit();
-    startOrRefuse(node);
+    startOnCorruptLog(node);
   }
 
   /**
    * Starts a node on a corrupt log. If it exits with the expected code, restarts it without data.
    */
-  private void startOrRefuse(MusterProcess node) {
+  private void startOnCorruptLog(MusterProcess node) {
     start(node);
     Await.until(
         MusterProcess.READY_WITHIN,

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import dev.muster.protocol.nacos.NacosTestClient;
 import io.vertx.core.json.Json;
 import java.io.BufferedReader;
@@ -110,7 +110,7 @@ class OverloadIT {
   void excessLongPollsAreRejectedWhileExistingOnesAreServed() throws Exception {
     Socket existing = send(poll(""));
     floodPolls();
-    Answer excess =
+    Response excess =
         new MusterClient(Duration.ofMinutes(1))
             .get(uri, ITEM, "If-None-Match", etag, "Prefer", "wait=60")
             .expect(429);
@@ -279,9 +279,9 @@ class OverloadIT {
   private void floodSessions() throws Exception {
     Map<String, Object> session = Map.of("ttlSeconds", 3_600, "owner", "x".repeat(256));
     String body = Json.encode(session);
-    Callable<Answer> openUntilRejected =
+    Callable<Response> openUntilRejected =
         () -> {
-          Answer last;
+          Response last;
           int opened = 0;
           do {
             last =
@@ -292,7 +292,7 @@ class OverloadIT {
         };
     ExecutorService openers = Executors.newFixedThreadPool(32);
     try {
-      for (Future<Answer> last : openers.invokeAll(Collections.nCopies(32, openUntilRejected))) {
+      for (Future<Response> last : openers.invokeAll(Collections.nCopies(32, openUntilRejected))) {
         assertEquals("too-many-sessions", last.get().expect(429).code());
       }
     } finally {
@@ -301,10 +301,10 @@ class OverloadIT {
   }
 
   private void newClientsCanProbeRenewAndWrite() throws IOException {
-    var fresh = new MusterClient(Duration.ofMinutes(1));
-    fresh.get(uri, "/q/health/ready").expect(200);
-    fresh.put(uri, INSTANCE + "/lease", "").expect(200);
-    fresh.put(uri, ITEM, "after " + etag).expect(200);
+    var newClient = new MusterClient(Duration.ofMinutes(1));
+    newClient.get(uri, "/q/health/ready").expect(200);
+    newClient.put(uri, INSTANCE + "/lease", "").expect(200);
+    newClient.put(uri, ITEM, "after " + etag).expect(200);
   }
 
   private String poll(String headers) {

@@ -22,24 +22,24 @@ import java.util.Map;
  * one at a time.
  */
 final class PodNetwork implements AutoCloseable {
-  private static final Duration MADE_WITHIN = Duration.ofSeconds(60);
+  private static final Duration CREATED_WITHIN = Duration.ofSeconds(60);
   private static final int FIRST_POD = 10;
   private static final int LAST_POD = 254;
   private static final List<String> TOOLS =
       List.of("unshare", "nsenter", "setpriv", "chroot", "ip", "iptables", "dnsmasq");
 
-  private final long outside = ProcessHandle.current().pid();
+  private final long jvmPid = ProcessHandle.current().pid();
   // Derived from the pid, so that concurrent JVMs use different subnets.
-  private final String subnet = "10.%d.%d.".formatted(128 + outside / 256 % 128, outside % 256);
+  private final String subnet = "10.%d.%d.".formatted(128 + jvmPid / 256 % 128, jvmPid % 256);
   private final Path records;
   private final Process process;
   private int last = FIRST_POD - 1;
 
   /** The direction of the traffic that a partition drops. */
-  enum Cut {
-    EVERYTHING,
-    WHAT_OTHERS_SAY,
-    WHAT_IT_SAYS
+  enum Partition {
+    BOTH,
+    INBOUND,
+    OUTBOUND
   }
 
   /** Creates the network. Its DNS server has no records yet. */
@@ -51,7 +51,7 @@ final class PodNetwork implements AutoCloseable {
                 "unshare",
                 "--net",
                 script("network.sh"),
-                Long.toString(outside),
+                Long.toString(jvmPid),
                 subnet,
                 records.toString())
             .redirectErrorStream(true)
@@ -59,11 +59,11 @@ final class PodNetwork implements AutoCloseable {
             .start();
     Guardian.guard(process);
     Await.until(
-        MADE_WITHIN,
+        CREATED_WITHIN,
         () -> "the network is up; see " + log,
         () -> {
-          NetworkInterface made = NetworkInterface.getByName(name());
-          return made != null && made.isUp();
+          NetworkInterface link = NetworkInterface.getByName(name());
+          return link != null && link.isUp();
         });
   }
 
@@ -79,11 +79,11 @@ final class PodNetwork implements AutoCloseable {
     if (missing.isEmpty() && !mayUnshare()) {
       missing.add("permission to create namespaces, which a container may lack");
     }
-    String why = "SKIPPED: pods are simulated on Linux, which needs " + missing;
+    String reason = "SKIPPED: pods are simulated on Linux, which needs " + missing;
     if (!missing.isEmpty()) {
-      System.err.println(why);
+      System.err.println(reason);
     }
-    assumeTrue(missing.isEmpty(), why);
+    assumeTrue(missing.isEmpty(), reason);
   }
 
   private static boolean mayUnshare() {
@@ -104,17 +104,17 @@ final class PodNetwork implements AutoCloseable {
   }
 
   /** Returns this machine's address on the network. */
-  String here() {
+  String localAddress() {
     return subnet + 1;
   }
 
-  /** Returns the address of the host on which {@link #java} runs. */
-  String there() {
+  /** Returns the address of the host on which {@link #runJava} runs. */
+  String remoteAddress() {
     return subnet + 2;
   }
 
   /** Runs a main class of the tests inside the network namespace and returns its output. */
-  String java(Class<?> main, Path log, List<String> arguments)
+  String runJava(Class<?> main, Path log, List<String> arguments)
       throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(
@@ -146,7 +146,7 @@ final class PodNetwork implements AutoCloseable {
   }
 
   /** Replaces all DNS records. */
-  void tell(Map<String, String> addressesByName) {
+  void setDnsRecords(Map<String, String> addressesByName) {
     StringBuilder lines = new StringBuilder();
     addressesByName.forEach(
         (name, address) -> lines.append(address).append(' ').append(name).append('\n'));
@@ -160,11 +160,11 @@ final class PodNetwork implements AutoCloseable {
   }
 
   /** Partitions a pod from the other pods and the DNS server. This machine can still reach it. */
-  void cut(MusterProcess pod, Cut what) {
-    if (what != Cut.WHAT_IT_SAYS) {
+  void partition(MusterProcess pod, Partition direction) {
+    if (direction != Partition.OUTBOUND) {
       filter(pod, "-A", "INPUT", "-i", "eth0", "!", "-s", subnet + 1, "-j", "DROP");
     }
-    if (what != Cut.WHAT_OTHERS_SAY) {
+    if (direction != Partition.INBOUND) {
       filter(pod, "-A", "OUTPUT", "-o", "eth0", "!", "-d", subnet + 1, "-j", "DROP");
     }
   }
@@ -196,7 +196,7 @@ final class PodNetwork implements AutoCloseable {
   }
 
   private String name() {
-    return "muster-" + outside;
+    return "muster-" + jvmPid;
   }
 
   /** Removes the network. Close the pods first. */

@@ -1,6 +1,6 @@
 package dev.muster.cluster;
 
-import dev.muster.cluster.PodNetwork.Cut;
+import dev.muster.cluster.PodNetwork.Partition;
 import dev.muster.kubernetes.Dockerfile;
 import dev.muster.kubernetes.Manifests;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
@@ -53,7 +53,7 @@ final class Pods implements AutoCloseable {
       processes.add(pod);
       addresses.put(pod, network.nextAddress());
     }
-    tellAddresses();
+    publishAddresses();
   }
 
   List<MusterProcess> all() {
@@ -110,7 +110,7 @@ final class Pods implements AutoCloseable {
     for (String word : image.entryPoint()) {
       command.addAll(word.equals("@options") ? imageOptions : List.of(word));
     }
-    pod.answersAt(uri(pod));
+    pod.setUri(uri(pod));
     pod.command(command).start();
   }
 
@@ -139,7 +139,7 @@ final class Pods implements AutoCloseable {
         });
     MusterClient client = new MusterClient(MusterProcess.READY_WITHIN);
     for (MusterProcess pod : processes) {
-      pod.answersAt(uri(pod));
+      pod.setUri(uri(pod));
       Await.until(
           MusterProcess.READY_WITHIN,
           () -> "the token is replicated to " + pod.name(),
@@ -153,33 +153,33 @@ final class Pods implements AutoCloseable {
   void replace(MusterProcess pod) {
     pod.stop();
     addresses.put(pod, network.nextAddress());
-    tellAddresses();
+    publishAddresses();
     start(pod);
   }
 
   /** Publishes the pods' current addresses in DNS. */
-  void tellAddresses() {
-    tell(addresses);
+  void publishAddresses() {
+    publish(addresses);
   }
 
   /** Publishes unused addresses in DNS, to simulate stale records. */
-  void tellOldAddresses() {
+  void publishStaleAddresses() {
     Map<MusterProcess, String> old = new LinkedHashMap<>();
     processes.forEach(pod -> old.put(pod, network.nextAddress()));
-    tell(old);
+    publish(old);
   }
 
-  private void tell(Map<MusterProcess, String> answers) {
+  private void publish(Map<MusterProcess, String> addressesByPod) {
     String domain =
         ".%s.%s.svc.cluster.local"
             .formatted(manifests.statefulSet().getSpec().getServiceName(), Manifests.NAMESPACE);
     Map<String, String> records = new LinkedHashMap<>();
-    answers.forEach((pod, address) -> records.put(pod.name() + domain, address));
-    network.tell(records);
+    addressesByPod.forEach((pod, address) -> records.put(pod.name() + domain, address));
+    network.setDnsRecords(records);
   }
 
-  void cut(MusterProcess pod, Cut what) {
-    network.cut(pod, what);
+  void partition(MusterProcess pod, Partition direction) {
+    network.partition(pod, direction);
   }
 
   void heal(MusterProcess pod) {

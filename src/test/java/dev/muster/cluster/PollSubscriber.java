@@ -8,28 +8,28 @@ import java.util.List;
 final class PollSubscriber extends Subscriber {
   private final String item;
 
-  PollSubscriber(Setting setting, String name, int home, boolean roams, String item) {
-    super(setting, name, home, roams, List.of(item));
+  PollSubscriber(SharedContext shared, String name, int home, boolean rotatesNodes, String item) {
+    super(shared, name, home, rotatesNodes, List.of(item));
     this.item = item;
   }
 
   @Override
-  void ask() {
+  void requestChanges() {
     send(
         HttpMethod.GET,
         "/namespaces/delivery/configs/" + item,
         null,
-        this::take,
+        this::handleResponse,
         "If-None-Match",
-        "\"" + known.get(item) + "\"",
+        "\"" + itemRevisions.get(item) + "\"",
         "Prefer",
         "wait=" + WAIT_SECONDS);
   }
 
-  private void take(HttpClientResponse response, int attempt) {
+  private void handleResponse(HttpClientResponse response, int attempt) {
     response
         .body()
-        .onFailure(failure -> elsewhere(attempt))
+        .onFailure(failure -> failOver(attempt))
         .onSuccess(
             body -> {
               if (!isNewest(attempt)) {
@@ -37,13 +37,13 @@ final class PollSubscriber extends Subscriber {
               }
               int status = response.statusCode();
               if (status != 200 && status != 304) {
-                surprise(response, attempt);
+                reportUnexpected(response, attempt);
                 return;
               }
-              toldOfState(Long.parseLong(response.getHeader("Muster-Revision")));
+              recordStoreRevision(Long.parseLong(response.getHeader("Muster-Revision")));
               if (status == 200) {
                 long revision = Long.parseLong(response.getHeader("ETag").replace("\"", ""));
-                told(item, revision, body.toString());
+                recordItem(item, revision, body.toString());
               }
               next();
             });

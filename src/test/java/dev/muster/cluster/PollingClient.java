@@ -1,8 +1,8 @@
 package dev.muster.cluster;
 
-import dev.muster.cluster.MusterClient.Answer;
-import dev.muster.cluster.history.Reading;
-import dev.muster.cluster.history.Sighting;
+import dev.muster.cluster.MusterClient.Response;
+import dev.muster.cluster.history.ObservedValue;
+import dev.muster.cluster.history.RecordedRead;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -19,9 +19,9 @@ final class PollingClient {
   private final String key;
   private final String path;
   private final MusterClient client;
-  private final Queue<Reading> readings;
-  private final Queue<String> surprises;
-  private final List<Sighting> seen = new ArrayList<>();
+  private final Queue<RecordedRead> reads;
+  private final Queue<String> anomalies;
+  private final List<ObservedValue> seen = new ArrayList<>();
   private int node;
   private long stateRevision;
   private String etag = "\"0\"";
@@ -34,24 +34,24 @@ final class PollingClient {
       String namespace,
       String key,
       MusterClient client,
-      Queue<Reading> readings,
-      Queue<String> surprises) {
+      Queue<RecordedRead> reads,
+      Queue<String> anomalies) {
     this.name = name;
     this.nodes = nodes;
     this.node = firstNode;
     this.key = key;
     this.path = "/api/v1/namespaces/" + namespace + "/configs/" + key;
     this.client = client;
-    this.readings = readings;
-    this.surprises = surprises;
+    this.reads = reads;
+    this.anomalies = anomalies;
   }
 
   /** Polls until the workload is over and a response has reached the end revision. */
-  void run(BooleanSupplier over) {
-    while (!(over.getAsBoolean() && stateRevision >= endRevision)) {
+  void run(BooleanSupplier isFinished) {
+    while (!(isFinished.getAsBoolean() && stateRevision >= endRevision)) {
       URI uri = nodes.get(node++ % nodes.size());
       try {
-        take(
+        handleResponse(
             uri,
             client.get(
                 uri,
@@ -82,31 +82,32 @@ final class PollingClient {
   }
 
   /** Returns the received values in order. Call it after the thread has ended. */
-  List<Sighting> seen() {
+  List<ObservedValue> seen() {
     return seen;
   }
 
-  private void take(URI uri, Answer answer) {
-    switch (answer.status()) {
+  private void handleResponse(URI uri, Response response) {
+    switch (response.status()) {
       case 200 -> {
-        Sighting item = new Sighting(answer.modifiedRevision(), key, Marked.value(answer));
+        ObservedValue item =
+            new ObservedValue(response.modifiedRevision(), key, TaggedValue.value(response));
         seen.add(item);
-        etag = answer.etag();
-        note(uri, answer, item);
+        etag = response.etag();
+        recordRead(uri, response, item);
       }
       case 304 -> {
-        if (!etag.equals(answer.etag())) {
-          surprises.add(name + " polled with " + etag + " and got " + answer);
+        if (!etag.equals(response.etag())) {
+          anomalies.add(name + " polled with " + etag + " and got " + response);
         }
-        note(uri, answer, null);
+        recordRead(uri, response, null);
       }
       case 503 -> Await.pause();
-      default -> surprises.add(name + " got " + answer);
+      default -> anomalies.add(name + " got " + response);
     }
   }
 
-  private void note(URI uri, Answer answer, Sighting item) {
-    readings.add(new Reading(name, uri.toString(), answer.revision(), key, item));
-    stateRevision = Math.max(stateRevision, answer.revision());
+  private void recordRead(URI uri, Response response, ObservedValue item) {
+    reads.add(new RecordedRead(name, uri.toString(), response.revision(), key, item));
+    stateRevision = Math.max(stateRevision, response.revision());
   }
 }

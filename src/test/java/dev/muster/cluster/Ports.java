@@ -25,7 +25,7 @@ public final class Ports {
   private static final int NACOS_OFFSET = 1_000;
   private static final int TRIES_MAX = 1_000;
   private static final Random RANDOM = new Random();
-  private static final Set<Integer> GIVEN = new HashSet<>();
+  private static final Set<Integer> ALLOCATED = new HashSet<>();
 
   private static FileChannel reservations;
 
@@ -36,7 +36,7 @@ public final class Ports {
       int port = FIRST + RANDOM.nextInt(LAST - FIRST);
       // Odd thousands are left for the Nacos ports that servers derive from their HTTP ports.
       if (port / NACOS_OFFSET % 2 == 0
-          && GIVEN.add(port)
+          && ALLOCATED.add(port)
           && reserve(port)
           && isFree(port)
           && isFree(port + NACOS_OFFSET)) {

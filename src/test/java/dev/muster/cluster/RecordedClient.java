@@ -1,14 +1,14 @@
 package dev.muster.cluster;
 
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.history.History;
-import dev.muster.cluster.history.Outcome;
-import dev.muster.cluster.history.Outcome.Conflict;
-import dev.muster.cluster.history.Outcome.Done;
-import dev.muster.cluster.history.Outcome.Failed;
-import dev.muster.cluster.history.Outcome.Found;
-import dev.muster.cluster.history.Outcome.Missing;
-import dev.muster.cluster.history.Outcome.Unknown;
+import dev.muster.cluster.history.OperationResult;
+import dev.muster.cluster.history.OperationResult.Conflict;
+import dev.muster.cluster.history.OperationResult.Done;
+import dev.muster.cluster.history.OperationResult.Failed;
+import dev.muster.cluster.history.OperationResult.Found;
+import dev.muster.cluster.history.OperationResult.Missing;
+import dev.muster.cluster.history.OperationResult.Unknown;
 import dev.muster.cluster.history.Request;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -27,14 +27,14 @@ final class RecordedClient {
   private final String items;
   private final MusterClient client;
   private final History history;
-  private final Queue<String> surprises;
+  private final Queue<String> anomalies;
   private int node;
 
   /**
    * Creates a client.
    *
    * @param firstNode the index of the node to start with
-   * @param surprises receives responses that no node should ever return
+   * @param anomalies receives responses that no node should ever return
    */
   RecordedClient(
       String name,
@@ -43,14 +43,14 @@ final class RecordedClient {
       String namespace,
       MusterClient client,
       History history,
-      Queue<String> surprises) {
+      Queue<String> anomalies) {
     this.name = name;
     this.nodes = nodes;
     this.node = firstNode;
     this.items = "/api/v1/namespaces/" + namespace + "/configs/";
     this.client = client;
     this.history = history;
-    this.surprises = surprises;
+    this.anomalies = anomalies;
   }
 
   String name() {
@@ -58,21 +58,21 @@ final class RecordedClient {
   }
 
   /** Reads a key linearizably. */
-  Outcome read(String key) {
+  OperationResult read(String key) {
     return record(
         key,
         new Request.Read(),
         () -> client.get(uri(), items + key + "?consistency=linearizable"));
   }
 
-  Outcome write(String key, String value) {
+  OperationResult write(String key, String value) {
     return record(
         key,
         new Request.Write(value),
-        () -> client.put(uri(), items + key, value, "Content-Type", Marked.type(value)));
+        () -> client.put(uri(), items + key, value, "Content-Type", TaggedValue.type(value)));
   }
 
-  Outcome create(String key, String value) {
+  OperationResult create(String key, String value) {
     return record(
         key,
         new Request.Create(value),
@@ -84,32 +84,38 @@ final class RecordedClient {
                 "If-None-Match",
                 "*",
                 "Content-Type",
-                Marked.type(value)));
+                TaggedValue.type(value)));
   }
 
-  Outcome compareAndSet(String key, long expectedRevision, String value) {
+  OperationResult compareAndSet(String key, long expectedRevision, String value) {
     String etag = "\"" + expectedRevision + "\"";
     return record(
         key,
         new Request.CompareAndSet(expectedRevision, value),
         () ->
             client.put(
-                uri(), items + key, value, "If-Match", etag, "Content-Type", Marked.type(value)));
+                uri(),
+                items + key,
+                value,
+                "If-Match",
+                etag,
+                "Content-Type",
+                TaggedValue.type(value)));
   }
 
-  Outcome delete(String key) {
+  OperationResult delete(String key) {
     return record(key, new Request.Delete(), () -> client.delete(uri(), items + key));
   }
 
-  private interface Sending {
-    Answer send() throws IOException;
+  private interface HttpCall {
+    Response send() throws IOException;
   }
 
-  private Outcome record(String key, Request request, Sending sending) {
+  private OperationResult record(String key, Request request, HttpCall httpCall) {
     History.Call call = history.invoke(name, key, request);
-    Outcome outcome;
+    OperationResult outcome;
     try {
-      outcome = outcome(request, sending.send());
+      outcome = outcome(request, httpCall.send());
     } catch (ConnectException | HttpConnectTimeoutException e) {
       outcome = new Failed();
     } catch (IOException e) {
@@ -123,34 +129,34 @@ final class RecordedClient {
     return outcome;
   }
 
-  private Outcome outcome(Request request, Answer answer) {
-    String code = answer.code();
-    return switch (answer.status()) {
-      case 200, 201, 204 -> done(request, answer);
-      case 404 -> code.equals("unknown-item") ? new Missing() : surprise(request, answer);
-      case 409 -> code.equals("contention") ? new Failed() : surprise(request, answer);
-      case 412 -> new Conflict(answer.json().path("actual").asLong(Outcome.NO_REVISION));
-      case 503 -> unavailable(request, answer);
-      default -> surprise(request, answer);
+  private OperationResult outcome(Request request, Response response) {
+    String code = response.code();
+    return switch (response.status()) {
+      case 200, 201, 204 -> done(request, response);
+      case 404 -> code.equals("unknown-item") ? new Missing() : reportUnexpected(request, response);
+      case 409 -> code.equals("contention") ? new Failed() : reportUnexpected(request, response);
+      case 412 -> new Conflict(response.json().path("actual").asLong(OperationResult.NO_REVISION));
+      case 503 -> unavailable(request, response);
+      default -> reportUnexpected(request, response);
     };
   }
 
-  private static Outcome done(Request request, Answer answer) {
+  private static OperationResult done(Request request, Response response) {
     if (request instanceof Request.Read) {
-      return new Found(answer.modifiedRevision(), Marked.value(answer));
+      return new Found(response.modifiedRevision(), TaggedValue.value(response));
     }
     // A deleted item has no ETag. The response's revision is that of the deletion.
     boolean deleted = request instanceof Request.Delete;
-    return new Done(deleted ? answer.revision() : answer.modifiedRevision());
+    return new Done(deleted ? response.revision() : response.modifiedRevision());
   }
 
-  private static Outcome unavailable(Request request, Answer answer) {
-    boolean notDone = answer.json().path("outcome").asText().equals("not-done");
+  private static OperationResult unavailable(Request request, Response response) {
+    boolean notDone = response.json().path("outcome").asText().equals("not-done");
     return notDone || !request.isWrite() ? new Failed() : new Unknown();
   }
 
-  private Outcome surprise(Request request, Answer answer) {
-    surprises.add(name + " sent " + request + " and got " + answer);
+  private OperationResult reportUnexpected(Request request, Response response) {
+    anomalies.add(name + " sent " + request + " and got " + response);
     return new Unknown();
   }
 

@@ -84,7 +84,8 @@ class RollingUpgradeIT {
       }
 
       long lastRevision = workload.finish();
-      assertEquals(List.of(), new Judge(workload).violations(cluster.uris(), lastRevision));
+      assertEquals(
+          List.of(), new WorkloadChecker(workload).violations(cluster.uris(), lastRevision));
       assertEquals(1, cluster.digests().size(), "the replicas differ");
     }
   }

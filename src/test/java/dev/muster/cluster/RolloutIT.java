@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("extended")
 class RolloutIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String SHOP = "/api/v1/namespaces/shop";
   private static final String ROLLOUT = SHOP + "/rollouts/harm.txt";
   private static final String REPORTS = SHOP + "/reports/harm.txt";
@@ -56,41 +56,41 @@ class RolloutIT {
   }
 
   @Test
-  void whatDoesHarmIsBackAndTheLedgerIsWhatClientsLogged() throws Exception {
+  void haltsHarmfulRolloutAndRecordsClientReports() throws Exception {
     client.put(anyNode(), SHOP + "/configs/harm.txt", "good").expect(201);
-    List<Follower> followers = new ArrayList<>();
+    List<RolloutClient> clients = new ArrayList<>();
     for (int i = 0; i < CLIENTS; i++) {
-      followers.add(new Follower(i));
+      clients.add(new RolloutClient(i));
     }
-    List<Follower> leaving = followers.stream().filter(each -> each.number % 7 == 0).toList();
-    List<Follower> staying = followers.stream().filter(each -> each.number % 7 != 0).toList();
-    followers.forEach(each -> each.thread.start());
+    List<RolloutClient> leaving = clients.stream().filter(each -> each.number % 7 == 0).toList();
+    List<RolloutClient> staying = clients.stream().filter(each -> each.number % 7 != 0).toList();
+    clients.forEach(each -> each.thread.start());
     try {
-      awaitKnown(followers, "good");
-      begin(followers);
+      awaitDelivered(clients, "good");
+      startRollout(clients);
       Await.until(
-          PATIENCE,
+          TIMEOUT,
           () -> "a client receives the bad content",
-          () -> followers.stream().anyMatch(each -> each.isHarmed));
+          () -> clients.stream().anyMatch(each -> each.isHarmed));
       cluster.leader().kill();
       Await.until(
-          PATIENCE,
+          TIMEOUT,
           () -> "the rollout is halted",
           () -> {
-            JsonNode shown = client.get(anyNode(), ROLLOUT).json().path("rollout");
-            return shown.path("state").asText().equals("halted");
+            JsonNode json = client.get(anyNode(), ROLLOUT).json().path("rollout");
+            return json.path("state").asText().equals("halted");
           });
       Await.until(
-          PATIENCE, () -> "all clients have the good content again", () -> all(followers, "good"));
+          TIMEOUT, () -> "all clients have the good content again", () -> allHave(clients, "good"));
 
       stop(leaving);
       client.put(anyNode(), SHOP + "/configs/harm.txt", "better").expect(200);
-      awaitKnown(staying, "better");
+      awaitDelivered(staying, "better");
     } finally {
-      stop(followers);
+      stop(clients);
     }
 
-    List<Follower> harmed = followers.stream().filter(each -> each.isHarmed).toList();
+    List<RolloutClient> harmed = clients.stream().filter(each -> each.isHarmed).toList();
     System.out.printf(
         "%d of %d clients saw the bad content, for at most %d ms, with the leader killed%n",
         harmed.size(),
@@ -98,28 +98,28 @@ class RolloutIT {
         harmed.stream().mapToLong(each -> each.harmedMillis).max().orElse(0));
     assertTrue(harmed.size() < CLIENTS / 4, "only a fraction of the clients is affected");
     Map<String, List<String>> logged = new TreeMap<>();
-    followers.forEach(each -> logged.put(each.name, each.logged()));
+    clients.forEach(each -> logged.put(each.name, each.logged()));
     leaving.forEach(each -> logged.get(each.name).add(0, BEHIND));
-    assertEquals(logged, store());
+    assertEquals(logged, deliveryStatus());
   }
 
   /** Starts a rollout of the bad content to a percentage of the clients that report results. */
-  private void begin(List<Follower> followers) throws IOException {
-    String begun = ROLLOUT + "?steps=5:1h,100&where=" + Follower.SPEAKS;
-    client.put(anyNode(), begun, "bad").expect(201);
-    while (isForNobody(followers)) { // Happens about once in a hundred runs.
+  private void startRollout(List<RolloutClient> clients) throws IOException {
+    String rolloutPath = ROLLOUT + "?steps=5:1h,100&where=" + RolloutClient.REPORTING_LABEL;
+    client.put(anyNode(), rolloutPath, "bad").expect(201);
+    while (selectsNoClient(clients)) { // Happens about once in a hundred runs.
       client.delete(anyNode(), ROLLOUT).expect(200);
-      client.put(anyNode(), begun, "bad").expect(201);
+      client.put(anyNode(), rolloutPath, "bad").expect(201);
     }
   }
 
   /** Checks whether the rollout is running and its first step selects none of the clients. */
-  private boolean isForNobody(List<Follower> followers) throws IOException {
-    for (Follower each : followers) {
-      String asked = ROLLOUT + "?client=" + each.name + "&labels=" + each.labels();
-      JsonNode shown = client.get(anyNode(), asked).expect(200).json();
-      boolean isHalted = shown.path("rollout").path("state").asText().equals("halted");
-      if (isHalted || shown.path("given").asBoolean()) {
+  private boolean selectsNoClient(List<RolloutClient> clients) throws IOException {
+    for (RolloutClient each : clients) {
+      String query = ROLLOUT + "?client=" + each.name + "&labels=" + each.labels();
+      JsonNode json = client.get(anyNode(), query).expect(200).json();
+      boolean isHalted = json.path("rollout").path("state").asText().equals("halted");
+      if (isHalted || json.path("given").asBoolean()) {
         return false;
       }
     }
@@ -127,63 +127,63 @@ class RolloutIT {
   }
 
   /** Waits until the clients have the content and the delivery status counts all of them. */
-  private void awaitKnown(List<Follower> followers, String content) {
+  private void awaitDelivered(List<RolloutClient> clients, String content) {
     Await.until(
-        PATIENCE,
+        TIMEOUT,
         () -> "all clients have the content " + content,
         () -> {
           JsonNode newest = client.get(anyNode(), REPORTS).json().path("revisions").path(0);
-          return all(followers, content) && newest.path("received").asInt() == followers.size();
+          return allHave(clients, content) && newest.path("received").asInt() == clients.size();
         });
   }
 
-  private static boolean all(List<Follower> followers, String content) {
-    return followers.stream().allMatch(each -> each.content.equals(content));
+  private static boolean allHave(List<RolloutClient> clients, String content) {
+    return clients.stream().allMatch(each -> each.content.equals(content));
   }
 
   /** Stops the clients and waits for their requests to finish. */
-  private static void stop(List<Follower> followers) throws InterruptedException {
-    followers.forEach(each -> each.over = true);
-    for (Follower each : followers) {
-      each.thread.join(PATIENCE.toMillis());
+  private static void stop(List<RolloutClient> clients) throws InterruptedException {
+    clients.forEach(each -> each.stopped = true);
+    for (RolloutClient each : clients) {
+      each.thread.join(TIMEOUT.toMillis());
     }
   }
 
   /** Returns each client's results by revision, newest first, from the delivery status. */
-  private Map<String, List<String>> store() throws IOException {
-    Map<String, List<String>> known = new TreeMap<>();
+  private Map<String, List<String>> deliveryStatus() throws IOException {
+    Map<String, List<String>> resultsByClient = new TreeMap<>();
     String cursor = "";
     do {
       String page = REPORTS + "?consistency=linearizable&limit=30" + cursor;
-      JsonNode shown = client.get(anyNode(), page).expect(200).json();
-      for (JsonNode report : shown.path("reports")) {
-        List<String> words = new ArrayList<>();
+      JsonNode json = client.get(anyNode(), page).expect(200).json();
+      for (JsonNode report : json.path("reports")) {
+        List<String> results = new ArrayList<>();
         if (report.path("behind").asBoolean()) {
-          words.add(BEHIND);
+          results.add(BEHIND);
         }
-        words.add(word(report));
-        report.path("earlier").forEach(earlier -> words.add(word(earlier)));
-        known.put(report.path("client").asText(), words);
+        results.add(formatResult(report));
+        report.path("earlier").forEach(earlier -> results.add(formatResult(earlier)));
+        resultsByClient.put(report.path("client").asText(), results);
       }
-      cursor = shown.path("next").isTextual() ? "&cursor=" + shown.path("next").asText() : "";
+      cursor = json.path("next").isTextual() ? "&cursor=" + json.path("next").asText() : "";
     } while (!cursor.isEmpty());
-    return known;
+    return resultsByClient;
   }
 
-  private static String word(JsonNode said) {
-    return said.path("revision").asText()
+  private static String formatResult(JsonNode report) {
+    return report.path("revision").asText()
         + " "
-        + said.path("result").asText()
-        + (said.has("failure") ? ": " + said.path("failure").asText() : "");
+        + report.path("result").asText()
+        + (report.has("failure") ? ": " + report.path("failure").asText() : "");
   }
 
   /**
    * Long-polls the item and reports the result of applying each value. One client in ten never
    * reports.
    */
-  private final class Follower implements Runnable {
+  private final class RolloutClient implements Runnable {
     /** The URL-encoded label of the clients that report. */
-    static final String SPEAKS = "speaks%3Dyes";
+    static final String REPORTING_LABEL = "speaks%3Dyes";
 
     private static final int WAIT_SECONDS = 2;
     private static final String HARM = "harm";
@@ -191,7 +191,7 @@ class RolloutIT {
     final int number;
     final String name;
     final Thread thread;
-    private final boolean speaks;
+    private final boolean sendsReports;
     private int node;
     private String etag = "\"0\"";
     private long harmedAtNanos;
@@ -205,24 +205,24 @@ class RolloutIT {
     /** The current content. Empty from receiving new content until its report is acknowledged. */
     volatile String content = "";
 
-    volatile boolean over;
+    volatile boolean stopped;
 
-    Follower(int number) {
+    RolloutClient(int number) {
       this.number = number;
       this.name = "c-" + number;
       this.thread = new Thread(this, name);
-      this.speaks = number % 10 != 0;
+      this.sendsReports = number % 10 != 0;
       this.node = number;
     }
 
     String labels() {
-      return speaks ? SPEAKS : "";
+      return sendsReports ? REPORTING_LABEL : "";
     }
 
     @Override
     public void run() {
-      while (!over) {
-        Answer answer =
+      while (!stopped) {
+        Response response =
             send(
                 "GET",
                 "/configs/harm.txt",
@@ -230,8 +230,8 @@ class RolloutIT {
                 etag,
                 "Prefer",
                 "wait=" + WAIT_SECONDS);
-        if (answer != null && answer.status() == 200) {
-          apply(answer);
+        if (response != null && response.status() == 200) {
+          apply(response);
         }
       }
     }
@@ -243,31 +243,31 @@ class RolloutIT {
       return logged;
     }
 
-    private void apply(Answer answer) {
+    private void apply(Response response) {
       content = "";
-      etag = answer.etag();
-      boolean isBad = answer.text().equals("bad");
+      etag = response.etag();
+      boolean isBad = response.text().equals("bad");
       if (isBad && !isHarmed) {
         harmedAtNanos = System.nanoTime();
         isHarmed = true;
       } else if (!isBad && isHarmed && harmedMillis == 0) {
         harmedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - harmedAtNanos);
       }
-      long revision = answer.modifiedRevision();
-      String result = !speaks ? " received" : isBad ? " failed: " + HARM : " applied";
-      if (!speaks || say(revision, isBad)) {
+      long revision = response.modifiedRevision();
+      String result = !sendsReports ? " received" : isBad ? " failed: " + HARM : " applied";
+      if (!sendsReports || sendReport(revision, isBad)) {
         log.remove(revision);
         log.put(revision, revision + result);
-        content = answer.text();
+        content = response.text();
       }
     }
 
     /** Reports a result. Returns false if the client was stopped before an acknowledgement. */
-    private boolean say(long revision, boolean isBad) {
+    private boolean sendReport(long revision, boolean isBad) {
       String report = "/reports/harm.txt?revision=" + revision + (isBad ? "&failed=" + HARM : "");
-      while (!over) {
-        Answer kept = send("PUT", report);
-        if (kept != null && kept.status() == 200) {
+      while (!stopped) {
+        Response response = send("PUT", report);
+        if (response != null && response.status() == 200) {
           return true;
         }
       }
@@ -275,17 +275,17 @@ class RolloutIT {
     }
 
     /** Returns the response, or null after switching nodes if the node is unavailable. */
-    private Answer send(String method, String path, String... headers) {
+    private Response send(String method, String path, String... headers) {
       List<String> all = new ArrayList<>(List.of(headers));
       all.addAll(List.of("Muster-Client", name));
-      if (speaks) {
+      if (sendsReports) {
         all.addAll(List.of("Muster-Labels", "speaks=yes"));
       }
       URI uri = cluster.uris().get(node % cluster.uris().size());
       try {
-        Answer answer = client.send(uri, method, SHOP + path, null, all.toArray(String[]::new));
-        if (answer.status() != 503) {
-          return answer.expect(200, 304);
+        Response response = client.send(uri, method, SHOP + path, null, all.toArray(String[]::new));
+        if (response.status() != 503) {
+          return response.expect(200, 304);
         }
       } catch (IOException down) {
         // Try the next node.

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -33,12 +33,12 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("extended")
 class RolloutStepsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String SHOP = "/api/v1/namespaces/shop";
   private static final int ROLLOUTS = 10;
   private static final int CLIENTS = 40;
   private static final int STEP_SECONDS = 5;
-  private static final long APART_MILLIS = 100;
+  private static final long STAGGER_MILLIS = 100;
 
   /** When the leader is killed, relative to the time at which the first rollout's step is due. */
   private static final List<Long> KILLED_AFTER_MILLIS = List.of(-300L, 300L, 500L, 800L);
@@ -68,24 +68,24 @@ class RolloutStepsIT {
   }
 
   @Test
-  void eachStepIsTakenOnceWhateverBecomesOfTheLeader() throws Exception {
+  void takesEachStepOnceDespiteLeaderKills() throws Exception {
     List<String> items = items("steps");
     for (String item : items) {
-      begin(item, "steps=20:1h,100");
+      startRollout(item, "steps=20:1h,100");
     }
-    Set<String> given = Set.of();
+    Set<String> selectedClients = Set.of();
     int steps = KILLED_AFTER_MILLIS.size();
-    int share = 20;
+    int percent = 20;
     for (int step = 1; step <= steps; step++) {
-      Set<String> more = given(items.get(0));
-      assertTrue(more.containsAll(given), given + " and then " + more);
-      given = more;
+      Set<String> more = selectedClients(items.get(0));
+      assertTrue(more.containsAll(selectedClients), selectedClients + " and then " + more);
+      selectedClients = more;
       int next = 20 + 80 * step / steps;
-      String plan = share + ":" + STEP_SECONDS + "s," + next + (next == 100 ? "" : ":1h,100");
+      String plan = percent + ":" + STEP_SECONDS + "s," + next + (next == 100 ? "" : ":1h,100");
       Instant first = Instant.now().plusSeconds(STEP_SECONDS);
       for (String item : items) {
         client.send(anyNode(), "POST", rollout(item) + "?steps=" + plan, null).expect(200);
-        Thread.sleep(APART_MILLIS); // Stagger the steps, so that the kill falls between them.
+        Thread.sleep(STAGGER_MILLIS); // Stagger the steps, so that the kill falls between them.
       }
       MusterProcess leader = cluster.leader();
       Instant killedAt = first.plusMillis(KILLED_AFTER_MILLIS.get(step - 1));
@@ -93,27 +93,27 @@ class RolloutStepsIT {
       leader.kill();
       for (String item : items) {
         Await.until(
-            PATIENCE, () -> item + " reaches percentage " + next, () -> share(item) == next);
+            TIMEOUT, () -> item + " reaches percentage " + next, () -> percent(item) == next);
         if (next < 100) {
-          assertEquals(2 * step, changes(item), "one change for each plan and each step");
+          assertEquals(2 * step, countPlanChanges(item), "one change for each plan and each step");
         }
       }
-      share = next;
+      percent = next;
       cluster.start();
     }
 
-    assertFalse(given.isEmpty());
+    assertFalse(selectedClients.isEmpty());
     for (String item : items) {
       JsonNode history = client.get(anyNode(), SHOP + "/history/" + item).expect(200).json();
       assertEquals(2, history.path("releases").size(), history::toString);
     }
-    awaitRecorded("rollout.promote", items, 1);
-    awaitRecorded("rollout.step", items, steps - 1);
+    awaitAudited("rollout.promote", items, 1);
+    awaitAudited("rollout.step", items, steps - 1);
     assertEquals(1, cluster.digests().size());
   }
 
   @Test
-  void eachIsHaltedOnceAndForGoodWhateverBecomesOfTheLeader() throws Exception {
+  void haltsOnceAndStaysHaltedDespiteLeaderKills() throws Exception {
     Map<String, Integer> haltedAtPercent = new TreeMap<>();
     Instant lastStepDue = Instant.now();
     for (long killedAfterMillis : KILLED_AFTER_FAILURE_MILLIS) {
@@ -121,29 +121,29 @@ class RolloutStepsIT {
       for (String item : items("halts-" + killedAfterMillis)) {
         // A rollout that takes its first step before the failure arrives must still halt.
         String steps = "20:" + 2 * STEP_SECONDS + "s,50:1h,100";
-        revisions.put(item, begin(item, "clients=harmed&steps=" + steps));
+        revisions.put(item, startRollout(item, "clients=harmed&steps=" + steps));
       }
       lastStepDue = Instant.now().plusSeconds(2L * STEP_SECONDS);
       MusterProcess leader = cluster.leader();
       CompletableFuture<Void> failures =
-          CompletableFuture.runAsync(() -> revisions.forEach(this::fail));
+          CompletableFuture.runAsync(() -> revisions.forEach(this::reportFailure));
       Thread.sleep(killedAfterMillis);
       leader.kill();
       failures.get(60, TimeUnit.SECONDS);
       for (String item : revisions.keySet()) {
-        Await.until(PATIENCE, () -> item + " is halted", () -> isHalted(item));
-        haltedAtPercent.put(item, share(item));
+        Await.until(TIMEOUT, () -> item + " is halted", () -> isHalted(item));
+        haltedAtPercent.put(item, percent(item));
       }
       cluster.start();
     }
     sleepUntil(lastStepDue.plusSeconds(1));
 
-    awaitRecorded("rollout.halt", List.copyOf(haltedAtPercent.keySet()), 1);
+    awaitAudited("rollout.halt", List.copyOf(haltedAtPercent.keySet()), 1);
     for (var halted : haltedAtPercent.entrySet()) {
       String item = halted.getKey();
       assertTrue(isHalted(item), item);
-      assertEquals(halted.getValue(), share(item), item);
-      assertEquals(halted.getValue() == 20 ? 1 : 2, changes(item), item);
+      assertEquals(halted.getValue(), percent(item), item);
+      assertEquals(halted.getValue() == 20 ? 1 : 2, countPlanChanges(item), item);
     }
     assertEquals(1, cluster.digests().size());
   }
@@ -153,17 +153,17 @@ class RolloutStepsIT {
   }
 
   /** Returns the clients selected for the new content, and checks that all nodes agree on them. */
-  private Set<String> given(String item) throws IOException {
+  private Set<String> selectedClients(String item) throws IOException {
     Set<Set<String>> byNode = new HashSet<>();
     for (URI node : cluster.uris()) {
-      Set<String> given = new TreeSet<>();
+      Set<String> selectedClients = new TreeSet<>();
       for (int i = 0; i < CLIENTS; i++) {
-        String asked = rollout(item) + "?consistency=linearizable&client=c-" + i;
-        if (client.get(node, asked).expect(200).json().path("given").asBoolean()) {
-          given.add("c-" + i);
+        String query = rollout(item) + "?consistency=linearizable&client=c-" + i;
+        if (client.get(node, query).expect(200).json().path("given").asBoolean()) {
+          selectedClients.add("c-" + i);
         }
       }
-      byNode.add(given);
+      byNode.add(selectedClients);
     }
     assertEquals(1, byNode.size(), byNode::toString);
     return byNode.iterator().next();
@@ -182,63 +182,63 @@ class RolloutStepsIT {
   }
 
   /** Starts a rollout and returns the revision of the new content. */
-  private long begin(String item, String audience) throws IOException {
+  private long startRollout(String item, String audience) throws IOException {
     client.put(anyNode(), SHOP + "/configs/" + item, "old").expect(201);
     return client.put(anyNode(), rollout(item) + "?" + audience, "new").expect(201).revision();
   }
 
   /** Reports that a client failed to apply the revision. Retries until it is acknowledged. */
-  private void fail(String item, long revision) {
+  private void reportFailure(String item, long revision) {
     String report = SHOP + "/reports/" + item + "?failed=harm&revision=" + revision;
     Await.until(
-        PATIENCE,
+        TIMEOUT,
         () -> report,
         () -> client.put(anyNode(), report, "", "Muster-Client", "harmed").status() == 200);
   }
 
   private boolean isHalted(String item) throws IOException {
-    Answer answer =
+    Response response =
         client.get(anyNode(), rollout(item) + "?consistency=linearizable").expect(200, 404);
-    return answer.json().path("rollout").path("state").asText().equals("halted");
+    return response.json().path("rollout").path("state").asText().equals("halted");
   }
 
   /** Returns the rollout's percentage, which is 100 once it is promoted. */
-  private int share(String item) throws IOException {
-    Answer answer =
+  private int percent(String item) throws IOException {
+    Response response =
         client.get(anyNode(), rollout(item) + "?consistency=linearizable").expect(200, 404);
-    return answer.status() == 404 ? 100 : answer.json().path("rollout").path("percent").asInt();
+    return response.status() == 404 ? 100 : response.json().path("rollout").path("percent").asInt();
   }
 
   /** Counts the changes of the rollout's plan. */
-  private int changes(String item) throws IOException {
+  private int countPlanChanges(String item) throws IOException {
     String plan = "/api/v1/tree/muster/rollouts/shop/" + item + "?stat=true";
-    Answer answer = client.get(anyNode(), plan + "&consistency=linearizable").expect(200);
-    return answer.json().path("attributesVersion").asInt(-1);
+    Response response = client.get(anyNode(), plan + "&consistency=linearizable").expect(200);
+    return response.json().path("attributesVersion").asInt(-1);
   }
 
-  private void awaitRecorded(String action, List<String> items, int times) {
+  private void awaitAudited(String action, List<String> items, int times) {
     Map<String, Integer> expected = new TreeMap<>();
     items.forEach(item -> expected.put("namespaces/shop/rollouts/" + item, times));
     Map<String, Integer> recorded = new TreeMap<>();
     Await.until(
-        PATIENCE,
+        TIMEOUT,
         () -> times + " " + action + " of each: " + recorded,
         () -> {
           recorded.clear();
-          recorded.putAll(recorded(action));
+          recorded.putAll(countAuditEvents(action));
           recorded.keySet().retainAll(expected.keySet());
           return recorded.equals(expected);
         });
   }
 
   /** Counts the action's audit events per rollout. Records with the same revision are one event. */
-  private Map<String, Integer> recorded(String action) throws IOException {
+  private Map<String, Integer> countAuditEvents(String action) throws IOException {
     String query = "/api/v1/audit?outcome=done&limit=1000&action=" + action;
-    Set<String> acts = new HashSet<>();
+    Set<String> events = new HashSet<>();
     Map<String, Integer> times = new TreeMap<>();
     for (JsonNode record : client.get(anyNode(), query).expect(200).json().path("records")) {
       String subject = record.path("subject").asText();
-      if (acts.add(subject + " " + record.path("revision").asText())) {
+      if (events.add(subject + " " + record.path("revision").asText())) {
         times.merge(subject, 1, Integer::sum);
       }
     }

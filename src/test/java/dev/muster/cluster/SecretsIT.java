@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.cluster.MusterClient.Answer;
-import dev.muster.config.secret.Keys;
+import dev.muster.cluster.MusterClient.Response;
+import dev.muster.config.secret.TestMasterKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -56,7 +56,7 @@ class SecretsIT {
       List.of(SHOP + "/configs?content=true", DB + "?content=true", "/api/v1/tree?recursive=true");
 
   /** A proposed change that would copy the secret into an item that is not secret. */
-  private static final String TAKEN_OVER =
+  private static final String LEAKING_CHANGE =
       """
       {"changes": [{"item": "web/application.yaml",
         "content": "muster.include: db.yaml\\nseen: x-${password}"}]}
@@ -84,9 +84,9 @@ class SecretsIT {
   @TempDir private Path folder;
 
   @Test
-  void isNowhereInClear() throws Exception {
+  void neverLeaksPlaintext() throws Exception {
     Path keys = folder.resolve("keys");
-    Files.writeString(keys, Keys.text("2026a"));
+    Files.writeString(keys, TestMasterKeys.text("2026a"));
     Path logs = Path.of("target", "cluster-logs", "SecretsIT");
     try (MusterCluster started = new MusterCluster(3, folder, logs)) {
       cluster = started;
@@ -97,43 +97,43 @@ class SecretsIT {
         each.set("muster.data.snapshot-log-bytes", "1048576");
       }
       cluster.start();
-      admin = firstToken();
-      String reader = token("reader");
+      admin = bootstrapToken();
+      String reader = createToken("reader");
       send("PUT", SHOP, "").expect(201);
       List<EventStream> streams = new ArrayList<>();
       for (String path : STREAMS) {
         streams.add(stream(admin, path));
         streams.add(stream(reader, path));
       }
-      live();
-      everyEvent(streams);
-      everyNodeOfZooKeeper();
-      everyAnswer(reader, List.of());
-      everyAnswer(admin, REVEALING);
+      runSecretLifeCycle();
+      checkEvents(streams);
+      checkZnodes();
+      checkGetEndpoints(reader, List.of());
+      checkGetEndpoints(admin, REVEALING);
       String editor = "{\"grants\":[{\"verbs\":[\"read\",\"publish\",\"approve\"],\"on\":\"/\"}]}";
       send("PUT", "/api/v1/access/roles/editor", editor).expect(201);
-      everyQuestionWithABody(token("editor"));
+      checkPostEndpoints(createToken("editor"));
       awaitSnapshots();
-      assertEquals("password: " + PASSWORD + "\n", as(admin, DB).expect(200).text());
+      assertEquals("password: " + PASSWORD + "\n", getAs(admin, DB).expect(200).text());
 
       cluster
           .nodes()
           .forEach(
               MusterProcess::kill); // The files that remain are what a disk backup would contain.
-      assertEquals(List.of(), whereIs(PASSWORD, folder));
-      assertEquals(List.of(), whereIs(PASSWORD, logs));
-      List<String> plain = whereIs(PLAIN, folder);
+      assertEquals(List.of(), findFilesContaining(PASSWORD, folder));
+      assertEquals(List.of(), findFilesContaining(PASSWORD, logs));
+      List<String> plain = findFilesContaining(PLAIN, folder);
       assertTrue(plain.stream().anyMatch(SecretsIT::isSnapshot), plain::toString);
       assertTrue(plain.stream().anyMatch(file -> !isSnapshot(file)), plain::toString);
 
       cluster.start();
-      awaitKnown(admin);
-      Answer kept = as(admin, DB + "?consistency=linearizable").expect(200);
-      assertEquals("password: " + PASSWORD + "\n", kept.text());
+      awaitTokenAccepted(admin);
+      Response afterRestart = getAs(admin, DB + "?consistency=linearizable").expect(200);
+      assertEquals("password: " + PASSWORD + "\n", afterRestart.text());
     }
   }
 
-  private String firstToken() throws IOException {
+  private String bootstrapToken() throws IOException {
     List<Path> files =
         cluster.nodes().stream().map(each -> each.data().resolve("admin-token")).toList();
     Await.until(
@@ -142,42 +142,42 @@ class SecretsIT {
         () -> files.stream().anyMatch(Files::exists));
     Path file = files.stream().filter(Files::exists).findFirst().orElseThrow();
     String token = Files.readString(file).strip();
-    awaitKnown(token);
+    awaitTokenAccepted(token);
     return token;
   }
 
-  private void awaitKnown(String token) {
+  private void awaitTokenAccepted(String token) {
     Await.until(
         MusterProcess.READY_WITHIN,
         () -> "the token is accepted",
         () -> {
           try {
-            return as(token, "/api/v1/ping").status() == 200;
+            return getAs(token, "/api/v1/ping").status() == 200;
           } catch (IOException notYet) {
             return false;
           }
         });
   }
 
-  private String token(String role) throws IOException {
-    String wish = "{\"name\":\"%s\",\"roles\":[\"%s\"]}".formatted(role, role);
-    return send("POST", "/api/v1/access/tokens", wish).expect(201).json().get("token").asText();
+  private String createToken(String role) throws IOException {
+    String body = "{\"name\":\"%s\",\"roles\":[\"%s\"]}".formatted(role, role);
+    return send("POST", "/api/v1/access/tokens", body).expect(201).json().get("token").asText();
   }
 
-  private Answer as(String token, String path) throws IOException {
+  private Response getAs(String token, String path) throws IOException {
     return client.get(node.uri(), path, "Authorization", "Bearer " + token);
   }
 
   /**
    * Sends a write as the administrator and checks that the response does not contain the secret.
    */
-  private Answer send(String method, String path, String body) throws IOException {
-    Answer answer = send(admin, method, path, body);
-    assertEquals(List.of(), found(PASSWORD, answer.text()), () -> path + ": " + answer);
-    return answer;
+  private Response send(String method, String path, String body) throws IOException {
+    Response response = send(admin, method, path, body);
+    assertEquals(List.of(), findEncodings(PASSWORD, response.text()), () -> path + ": " + response);
+    return response;
   }
 
-  private Answer send(String token, String method, String path, String body) throws IOException {
+  private Response send(String token, String method, String path, String body) throws IOException {
     return client.send(
         node.uri(),
         method,
@@ -194,7 +194,7 @@ class SecretsIT {
   }
 
   /** Applies every kind of change to the secret. */
-  private void live() throws IOException {
+  private void runSecretLifeCycle() throws IOException {
     send("PUT", SHOP + "/configs/plain.yaml", "text: " + PLAIN).expect(201);
     send("PUT", SHOP + "/configs/web/application.yaml", "muster.include: db.yaml").expect(201);
     send("PUT", DB + "?secret=true", "password: " + PASSWORD + "\n").expect(201);
@@ -207,8 +207,8 @@ class SecretsIT {
     send("POST", SHOP + "/rollouts/db.yaml?promote=true", "").expect(200);
     send("DELETE", DB, "").expect(200);
     send("POST", SHOP + "/history/db.yaml?rollback=1", "").expect(201);
-    String wish = "{\"item\":\"db.yaml\",\"content\":\"password: asked-" + PASSWORD + "\"}";
-    send("POST", SHOP + "/change-requests", "{\"changes\":[" + wish + "]}").expect(201);
+    String body = "{\"item\":\"db.yaml\",\"content\":\"password: asked-" + PASSWORD + "\"}";
+    send("POST", SHOP + "/change-requests", "{\"changes\":[" + body + "]}").expect(201);
     send("PUT", SHOP + "/rollouts/db.yaml?percent=0", "password: next-" + PASSWORD).expect(201);
     send("PUT", "/api/v1/namespaces/other", "").expect(201);
     send("POST", "/api/v1/namespaces/other/copy?from=shop", "").expect(200);
@@ -216,17 +216,17 @@ class SecretsIT {
 
   /** Reports a failure that quotes the secret, as a parser's error message might. */
   private void failToApply() throws IOException {
-    Answer given = as(admin, SHOP + "/rollouts/db.yaml").expect(200);
-    long revision = given.json().path("rollout").path("revision").asLong();
-    String why = URLEncoder.encode("no number: \"" + PASSWORD + "\"", StandardCharsets.UTF_8);
-    String report = SHOP + "/reports/db.yaml?revision=" + revision + "&failed=" + why;
+    Response rollout = getAs(admin, SHOP + "/rollouts/db.yaml").expect(200);
+    long revision = rollout.json().path("rollout").path("revision").asLong();
+    String reason = URLEncoder.encode("no number: \"" + PASSWORD + "\"", StandardCharsets.UTF_8);
+    String report = SHOP + "/reports/db.yaml?revision=" + revision + "&failed=" + reason;
     client
         .put(node.uri(), report, "", "Authorization", "Bearer " + admin, "Muster-Client", "web")
         .expect(200);
     Await.until(
         Duration.ofSeconds(60),
         () -> "the rollout is halted",
-        () -> as(admin, SHOP + "/rollouts/db.yaml").text().contains("The reason is not stored"));
+        () -> getAs(admin, SHOP + "/rollouts/db.yaml").text().contains("The reason is not stored"));
   }
 
   private EventStream stream(String token, String path) throws IOException {
@@ -235,26 +235,26 @@ class SecretsIT {
   }
 
   /** Checks the events that the streams delivered while the secret was changed. */
-  private void everyEvent(List<EventStream> streams) throws IOException {
-    long last = as(admin, DB).expect(200).modifiedRevision();
-    StringBuilder told = new StringBuilder();
+  private void checkEvents(List<EventStream> streams) throws IOException {
+    long last = getAs(admin, DB).expect(200).modifiedRevision();
+    StringBuilder received = new StringBuilder();
     for (EventStream stream : streams) {
       try (stream) {
         for (long seen = 0; seen < last; ) {
           EventStream.Event event = stream.next();
-          assertNotNull(event, told::toString);
-          told.append(event).append('\n');
+          assertNotNull(event, received::toString);
+          received.append(event).append('\n');
           seen = event.id().isEmpty() ? 0 : Long.parseLong(event.id());
         }
       }
     }
-    assertEquals(List.of(), found(PASSWORD, told.toString()));
-    assertNotEquals(List.of(), found(PLAIN, told.toString()));
+    assertEquals(List.of(), findEncodings(PASSWORD, received.toString()));
+    assertNotEquals(List.of(), findEncodings(PLAIN, received.toString()));
   }
 
   /** Checks every znode that the administrator can read over the ZooKeeper protocol. */
-  private void everyNodeOfZooKeeper() throws Exception {
-    ByteArrayOutputStream shown = new ByteArrayOutputStream();
+  private void checkZnodes() throws Exception {
+    ByteArrayOutputStream allData = new ByteArrayOutputStream();
     try (ZooKeeperClient connected =
         new ZooKeeperClient(new ZooKeeperRoute(cluster, node), 30_000)) {
       ZooKeeper client = connected.client();
@@ -270,67 +270,71 @@ class SecretsIT {
         }
         byte[] data = client.getData(path, false, null);
         if (data != null) {
-          shown.writeBytes(data);
+          allData.writeBytes(data);
         }
         for (String child : client.getChildren(path, false)) {
           paths.add((path.equals("/") ? "" : path) + "/" + child);
         }
       }
     }
-    assertEquals(List.of(), found(PASSWORD, shown.toString(StandardCharsets.ISO_8859_1)));
-    assertNotEquals(List.of(), found(PLAIN, shown.toString(StandardCharsets.ISO_8859_1)));
+    assertEquals(List.of(), findEncodings(PASSWORD, allData.toString(StandardCharsets.ISO_8859_1)));
+    assertNotEquals(List.of(), findEncodings(PLAIN, allData.toString(StandardCharsets.ISO_8859_1)));
   }
 
   /** Checks every GET endpoint in the OpenAPI document, except the excluded ones. */
-  private void everyAnswer(String token, List<String> but) throws IOException {
-    JsonNode paths = as(token, "/q/openapi?format=json").expect(200).json().get("paths");
-    int answered = 0;
+  private void checkGetEndpoints(String token, List<String> excluded) throws IOException {
+    JsonNode paths = getAs(token, "/q/openapi?format=json").expect(200).json().get("paths");
+    int successes = 0;
     for (Map.Entry<String, JsonNode> path : paths.properties()) {
-      if (!path.getValue().has("get") || but.stream().anyMatch(path.getKey()::endsWith)) {
+      if (!path.getValue().has("get") || excluded.stream().anyMatch(path.getKey()::endsWith)) {
         continue;
       }
-      for (String asked : questions(path.getKey())) {
-        Answer answer = as(token, asked);
-        answered += answer.status() == 200 ? 1 : 0;
-        assertEquals(List.of(), found(PASSWORD, answer.text()), () -> asked + ": " + answer);
+      for (String target : requestsFor(path.getKey())) {
+        Response response = getAs(token, target);
+        successes += response.status() == 200 ? 1 : 0;
+        assertEquals(
+            List.of(), findEncodings(PASSWORD, response.text()), () -> target + ": " + response);
       }
     }
-    assertTrue(answered > 30, "successful responses: " + answered);
+    assertTrue(successes > 30, "successful responses: " + successes);
   }
 
   /** Checks the POST queries. A caller without the reveal permission must never get the secret. */
-  private void everyQuestionWithABody(String editor) throws IOException {
+  private void checkPostEndpoints(String editor) throws IOException {
     Map<String, String> revealing =
         Map.of(
             SHOP + "/diff/db.yaml",
             "password: guess",
             SHOP + "/effective/web?as=properties",
-            TAKEN_OVER,
+            LEAKING_CHANGE,
             SHOP + "/effective/web?diff=true",
-            TAKEN_OVER,
+            LEAKING_CHANGE,
             "/api/v1/poll",
             "{\"content\":true,\"items\":[{\"namespace\":\"shop\",\"name\":\"db.yaml\"}]}");
-    for (Map.Entry<String, String> asked : revealing.entrySet()) {
-      Answer told = send(admin, "POST", asked.getKey(), asked.getValue()).expect(200);
-      assertNotEquals(List.of(), found(PASSWORD, told.text()), () -> asked + ": " + told);
-      Answer answer = send(editor, "POST", asked.getKey(), asked.getValue());
-      assertEquals(List.of(), found(PASSWORD, answer.text()), () -> asked + ": " + answer);
+    for (Map.Entry<String, String> target : revealing.entrySet()) {
+      Response revealed = send(admin, "POST", target.getKey(), target.getValue()).expect(200);
+      assertNotEquals(
+          List.of(), findEncodings(PASSWORD, revealed.text()), () -> target + ": " + revealed);
+      Response response = send(editor, "POST", target.getKey(), target.getValue());
+      assertEquals(
+          List.of(), findEncodings(PASSWORD, response.text()), () -> target + ": " + response);
     }
     String copy = "/api/v1/namespaces/other/copy?from=shop&dryRun=true&diff=true";
-    String wish = "{\"changes\":[{\"item\":\"db.yaml\",\"content\":\"password: [\"}]}";
+    String body = "{\"changes\":[{\"item\":\"db.yaml\",\"content\":\"password: [\"}]}";
     String request = SHOP + "/change-requests/1?action=";
     for (String token : List.of(editor, admin)) {
-      for (String asked : List.of(copy, request + "rebase", request + "approve&version=1")) {
-        Answer answer = send(token, "POST", asked, "");
-        assertEquals(List.of(), found(PASSWORD, answer.text()), () -> asked + ": " + answer);
+      for (String target : List.of(copy, request + "rebase", request + "approve&version=1")) {
+        Response response = send(token, "POST", target, "");
+        assertEquals(
+            List.of(), findEncodings(PASSWORD, response.text()), () -> target + ": " + response);
       }
-      Answer refused = send(token, "POST", SHOP + "/change-requests", wish).expect(422);
-      assertEquals(List.of(), found(PASSWORD, refused.text()), refused::toString);
+      Response rejected = send(token, "POST", SHOP + "/change-requests", body).expect(422);
+      assertEquals(List.of(), findEncodings(PASSWORD, rejected.text()), rejected::toString);
     }
   }
 
-  private static List<String> questions(String path) {
-    String asked = path.replace("{namespace}", "shop").replace("{item}", "db.yaml");
+  private static List<String> requestsFor(String path) {
+    String target = path.replace("{namespace}", "shop").replace("{item}", "db.yaml");
     List<String> all = new ArrayList<>();
     if (path.endsWith("/stream") || path.endsWith("/sign-on")) {
       return all; // These keep a session alive or redirect.
@@ -347,8 +351,8 @@ class SecretsIT {
       }
       return all;
     }
-    asked = asked.replace("{app}", "web").replace("{number}", "1").replaceAll("\\{[a-z]+}", "x");
-    all.add(asked);
+    target = target.replace("{app}", "web").replace("{number}", "1").replaceAll("\\{[a-z]+}", "x");
+    all.add(target);
     for (String query :
         List.of(
             "content=true",
@@ -359,7 +363,7 @@ class SecretsIT {
             "from=1&to=2",
             "searchContent=s3cr",
             "limit=100")) {
-      all.add(asked + "?" + query);
+      all.add(target + "?" + query);
     }
     return all;
   }
@@ -372,7 +376,7 @@ class SecretsIT {
           SNAPSHOT_WITHIN,
           () -> each.name() + " has a snapshot",
           () -> { // Throws, and is retried, if a file is renamed during the search.
-            if (whereIs(PLAIN, each.data()).stream().anyMatch(SecretsIT::isSnapshot)) {
+            if (findFilesContaining(PLAIN, each.data()).stream().anyMatch(SecretsIT::isSnapshot)) {
               return true;
             }
             send("PUT", SHOP + "/configs/filling", filling + System.nanoTime());
@@ -386,33 +390,34 @@ class SecretsIT {
   }
 
   /** Returns the files that contain the text in any encoding. */
-  private static List<String> whereIs(String text, Path folder) throws IOException {
-    List<String> where = new ArrayList<>();
+  private static List<String> findFilesContaining(String text, Path folder) throws IOException {
+    List<String> matches = new ArrayList<>();
     List<Path> files;
     try (Stream<Path> all = Files.walk(folder)) {
       files = all.filter(Files::isRegularFile).toList();
     }
     for (Path file : files) {
       String content = Files.readString(file, StandardCharsets.ISO_8859_1);
-      found(text, content).forEach(how -> where.add(file.getFileName() + ": " + how));
+      findEncodings(text, content)
+          .forEach(encoding -> matches.add(file.getFileName() + ": " + encoding));
     }
-    return where;
+    return matches;
   }
 
   /** Returns the encodings of {@code text}, including the plain one, that occur in {@code in}. */
-  private static List<String> found(String text, String in) {
+  private static List<String> findEncodings(String text, String haystack) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    TreeSet<String> ways = new TreeSet<>();
-    ways.add(text);
-    ways.add(URLEncoder.encode(text, StandardCharsets.UTF_8));
-    ways.add(URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20"));
-    ways.add(text.replace("/", "\\/"));
-    ways.add(HexFormat.of().formatHex(bytes));
+    TreeSet<String> encodings = new TreeSet<>();
+    encodings.add(text);
+    encodings.add(URLEncoder.encode(text, StandardCharsets.UTF_8));
+    encodings.add(URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20"));
+    encodings.add(text.replace("/", "\\/"));
+    encodings.add(HexFormat.of().formatHex(bytes));
     for (int skipped = 0; skipped < 3; skipped++) { // Base64 output depends on the offset modulo 3.
       byte[] rest = Arrays.copyOfRange(bytes, skipped, bytes.length);
-      String coded = Base64.getEncoder().withoutPadding().encodeToString(rest);
-      ways.add(coded.substring(0, coded.length() - 2));
+      String encoded = Base64.getEncoder().withoutPadding().encodeToString(rest);
+      encodings.add(encoded.substring(0, encoded.length() - 2));
     }
-    return ways.stream().filter(in::contains).toList();
+    return encodings.stream().filter(haystack::contains).toList();
   }
 }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.kubernetes.Manifests;
-import dev.muster.store.raft.Stranger;
-import dev.muster.store.raft.tls.MemberFiles;
+import dev.muster.store.raft.NonMemberProcess;
+import dev.muster.store.raft.tls.MemberTlsFiles;
 import dev.muster.store.raft.tls.TestAuthority;
-import dev.muster.store.raft.tls.TestAuthority.Wish;
+import dev.muster.store.raft.tls.TestAuthority.CertificateSpec;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -57,9 +57,9 @@ class SecureClusterIT {
     cluster.close();
   }
 
-  private void secure() {
+  private void enableTls() {
     for (MusterProcess node : cluster.nodes()) {
-      MemberFiles files = ca.issue(certificates(node));
+      MemberTlsFiles files = ca.issue(certificates(node));
       node.set("muster.cluster.tls.certificate", files.certificate().toString())
           .set("muster.cluster.tls.key", files.key().toString())
           .set("muster.cluster.tls.ca", files.ca().toString())
@@ -72,8 +72,8 @@ class SecureClusterIT {
   }
 
   @Test
-  void theCaIsReplacedUnderWorkAndAMemberThatWasKilledComesBackWithTheNewOne() throws Exception {
-    secure();
+  void rotatesCaUnderLoadAndRestartsMemberWithNewCa() throws Exception {
+    enableTls();
     cluster.start();
     Workload workload = new Workload(cluster.uris(), 1);
     workload.start();
@@ -91,29 +91,32 @@ class SecureClusterIT {
     leader.start().awaitReady();
     workload.awaitProgress(50, PROGRESS_WITHIN);
     long last = workload.finish();
-    assertEquals(List.of(), new Judge(workload).violations(cluster.uris(), last));
+    assertEquals(List.of(), new WorkloadChecker(workload).violations(cluster.uris(), last));
     assertEquals(1, cluster.digests().size());
   }
 
-  private void renew(int time, TestAuthority issuer, TestAuthority... trusted) {
-    cluster.nodes().forEach(node -> issuer.issue(certificates(node), Wish.MEMBER, trusted));
+  private void renew(int renewal, TestAuthority issuer, TestAuthority... trusted) {
+    cluster
+        .nodes()
+        .forEach(node -> issuer.issue(certificates(node), CertificateSpec.MEMBER, trusted));
     for (MusterProcess node : cluster.nodes()) {
       Await.until(
           RENEWED_WITHIN,
-          () -> node.name() + " has loaded certificate renewal " + time,
+          () -> node.name() + " has loaded certificate renewal " + renewal,
           () ->
               node.output().split("Cluster TLS switched to the certificate", -1).length
-                  == time + 1);
+                  == renewal + 1);
     }
   }
 
   @Test
-  void podsFindTheirCertificatesWhereTheManifestsSay() throws Exception {
+  void podsLoadCertificatesFromManifestPaths() throws Exception {
     PodNetwork.assumePossible();
     try (Pods pods = new Pods(Manifests.of("overlays/tls"), directory, logs)) {
-      Wish member = new Wish("muster-members", Duration.ofDays(1), "EC", List.of());
+      CertificateSpec member =
+          new CertificateSpec("muster-members", Duration.ofDays(1), "EC", List.of());
       ca.issue(pods.secrets("/tls/members"), member, ca);
-      Wish server = new Wish("muster", Duration.ofDays(1), "EC", List.of());
+      CertificateSpec server = new CertificateSpec("muster", Duration.ofDays(1), "EC", List.of());
       ca.issue(pods.secrets("/tls/http"), server, ca);
       pods.all().forEach(pods::start);
       for (MusterProcess pod : pods.all()) {
@@ -139,26 +142,27 @@ class SecureClusterIT {
   }
 
   @Test
-  void aStrangerOfAnotherHostDoesNotGetIn() throws Exception {
+  void rejectsOutsiderFromAnotherHost() throws Exception {
     PodNetwork.assumePossible();
     try (PodNetwork host = new PodNetwork(directory)) {
-      secure();
-      String hosts = listenOn(host.here());
+      enableTls();
+      String hosts = listenOn(host.localAddress());
       cluster.start();
       try (SteadyWrites writes = new SteadyWrites(cluster.uris(), 3)) {
-        writes.awaitSome();
+        writes.awaitProgress();
         TestAuthority another = new TestAuthority("members");
-        Wish program = new Wish("shop.test", Duration.ofDays(1), "EC", List.of());
-        List<MemberFiles> shown =
+        CertificateSpec program =
+            new CertificateSpec("shop.test", Duration.ofDays(1), "EC", List.of());
+        List<MemberTlsFiles> presented =
             Arrays.asList(
                 null,
-                another.issue(directory.resolve("another"), Wish.MEMBER, another, ca),
+                another.issue(directory.resolve("another"), CertificateSpec.MEMBER, another, ca),
                 ca.issue(directory.resolve("program"), program, ca));
-        for (MemberFiles files : shown) {
-          assertEquals(Stranger.ALONE, stranger(host, hosts, files));
+        for (MemberTlsFiles files : presented) {
+          assertEquals(NonMemberProcess.ALONE, runOutsider(host, hosts, files));
         }
-        writes.awaitSome();
-        assertEquals(List.of(), writes.refused());
+        writes.awaitProgress();
+        assertEquals(List.of(), writes.failures());
       }
       assertTrue(
           cluster.nodes().stream().anyMatch(node -> node.output().contains("TLS handshake with /")),
@@ -168,16 +172,16 @@ class SecureClusterIT {
 
   /** A control that shows that the previous test would notice an outsider joining. */
   @Test
-  void withoutTlsAStrangerOfAnotherHostGetsIn() throws Exception {
+  void admitsOutsiderFromAnotherHostWithoutTls() throws Exception {
     PodNetwork.assumePossible();
     try (PodNetwork host = new PodNetwork(directory)) {
-      String hosts = listenOn(host.here());
+      String hosts = listenOn(host.localAddress());
       cluster.nodes().forEach(node -> node.set("muster.insecure.plain-members", "true"));
       cluster.start();
       Await.until(
           PROGRESS_WITHIN,
           () -> "the outsider has joined",
-          () -> stranger(host, hosts, null).equals(Stranger.JOINED));
+          () -> runOutsider(host, hosts, null).equals(NonMemberProcess.JOINED));
     }
   }
 
@@ -193,13 +197,15 @@ class SecureClusterIT {
     return String.join(",", hosts);
   }
 
-  private String stranger(PodNetwork host, String hosts, MemberFiles files) throws Exception {
+  private String runOutsider(PodNetwork host, String hosts, MemberTlsFiles files) throws Exception {
     Path data = Files.createTempDirectory(directory, "stranger");
-    List<String> arguments = new ArrayList<>(List.of(host.there(), data.toString(), hosts));
+    List<String> arguments = new ArrayList<>(List.of(host.remoteAddress(), data.toString(), hosts));
     if (files != null) {
       arguments.addAll(
           List.of(files.certificate().toString(), files.key().toString(), files.ca().toString()));
     }
-    return host.java(Stranger.class, logs.resolve(data.getFileName() + ".log"), arguments).strip();
+    return host.runJava(
+            NonMemberProcess.class, logs.resolve(data.getFileName() + ".log"), arguments)
+        .strip();
   }
 }

@@ -18,10 +18,10 @@ final class ServiceWatcher implements Runnable, AutoCloseable {
 
   private final Fleet.Service service;
   private final List<URI> nodes;
-  private final Queue<Seen> seen = new ConcurrentLinkedQueue<>();
+  private final Queue<InstanceEvent> events = new ConcurrentLinkedQueue<>();
   private int node;
-  private int gone;
-  private volatile long heard;
+  private int resumeFailures;
+  private volatile long lastRevision;
   private volatile boolean closed;
   private volatile EventStream open;
   private volatile String failure;
@@ -29,13 +29,13 @@ final class ServiceWatcher implements Runnable, AutoCloseable {
   /**
    * An event of an instance.
    *
-   * @param what {@code created}, {@code deleted}, or the new health status
+   * @param change {@code created}, {@code deleted}, or the new health status
    * @param nanos when the event arrived, by {@link System#nanoTime}
    */
-  record Seen(Fleet.Service service, String id, String what, long nanos) {
+  record InstanceEvent(Fleet.Service service, String id, String change, long nanos) {
     @Override
     public String toString() {
-      return service.namespace() + "/" + service.name() + "/" + id + " " + what;
+      return service.namespace() + "/" + service.name() + "/" + id + " " + change;
     }
   }
 
@@ -44,7 +44,7 @@ final class ServiceWatcher implements Runnable, AutoCloseable {
     this.service = service;
     this.nodes = nodes;
     this.node = firstNode;
-    this.heard = after;
+    this.lastRevision = after;
   }
 
   Fleet.Service service() {
@@ -52,27 +52,27 @@ final class ServiceWatcher implements Runnable, AutoCloseable {
   }
 
   /** Returns the received events in order. */
-  List<Seen> seen() {
-    return List.copyOf(seen);
+  List<InstanceEvent> events() {
+    return List.copyOf(events);
   }
 
   /** Returns the revision up to which all events were received. Fails if the watch has failed. */
-  long heard() {
+  long lastRevision() {
     if (failure != null) {
       throw new AssertionError(service + " cannot be watched: " + failure);
     }
-    return heard;
+    return lastRevision;
   }
 
   @Override
   public void run() {
     while (!closed && failure == null) {
       URI uri = nodes.get(node++ % nodes.size()).resolve(service.path() + "/instances");
-      try (EventStream stream = new EventStream(uri, Long.toString(heard))) {
+      try (EventStream stream = new EventStream(uri, Long.toString(lastRevision))) {
         open = stream;
         listen(stream);
-      } catch (EventStream.RefusedException e) {
-        missed(e.status == GONE, e.getMessage());
+      } catch (EventStream.StreamRejectedException e) {
+        handleResumeFailure(e.status == GONE, e.getMessage());
         Await.pause();
       } catch (IOException e) {
         Await.pause(); // The node is down or paused. Resume on the next one.
@@ -90,10 +90,10 @@ final class ServiceWatcher implements Runnable, AutoCloseable {
   }
 
   /** Fails the watch once no node retains the events that it needs. */
-  private void missed(boolean isGone, String why) {
-    gone = isGone ? gone + 1 : gone;
-    if (gone > nodes.size()) {
-      failure = why;
+  private void handleResumeFailure(boolean isGone, String reason) {
+    resumeFailures = isGone ? resumeFailures + 1 : resumeFailures;
+    if (resumeFailures > nodes.size()) {
+      failure = reason;
     }
   }
 
@@ -101,23 +101,23 @@ final class ServiceWatcher implements Runnable, AutoCloseable {
     for (EventStream.Event event = stream.next(); event != null && !closed; event = stream.next()) {
       JsonNode data = JSON.readTree(event.data());
       switch (event.type()) {
-        case "created", "deleted" -> told(data, event.type());
-        case "changed" -> told(data, data.path("health").asText());
+        case "created", "deleted" -> recordEvent(data, event.type());
+        case "changed" -> recordEvent(data, data.path("health").asText());
         case "service", "bookmark" -> {
           // These concern no instance.
         }
         case "reset" -> {
-          missed(true, event.toString());
+          handleResumeFailure(true, event.toString());
           return;
         }
         default -> failure = event.toString();
       }
-      heard = Math.max(heard, Long.parseLong(event.id()));
-      gone = 0;
+      lastRevision = Math.max(lastRevision, Long.parseLong(event.id()));
+      resumeFailures = 0;
     }
   }
 
-  private void told(JsonNode data, String what) {
-    seen.add(new Seen(service, data.path("id").asText(), what, System.nanoTime()));
+  private void recordEvent(JsonNode data, String change) {
+    events.add(new InstanceEvent(service, data.path("id").asText(), change, System.nanoTime()));
   }
 }

@@ -1,8 +1,8 @@
 package dev.muster.cluster;
 
-import dev.muster.cluster.MusterClient.Answer;
-import dev.muster.cluster.history.Reading;
-import dev.muster.cluster.history.Sighting;
+import dev.muster.cluster.MusterClient.Response;
+import dev.muster.cluster.history.ObservedValue;
+import dev.muster.cluster.history.RecordedRead;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -14,8 +14,8 @@ final class SessionReader {
   private final List<URI> nodes;
   private final String items;
   private final MusterClient client;
-  private final Queue<Reading> readings;
-  private final Queue<String> surprises;
+  private final Queue<RecordedRead> reads;
+  private final Queue<String> anomalies;
   private int node;
   private long seen;
 
@@ -25,34 +25,34 @@ final class SessionReader {
       int firstNode,
       String namespace,
       MusterClient client,
-      Queue<Reading> readings,
-      Queue<String> surprises) {
+      Queue<RecordedRead> reads,
+      Queue<String> anomalies) {
     this.name = name;
     this.nodes = nodes;
     this.node = firstNode;
     this.items = "/api/v1/namespaces/" + namespace + "/configs/";
     this.client = client;
-    this.readings = readings;
-    this.surprises = surprises;
+    this.reads = reads;
+    this.anomalies = anomalies;
   }
 
   void read(String key) {
     URI uri = nodes.get(node++ % nodes.size());
     try {
-      Answer answer = client.get(uri, items + key, "Muster-Min-Revision", Long.toString(seen));
-      if (answer.status() == 503) {
+      Response response = client.get(uri, items + key, "Muster-Min-Revision", Long.toString(seen));
+      if (response.status() == 503) {
         return;
       }
-      if (answer.status() != 200 && !answer.code().equals("unknown-item")) {
-        surprises.add(name + " got " + answer);
+      if (response.status() != 200 && !response.code().equals("unknown-item")) {
+        anomalies.add(name + " got " + response);
         return;
       }
-      Sighting item =
-          answer.status() == 200
-              ? new Sighting(answer.modifiedRevision(), key, Marked.value(answer))
+      ObservedValue item =
+          response.status() == 200
+              ? new ObservedValue(response.modifiedRevision(), key, TaggedValue.value(response))
               : null;
-      readings.add(new Reading(name, uri.toString(), answer.revision(), key, item));
-      seen = Math.max(seen, answer.revision());
+      reads.add(new RecordedRead(name, uri.toString(), response.revision(), key, item));
+      seen = Math.max(seen, response.revision());
     } catch (IOException e) {
       Await.pause(); // The node is down or paused. The next read uses another one.
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -61,10 +61,10 @@ class SingleNodeIT {
   }
 
   @Test
-  void nothingAcknowledgedIsLostByAKill() throws Exception {
-    Answer published =
+  void keepsAcknowledgedDataAfterKill() throws Exception {
+    Response published =
         client.put(uri, ITEM, "a: 1", "Content-Type", "application/yaml").expect(201);
-    Answer poll = pollWhile(published.etag(), () -> client.put(uri, ITEM, "a: 2").expect(200));
+    Response poll = pollWhile(published.etag(), () -> client.put(uri, ITEM, "a: 2").expect(200));
     assertEquals("a: 2", poll.expect(200).text());
     client.putJson(uri, INSTANCES + "/p1", instance()).expect(201);
     assertEquals(Set.of("p1"), passing());
@@ -72,12 +72,12 @@ class SingleNodeIT {
     node.kill();
     node.start().awaitReady();
 
-    Answer again = client.get(uri, ITEM).expect(200);
+    Response again = client.get(uri, ITEM).expect(200);
     assertEquals("a: 2", again.text());
     assertEquals(poll.etag(), again.etag());
     assertTrue(again.revision() >= poll.revision());
     assertEquals(Set.of("p1"), passing());
-    Answer next = client.put(uri, ITEM, "a: 3", "If-Match", again.etag()).expect(200);
+    Response next = client.put(uri, ITEM, "a: 3", "If-Match", again.etag()).expect(200);
     assertTrue(next.modifiedRevision() > again.modifiedRevision());
   }
 
@@ -98,7 +98,7 @@ class SingleNodeIT {
   /** 6,000 items with a release each are more than one revision may delete. */
   @Test
   @Tag("extended")
-  void theNameOfADeletedNamespaceIsFreeOnceItsHistoriesAreGone() throws Exception {
+  void freesNamespaceNameOnceHistoryIsDeleted() throws Exception {
     String keys =
         IntStream.range(0, 6_000)
             .mapToObj(i -> "{\"key\":\"x" + i + "\",\"flags\":0,\"value\":\"\"}")
@@ -114,7 +114,7 @@ class SingleNodeIT {
         Duration.ofSeconds(60),
         () -> "the name is free",
         () -> {
-          Answer created = client.putJson(uri, many, Map.of());
+          Response created = client.putJson(uri, many, Map.of());
           if (created.status() != 201) {
             assertEquals("namespace-not-gone", created.expect(409).json().get("code").asText());
           }
@@ -132,19 +132,19 @@ class SingleNodeIT {
   }
 
   @Test
-  void whatIsNotHttpIsAnsweredWithAProblem() throws IOException {
+  void rejectsMalformedHttpWithProblem() throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.httpPort())) {
       socket.setSoTimeout(20_000);
       socket.getOutputStream().write("hello\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-      String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertTrue(answer.contains("\"code\":\"malformed-request\""), answer);
+      String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertTrue(response.contains("\"code\":\"malformed-request\""), response);
     }
   }
 
   @Test
-  void aNodeThatIsStoppedAnswersThoseWhoWait() throws Exception {
+  void completesPollsAndStreamsOnShutdown() throws Exception {
     String etag = client.put(uri, ITEM, "a: 1").expect(201).etag();
-    CompletableFuture<Answer> poll =
+    CompletableFuture<Response> poll =
         CompletableFuture.supplyAsync(
             () -> {
               try {
@@ -176,41 +176,42 @@ class SingleNodeIT {
   }
 
   @Test
-  void aNodeThatIsStoppedStillWritesWhoWasGivenWhat() throws Exception {
+  void flushesDeliveryStatusOnShutdown() throws Exception {
     client.put(uri, ITEM, "a: 1").expect(201);
     client.get(uri, ITEM, "Muster-Client", "cart").expect(200);
     node.stop();
     node.start().awaitReady();
-    Answer reports = client.get(uri, ITEM.replace("/configs/", "/reports/")).expect(200);
+    Response reports = client.get(uri, ITEM.replace("/configs/", "/reports/")).expect(200);
     assertEquals("cart", reports.json().at("/reports/0/client").asText());
   }
 
   @Test
   @Tag("extended")
-  void aNodeThatCannotStartSaysWhyInOneLine() {
-    assertRefused("is in use", second -> {});
-    assertRefused(
+  void reportsStartupFailureInOneLine() {
+    assertStartFails("is in use", second -> {});
+    assertStartFails(
         "quarkus.http.port",
         second ->
             second
                 .set("muster.data.dir", data.resolve("n2").toString())
                 .set("quarkus.http.port", "" + node.httpPort()));
-    assertRefused(
+    assertStartFails(
         "muster.cluster.members",
         second ->
             second.set(
                 "muster.cluster.members",
                 "n1@127.0.0.1:" + node.httpPort() + ",n2@127.0.0.1:1,n3@127.0.0.1:2"));
-    assertRefused("muster.request.timeout", second -> second.set("muster.request.timeout", "0s"));
-    assertRefused("muster.request.timeout", second -> second.set("muster.request.timeout", "x"));
-    assertRefused(
+    assertStartFails(
+        "muster.request.timeout", second -> second.set("muster.request.timeout", "0s"));
+    assertStartFails("muster.request.timeout", second -> second.set("muster.request.timeout", "x"));
+    assertStartFails(
         "must include this node", second -> second.set("muster.cluster.members", "a@h:1"));
-    assertRefused("data directory", second -> second.set("muster.data.dir", "/proc/none"));
+    assertStartFails("data directory", second -> second.set("muster.data.dir", "/proc/none"));
   }
 
   @Test
   @Tag("extended")
-  void theNameOfTheMachineNeedNotExist() throws IOException {
+  void startsWithUnresolvableHostName() throws IOException {
     node.kill();
     Path hosts = Files.createFile(data.resolve("hosts"));
     node.jvm("-Djdk.net.hosts.file=" + hosts).start().awaitReady();
@@ -222,7 +223,7 @@ class SingleNodeIT {
     node.kill();
     try (var taken =
         new ServerSocket(node.httpPort() + 1_000, 1, InetAddress.getLoopbackAddress())) {
-      assertRefused(
+      assertStartFails(
           "muster.nacos.port",
           second -> second.set("muster.nacos.port", "" + taken.getLocalPort()));
       node.start().awaitReady();
@@ -230,7 +231,7 @@ class SingleNodeIT {
     }
   }
 
-  private void assertRefused(String said, Consumer<MusterProcess> change) {
+  private void assertStartFails(String expectedMessage, Consumer<MusterProcess> change) {
     try (MusterProcess second =
         new MusterProcess("n1", data.resolve("n1"), data.resolve("second"))) {
       change.accept(second);
@@ -238,7 +239,7 @@ class SingleNodeIT {
       assertEquals(78, second.awaitExit(), second::output);
       List<String> errors = second.output().lines().filter(line -> line.contains("ERROR")).toList();
       assertEquals(1, errors.size(), second::output);
-      assertTrue(errors.get(0).contains(said), second::output);
+      assertTrue(errors.get(0).contains(expectedMessage), second::output);
       assertFalse(second.output().contains("\tat "), second::output);
     }
   }
@@ -261,8 +262,8 @@ class SingleNodeIT {
         Duration.ofSeconds(60),
         () -> "some writes",
         () -> {
-          Answer answer = client.get(uri, item(key));
-          return answer.status() == 200 && Integer.parseInt(answer.text()) > 30;
+          Response response = client.get(uri, item(key));
+          return response.status() == 200 && Integer.parseInt(response.text()) > 30;
         });
     node.kill();
     return writer.get(60, TimeUnit.SECONDS);
@@ -273,8 +274,8 @@ class SingleNodeIT {
   }
 
   /** Starts a long poll, makes the change, and returns the poll's response. */
-  private Answer pollWhile(String etag, Change change) throws Exception {
-    CompletableFuture<Answer> poll =
+  private Response pollWhile(String etag, Change change) throws Exception {
+    CompletableFuture<Response> poll =
         CompletableFuture.supplyAsync(
             () -> {
               try {

@@ -15,8 +15,8 @@ final class Soak {
   private Soak() {}
 
   /** Returns the count for a normal run or for a soak run. */
-  static int times(int everyDay, int soak) {
-    return IS_ON ? soak : everyDay;
+  static int times(int normal, int soak) {
+    return IS_ON ? soak : normal;
   }
 
   /** Returns the faults in an order that depends only on the seed. */

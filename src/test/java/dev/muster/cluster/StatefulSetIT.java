@@ -3,7 +3,7 @@ package dev.muster.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.muster.cluster.PodNetwork.Cut;
+import dev.muster.cluster.PodNetwork.Partition;
 import dev.muster.kubernetes.Manifests;
 import java.io.IOException;
 import java.net.URI;
@@ -29,7 +29,7 @@ class StatefulSetIT {
    * By then the other members have closed their connections to a silent member and are
    * reconnecting.
    */
-  private static final Duration MISSED_AFTER = Duration.ofSeconds(7);
+  private static final Duration DISCONNECTED_AFTER = Duration.ofSeconds(7);
 
   @TempDir Path folder;
   private Pods pods;
@@ -62,7 +62,7 @@ class StatefulSetIT {
     partitionLeader(workload);
     rescheduleEachPod(workload);
     workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
-    demandThatNothingIsLost(workload);
+    assertNothingLost(workload);
   }
 
   private void rescheduleEachPod(Workload workload) throws Exception {
@@ -76,14 +76,14 @@ class StatefulSetIT {
 
   private void partitionLeader(Workload workload) throws Exception {
     MusterCluster cluster = new MusterCluster(pods.all());
-    for (Cut cut : Cut.values()) {
+    for (Partition partition : Partition.values()) {
       workload.nextPhase();
       workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
       MusterProcess leader = cluster.leader();
-      pods.cut(leader, cut);
+      pods.partition(leader, partition);
       assertFalse(
           acknowledges(leader.uri()),
-          () -> leader.name() + " acknowledged a write in partition " + cut);
+          () -> leader.name() + " acknowledged a write in partition " + partition);
       Await.until(WRITES_WITHIN, () -> leader.name() + " is not ready", () -> !leader.isReady());
       workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
       pods.heal(leader);
@@ -92,7 +92,7 @@ class StatefulSetIT {
   }
 
   private void startWithStaleDns() {
-    pods.tellOldAddresses();
+    pods.publishStaleAddresses();
     pods.all().forEach(pods::start);
     for (MusterProcess pod : pods.all()) {
       Await.until(
@@ -102,13 +102,13 @@ class StatefulSetIT {
       assertFalse(pod.isReady());
     }
 
-    pods.tellAddresses();
+    pods.publishAddresses();
     pods.awaitReady();
   }
 
   private static boolean acknowledges(URI node) throws IOException {
     try {
-      return new MusterClient(MISSED_AFTER)
+      return new MusterClient(DISCONNECTED_AFTER)
               .putJson(node, "/api/v1/namespaces/alone", Map.of())
               .status()
           < 300;
@@ -117,9 +117,9 @@ class StatefulSetIT {
     }
   }
 
-  private void demandThatNothingIsLost(Workload workload) throws Exception {
+  private void assertNothingLost(Workload workload) throws Exception {
     long last = workload.finish();
-    assertEquals(List.of(), new Judge(workload).violations(pods.uris(), last));
+    assertEquals(List.of(), new WorkloadChecker(workload).violations(pods.uris(), last));
     assertEquals(1, new MusterCluster(pods.all()).digests().size());
   }
 }

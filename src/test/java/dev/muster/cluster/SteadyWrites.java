@@ -14,15 +14,15 @@ import java.util.concurrent.locks.LockSupport;
 /** Writers that each keep publishing one config item, on all nodes in turn. */
 final class SteadyWrites implements AutoCloseable {
   private static final String NAMESPACE = "/api/v1/namespaces/writes";
-  private static final Duration SOME_WITHIN = Duration.ofSeconds(60);
-  private static final int SOME = 100;
+  private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(60);
+  private static final int PROGRESS_WRITES = 100;
   private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
 
   private final List<URI> nodes;
   private final MusterClient client = new MusterClient(Duration.ofSeconds(10));
   private final List<Thread> threads = new ArrayList<>();
   private final AtomicInteger acknowledged = new AtomicInteger();
-  private final Queue<String> refused = new ConcurrentLinkedQueue<>();
+  private final Queue<String> failures = new ConcurrentLinkedQueue<>();
   private volatile boolean closed;
 
   SteadyWrites(List<URI> nodes, int writers) throws IOException {
@@ -45,24 +45,24 @@ final class SteadyWrites implements AutoCloseable {
         client.put(node, item, "value " + number, "Content-Type", "text/plain").expect(200, 201);
         acknowledged.incrementAndGet();
       } catch (IOException | AssertionError failed) {
-        refused.add(item + " " + number + " at " + node + ": " + failed);
+        failures.add(item + " " + number + " at " + node + ": " + failed);
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
 
   /** Waits until another hundred writes are acknowledged. */
-  void awaitSome() {
-    int until = acknowledged.get() + SOME;
+  void awaitProgress() {
+    int until = acknowledged.get() + PROGRESS_WRITES;
     Await.until(
-        SOME_WITHIN,
-        () -> until + " writes are acknowledged; failures: " + refused,
+        PROGRESS_TIMEOUT,
+        () -> until + " writes are acknowledged; failures: " + failures,
         () -> acknowledged.get() >= until);
   }
 
   /** Returns the writes that were not acknowledged, with the reasons. */
-  List<String> refused() {
-    return List.copyOf(refused);
+  List<String> failures() {
+    return List.copyOf(failures);
   }
 
   @Override

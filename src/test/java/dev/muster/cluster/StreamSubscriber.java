@@ -14,92 +14,93 @@ final class StreamSubscriber extends Subscriber {
 
   private final String folder;
   private long events;
-  private boolean reads = true;
+  private boolean needsList = true;
 
-  StreamSubscriber(Setting setting, String name, int home, String folder, List<String> items) {
-    super(setting, name, home, false, items);
+  StreamSubscriber(SharedContext shared, String name, int home, String folder, List<String> items) {
+    super(shared, name, home, false, items);
     this.folder = folder;
   }
 
   @Override
-  void ask() {
+  void requestChanges() {
     String path = "/namespaces/delivery/configs?content=true&prefix=" + folder + "/";
-    if (reads) {
-      send(HttpMethod.GET, path + "&limit=1000", null, this::takeList);
+    if (needsList) {
+      send(HttpMethod.GET, path + "&limit=1000", null, this::handleList);
     } else {
       send(
           HttpMethod.GET,
           path,
           null,
-          this::takeStream,
+          this::handleStream,
           "Accept",
           "text/event-stream",
           "Last-Event-ID",
-          Long.toString(state()));
+          Long.toString(storeRevision()));
     }
   }
 
-  private void takeList(HttpClientResponse response, int attempt) {
+  private void handleList(HttpClientResponse response, int attempt) {
     response
         .body()
-        .onFailure(failure -> elsewhere(attempt))
+        .onFailure(failure -> failOver(attempt))
         .onSuccess(
             body -> {
               if (!isNewest(attempt)) {
                 return;
               }
               if (response.statusCode() != 200) {
-                surprise(response, attempt);
+                reportUnexpected(response, attempt);
                 return;
               }
-              toldOfState(Long.parseLong(response.getHeader("Muster-Revision")));
+              recordStoreRevision(Long.parseLong(response.getHeader("Muster-Revision")));
               for (Object each : body.toJsonObject().getJsonArray("items")) {
                 JsonObject item = (JsonObject) each;
-                if (item.getLong("revision") != known.get(item.getString("name")).longValue()) {
-                  told(item);
+                if (item.getLong("revision")
+                    != itemRevisions.get(item.getString("name")).longValue()) {
+                  recordItemJson(item);
                 }
               }
-              reads = false;
+              needsList = false;
               next();
             });
   }
 
-  private void takeStream(HttpClientResponse response, int attempt) {
+  private void handleStream(HttpClientResponse response, int attempt) {
     if (!isNewest(attempt)) {
       return;
     }
     if (response.statusCode() == 410) {
-      reads = true;
+      needsList = true;
       next();
       return;
     }
     if (response.statusCode() != 200) {
-      surprise(response, attempt);
+      reportUnexpected(response, attempt);
       return;
     }
-    int stream = keepAttempt();
-    watchSilence(stream, events);
-    RecordParser parser = RecordParser.newDelimited("\n\n", event -> takeEvent(event, stream));
+    int stream = cancelTimeout();
+    scheduleIdleCheck(stream, events);
+    RecordParser parser = RecordParser.newDelimited("\n\n", event -> handleEvent(event, stream));
     response.handler(parser);
-    response.endHandler(end -> elsewhere(stream));
-    response.exceptionHandler(broken -> elsewhere(stream));
+    response.endHandler(end -> failOver(stream));
+    response.exceptionHandler(broken -> failOver(stream));
   }
 
-  private void watchSilence(int stream, long heard) {
-    setting
+  private void scheduleIdleCheck(int stream, long eventsBefore) {
+    shared
         .vertx()
         .setTimer(
             SILENT_MILLIS_MAX,
             fired -> {
-              if (events == heard) {
-                elsewhere(stream);
+              if (events == eventsBefore) {
+                failOver(stream);
               } else if (isNewest(stream)) {
-                watchSilence(stream, events);
+                scheduleIdleCheck(stream, events);
               }
             });
   }
 
-  private void takeEvent(Buffer event, int stream) {
+  private void handleEvent(Buffer event, int stream) {
     if (!isNewest(stream)) {
       return;
     }
@@ -117,9 +118,9 @@ final class StreamSubscriber extends Subscriber {
       }
     }
     switch (type) {
-      case "put" -> told(new JsonObject(data));
+      case "put" -> recordItemJson(new JsonObject(data));
       case "reset" -> {
-        reads = true;
+        needsList = true;
         next();
         return;
       }
@@ -127,17 +128,17 @@ final class StreamSubscriber extends Subscriber {
         // These concern no item.
       }
       default -> {
-        setting.book().violation(name + " received " + event);
-        elsewhere(stream);
+        shared.recorder().addViolation(name + " received " + event);
+        failOver(stream);
         return;
       }
     }
     if (!id.isEmpty()) {
-      toldOfState(Long.parseLong(id));
+      recordStoreRevision(Long.parseLong(id));
     }
   }
 
-  private void told(JsonObject item) {
-    told(item.getString("name"), item.getLong("revision"), item.getString("content"));
+  private void recordItemJson(JsonObject item) {
+    recordItem(item.getString("name"), item.getLong("revision"), item.getString("content"));
   }
 }

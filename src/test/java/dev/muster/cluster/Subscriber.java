@@ -18,44 +18,46 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 abstract class Subscriber {
   static final int WAIT_SECONDS = 4;
-  private static final long ANSWER_WITHIN_MILLIS = 6_000;
+  private static final long RESPONSE_TIMEOUT_MILLIS = 6_000;
   private static final long PAUSE_MILLIS = 50;
 
   /** The resources that all subscribers share. */
-  record Setting(Vertx vertx, HttpClient http, List<URI> nodes, DeliveryBook book, String api) {}
+  record SharedContext(
+      Vertx vertx, HttpClient http, List<URI> nodes, DeliveryLog recorder, String api) {}
 
-  final Setting setting;
+  final SharedContext shared;
   final String name;
 
   /** The latest received revision of each watched item. */
-  final Map<String, Long> known = new ConcurrentHashMap<>();
+  final Map<String, Long> itemRevisions = new ConcurrentHashMap<>();
 
   private final Map<String, Long> sequences = new ConcurrentHashMap<>();
   private final int home;
-  private final boolean roams;
+  private final boolean rotatesNodes;
   private int node;
   private int attempt;
-  private long state;
-  private HttpClientRequest underWay;
-  private boolean over;
+  private long storeRevision;
+  private HttpClientRequest inFlight;
+  private boolean stopped;
 
   /**
    * Creates a subscriber that has received nothing.
    *
    * @param home the index of its preferred node
-   * @param roams whether each request goes to the next node
+   * @param rotatesNodes whether each request goes to the next node
    */
-  Subscriber(Setting setting, String name, int home, boolean roams, List<String> items) {
-    this.setting = setting;
+  Subscriber(
+      SharedContext shared, String name, int home, boolean rotatesNodes, List<String> items) {
+    this.shared = shared;
     this.name = name;
     this.home = home;
     this.node = home;
-    this.roams = roams;
-    items.forEach(item -> known.put(item, 0L));
+    this.rotatesNodes = rotatesNodes;
+    items.forEach(item -> itemRevisions.put(item, 0L));
   }
 
   /** Requests the changes since the latest received revision. */
-  abstract void ask();
+  abstract void requestChanges();
 
   final int home() {
     return home;
@@ -64,152 +66,154 @@ abstract class Subscriber {
   /** Cancels the request in flight and continues on the given node. */
   final void moveTo(int newNode) {
     node = newNode;
-    again(0);
+    requestAfter(0);
   }
 
-  final void end() {
-    over = true;
+  final void stop() {
+    stopped = true;
     attempt++;
-    drop();
+    cancelRequest();
   }
 
   /** Describes the items that are not at the given revisions. May be called from any thread. */
-  final List<String> lacks(Map<String, Long> last) {
-    return known.entrySet().stream()
+  final List<String> missingUpdates(Map<String, Long> last) {
+    return itemRevisions.entrySet().stream()
         .filter(item -> !item.getValue().equals(last.get(item.getKey())))
         .map(item -> name + " has " + item + ", not " + last.get(item.getKey()))
         .toList();
   }
 
   /** Handles a response. It must ignore the response unless the attempt is the newest. */
-  interface Taker {
-    void take(HttpClientResponse response, int attempt);
+  interface ResponseHandler {
+    void handle(HttpClientResponse response, int attempt);
   }
 
-  final void send(HttpMethod method, String path, Buffer body, Taker taker, String... headers) {
-    int mine = ++attempt;
-    URI uri = setting.nodes.get(node % setting.nodes.size());
+  final void send(
+      HttpMethod method, String path, Buffer body, ResponseHandler handler, String... headers) {
+    int attemptNumber = ++attempt;
+    URI uri = shared.nodes.get(node % shared.nodes.size());
     RequestOptions options =
         new RequestOptions()
             .setMethod(method)
             .setHost(uri.getHost())
             .setPort(uri.getPort())
-            .setURI(setting.api + path);
-    options.putHeader("Muster-Min-Revision", Long.toString(state));
+            .setURI(shared.api + path);
+    options.putHeader("Muster-Min-Revision", Long.toString(storeRevision));
     for (int i = 0; i < headers.length; i += 2) {
       options.putHeader(headers[i], headers[i + 1]);
     }
-    answerWithin(ANSWER_WITHIN_MILLIS, mine);
-    setting
+    scheduleTimeout(RESPONSE_TIMEOUT_MILLIS, attemptNumber);
+    shared
         .http
         .request(options)
-        .onFailure(failure -> elsewhere(mine))
+        .onFailure(failure -> failOver(attemptNumber))
         .onSuccess(
             request -> {
-              if (mine != attempt) {
+              if (attemptNumber != attempt) {
                 request.reset();
                 return;
               }
-              underWay = request;
-              request.exceptionHandler(broken -> elsewhere(mine));
+              inFlight = request;
+              request.exceptionHandler(broken -> failOver(attemptNumber));
               (body == null ? request.send() : request.send(body))
-                  .onFailure(failure -> elsewhere(mine))
+                  .onFailure(failure -> failOver(attemptNumber))
                   .onSuccess(
                       response -> {
-                        response.exceptionHandler(broken -> elsewhere(mine));
-                        taker.take(response, mine);
+                        response.exceptionHandler(broken -> failOver(attemptNumber));
+                        handler.handle(response, attemptNumber);
                       });
             });
   }
 
   /** Fails over to the next node if the attempt is still the newest after the timeout. */
-  final void answerWithin(long millis, int mine) {
-    setting.vertx.setTimer(millis, fired -> elsewhere(mine));
+  final void scheduleTimeout(long millis, int attemptNumber) {
+    shared.vertx.setTimer(millis, fired -> failOver(attemptNumber));
   }
 
   /** Cancels the response timeout of a stream by giving it a new attempt number. */
-  final int keepAttempt() {
+  final int cancelTimeout() {
     return ++attempt;
   }
 
-  final boolean isNewest(int mine) {
-    return mine == attempt;
+  final boolean isNewest(int attemptNumber) {
+    return attemptNumber == attempt;
   }
 
   /** Returns the highest store revision received so far. */
-  final long state() {
-    return state;
+  final long storeRevision() {
+    return storeRevision;
   }
 
   /** Records the store revision of a response or an event, and checks that it does not decrease. */
-  final void toldOfState(long revision) {
-    if (revision < state) {
-      setting.book.violation(name + " had revision " + state + " and received " + revision);
+  final void recordStoreRevision(long revision) {
+    if (revision < storeRevision) {
+      shared.recorder.addViolation(
+          name + " had revision " + storeRevision + " and received " + revision);
     }
-    state = Math.max(state, revision);
+    storeRevision = Math.max(storeRevision, revision);
   }
 
   /** Records an item's content, and checks that it is newer than the previous one. */
-  final void told(String item, long revision, String content) {
-    long before = known.getOrDefault(item, 0L);
-    long sequence = DeliveryBook.sequence(content);
+  final void recordItem(String item, long revision, String content) {
+    long before = itemRevisions.getOrDefault(item, 0L);
+    long sequence = DeliveryLog.sequence(content);
     long sequenceBefore = sequences.getOrDefault(item, -1L);
     if (revision <= before || sequence <= sequenceBefore || !content.startsWith(item + " ")) {
-      setting.book.violation(
+      shared.recorder.addViolation(
           "%s had %s at %d (number %d) and received %d: %s"
               .formatted(name, item, before, sequenceBefore, revision, content));
     }
-    known.put(item, Math.max(before, revision));
+    itemRevisions.put(item, Math.max(before, revision));
     sequences.put(item, Math.max(sequenceBefore, sequence));
-    setting.book.delivered(content);
+    shared.recorder.recordDelivered(content);
   }
 
   final void next() {
-    if (roams) {
+    if (rotatesNodes) {
       node++;
     }
-    again(0);
+    requestAfter(0);
   }
 
   /** Retries on the next node, unless a newer attempt has started. */
-  final void elsewhere(int mine) {
-    if (mine == attempt && !over) {
+  final void failOver(int attemptNumber) {
+    if (attemptNumber == attempt && !stopped) {
       node++;
-      again(PAUSE_MILLIS);
+      requestAfter(PAUSE_MILLIS);
     }
   }
 
-  final void surprise(HttpClientResponse response, int mine) {
+  final void reportUnexpected(HttpClientResponse response, int attemptNumber) {
     if (response.statusCode() != 503) {
-      setting.book.violation(name + " received status " + response.statusCode());
+      shared.recorder.addViolation(name + " received status " + response.statusCode());
     }
-    elsewhere(mine);
+    failOver(attemptNumber);
   }
 
-  private void again(long afterMillis) {
-    int mine = ++attempt;
-    drop();
-    if (over) {
+  private void requestAfter(long afterMillis) {
+    int attemptNumber = ++attempt;
+    cancelRequest();
+    if (stopped) {
       return;
     }
     if (afterMillis == 0) {
-      ask();
+      requestChanges();
     } else {
-      setting.vertx.setTimer(
+      shared.vertx.setTimer(
           afterMillis,
           fired -> {
-            if (mine == attempt && !over) {
-              ask();
+            if (attemptNumber == attempt && !stopped) {
+              requestChanges();
             }
           });
     }
   }
 
-  private void drop() {
-    HttpClientRequest dropped = underWay;
-    underWay = null;
-    if (dropped != null) {
-      dropped.reset(); // Has no effect on a response that is already complete.
+  private void cancelRequest() {
+    HttpClientRequest cancelled = inFlight;
+    inFlight = null;
+    if (cancelled != null) {
+      cancelled.reset(); // Has no effect on a response that is already complete.
     }
   }
 }

@@ -3,8 +3,8 @@ package dev.muster.cluster;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.muster.cluster.history.Sighting;
-import dev.muster.cluster.history.Watcher;
+import dev.muster.cluster.history.ObservedValue;
+import dev.muster.cluster.history.WatchHistory;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -22,12 +22,12 @@ final class WatchingClient {
   private final List<URI> nodes;
   private final String path;
   private final MusterClient client;
-  private final List<Watcher> ended = new ArrayList<>();
-  private final List<Sighting> seen = new ArrayList<>();
+  private final List<WatchHistory> ended = new ArrayList<>();
+  private final List<ObservedValue> seen = new ArrayList<>();
   private long after;
   private int node;
-  private int gone;
-  private volatile long heard;
+  private int resumeFailures;
+  private volatile long lastRevision;
   private volatile EventStream open;
   private volatile long endRevision = Long.MAX_VALUE;
 
@@ -44,7 +44,7 @@ final class WatchingClient {
     this.node = firstNode;
     this.path = "/api/v1/namespaces/" + namespace + "/configs";
     this.after = after;
-    this.heard = after;
+    this.lastRevision = after;
   }
 
   String name() {
@@ -53,34 +53,34 @@ final class WatchingClient {
 
   /** Watches until it reaches the end revision. */
   void run() {
-    while (heard < endRevision) {
+    while (lastRevision < endRevision) {
       URI uri = nodes.get(node++ % nodes.size()).resolve(path);
-      try (EventStream stream = new EventStream(uri, Long.toString(heard))) {
+      try (EventStream stream = new EventStream(uri, Long.toString(lastRevision))) {
         open = stream;
         listen(stream);
-      } catch (EventStream.RefusedException e) {
-        gone += e.status == GONE ? 1 : 0;
+      } catch (EventStream.StreamRejectedException e) {
+        resumeFailures += e.status == GONE ? 1 : 0;
         Await.pause();
       } catch (IOException e) {
         Await.pause(); // The node is down or paused. Resume on the next one.
       }
-      if (gone >= nodes.size()) {
-        readAgain(uri);
+      if (resumeFailures >= nodes.size()) {
+        resynchronize(uri);
       }
     }
   }
 
   /** Restarts the watch from the current revision, because no node retains the missed events. */
-  private void readAgain(URI uri) {
+  private void resynchronize(URI uri) {
     try {
-      MusterClient.Answer answer =
-          client.get(uri, path + "?limit=1", "Muster-Min-Revision", Long.toString(heard));
-      if (answer.status() == 200) {
-        ended.add(new Watcher(name, "", after, heard, seen));
+      MusterClient.Response response =
+          client.get(uri, path + "?limit=1", "Muster-Min-Revision", Long.toString(lastRevision));
+      if (response.status() == 200) {
+        ended.add(new WatchHistory(name, "", after, lastRevision, seen));
         seen.clear();
-        after = answer.revision();
-        heard = after;
-        gone = 0;
+        after = response.revision();
+        lastRevision = after;
+        resumeFailures = 0;
       }
     } catch (IOException e) {
       Await.pause();
@@ -91,7 +91,7 @@ final class WatchingClient {
   void endAt(long revision) {
     endRevision = revision;
     EventStream stream = open;
-    if (heard >= revision && stream != null) {
+    if (lastRevision >= revision && stream != null) {
       stream.close(); // No further event would wake the reader.
     }
   }
@@ -100,36 +100,37 @@ final class WatchingClient {
    * Returns the received events, in one entry per restart of the watch. Call it after the thread
    * has ended.
    */
-  List<Watcher> watched() {
-    List<Watcher> all = new ArrayList<>(ended);
-    all.add(new Watcher(name, "", after, heard, seen));
+  List<WatchHistory> watched() {
+    List<WatchHistory> all = new ArrayList<>(ended);
+    all.add(new WatchHistory(name, "", after, lastRevision, seen));
     return all;
   }
 
   private void listen(EventStream stream) throws IOException {
     for (EventStream.Event event = stream.next(); event != null; event = stream.next()) {
       switch (event.type()) {
-        case "put" -> take(event, false);
-        case "delete" -> take(event, true);
-        case "bookmark" -> heard = Math.max(heard, Long.parseLong(event.id()));
+        case "put" -> recordEvent(event, false);
+        case "delete" -> recordEvent(event, true);
+        case "bookmark" -> lastRevision = Math.max(lastRevision, Long.parseLong(event.id()));
         case "reset" -> {
-          gone++;
+          resumeFailures++;
           return;
         }
         default -> throw new AssertionError(name + " received " + event);
       }
-      if (heard >= endRevision) {
+      if (lastRevision >= endRevision) {
         return;
       }
     }
   }
 
-  private void take(EventStream.Event event, boolean deleted) throws JsonProcessingException {
+  private void recordEvent(EventStream.Event event, boolean deleted)
+      throws JsonProcessingException {
     JsonNode data = JSON.readTree(event.data());
     long revision = Long.parseLong(event.id());
-    String value = deleted ? null : Marked.value(data.path("contentType").asText());
-    seen.add(new Sighting(revision, data.path("name").asText(), value));
-    heard = revision;
-    gone = 0;
+    String value = deleted ? null : TaggedValue.value(data.path("contentType").asText());
+    seen.add(new ObservedValue(revision, data.path("name").asText(), value));
+    lastRevision = revision;
+    resumeFailures = 0;
   }
 }

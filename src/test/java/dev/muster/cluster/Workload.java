@@ -1,11 +1,11 @@
 package dev.muster.cluster;
 
 import dev.muster.cluster.history.History;
-import dev.muster.cluster.history.Outcome;
-import dev.muster.cluster.history.Outcome.Done;
-import dev.muster.cluster.history.Outcome.Found;
-import dev.muster.cluster.history.Outcome.Missing;
-import dev.muster.cluster.history.Reading;
+import dev.muster.cluster.history.OperationResult;
+import dev.muster.cluster.history.OperationResult.Done;
+import dev.muster.cluster.history.OperationResult.Found;
+import dev.muster.cluster.history.OperationResult.Missing;
+import dev.muster.cluster.history.RecordedRead;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
  * while faults are injected. The clients are spread over the nodes and record everything that they
  * observe.
  */
-final class Workload implements UnderWork {
+final class Workload implements FaultWorkload {
   static final String NAMESPACE = "cluster-it";
   static final String COUNTER = "counter";
   static final List<String> POLLED = List.of("polled-0", "polled-1");
@@ -31,15 +31,15 @@ final class Workload implements UnderWork {
   private static final int SWAPPERS = 2;
   private static final int COUNTERS = 2;
   private static final int READERS = 3;
-  private static final int KEYS_OF_A_PHASE = 3;
+  private static final int KEYS_PER_PHASE = 3;
   private static final int PAUSE_MILLIS_MAX = 20;
   private static final int THROTTLED_PAUSE_MILLIS_MAX = 500;
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
   private static final Duration ENDED_WITHIN = Duration.ofSeconds(60);
 
   final History history = new History();
-  final Queue<String> surprises = new ConcurrentLinkedQueue<>();
-  final Queue<Reading> readings = new ConcurrentLinkedQueue<>();
+  final Queue<String> anomalies = new ConcurrentLinkedQueue<>();
+  final Queue<RecordedRead> reads = new ConcurrentLinkedQueue<>();
   final List<WatchingClient> watchers = new ArrayList<>();
   final List<PollingClient> pollers = new ArrayList<>();
 
@@ -52,7 +52,7 @@ final class Workload implements UnderWork {
   private final Random random;
   private final AtomicInteger phase = new AtomicInteger();
   private volatile boolean working = true;
-  private volatile boolean over;
+  private volatile boolean finished;
   private volatile boolean throttled;
 
   Workload(List<URI> nodes, long seed) {
@@ -68,10 +68,10 @@ final class Workload implements UnderWork {
             .putJson(first, "/api/v1/namespaces/" + NAMESPACE, java.util.Map.of())
             .expect(200, 201)
             .revision();
-    RecordedClient founder = client("founder", 0);
-    must(founder.create(COUNTER, "0"));
+    RecordedClient creator = client("founder", 0);
+    requireDone(creator.create(COUNTER, "0"));
     for (String key : POLLED) {
-      must(founder.create(key, "begin"));
+      requireDone(creator.create(key, "begin"));
     }
     for (int i = 0; i < nodes.size(); i++) {
       WatchingClient watcher =
@@ -82,16 +82,16 @@ final class Workload implements UnderWork {
     for (int i = 0; i < POLLED.size(); i++) {
       PollingClient poller =
           new PollingClient(
-              "poller-" + i, nodes, i, NAMESPACE, POLLED.get(i), client, readings, surprises);
+              "poller-" + i, nodes, i, NAMESPACE, POLLED.get(i), client, reads, anomalies);
       pollers.add(poller);
-      listen("poller-" + i, () -> poller.run(() -> over));
+      listen("poller-" + i, () -> poller.run(() -> finished));
     }
-    work("writer-", WRITERS, this::writeAnything);
-    work("swapper-", SWAPPERS, this::swap);
-    work("incrementer-", COUNTERS, this::increment);
+    startWorkers("writer-", WRITERS, this::writeAnything);
+    startWorkers("swapper-", SWAPPERS, this::swap);
+    startWorkers("incrementer-", COUNTERS, this::increment);
     for (int i = 0; i < READERS; i++) {
       SessionReader reader =
-          new SessionReader("reader-" + i, nodes, i, NAMESPACE, client, readings, surprises);
+          new SessionReader("reader-" + i, nodes, i, NAMESPACE, client, reads, anomalies);
       loop("reader-" + i, random.nextLong(), r -> reader.read(key(r)));
     }
   }
@@ -142,7 +142,7 @@ final class Workload implements UnderWork {
     for (String key : POLLED) {
       last = Math.max(last, writeUntilAcknowledged(finisher, key));
     }
-    over = true;
+    finished = true;
     for (PollingClient poller : pollers) {
       poller.endAt(last);
     }
@@ -153,7 +153,7 @@ final class Workload implements UnderWork {
     for (Thread listener : listeners) {
       listener.join(Math.max(1, (deadline - System.nanoTime()) / 1_000_000));
       if (listener.isAlive()) {
-        surprises.add(listener.getName() + " never received revision " + last);
+        anomalies.add(listener.getName() + " never received revision " + last);
       }
     }
     return last;
@@ -183,7 +183,7 @@ final class Workload implements UnderWork {
 
   private void swap(RecordedClient client, Random random) {
     String key = key(random);
-    Outcome read = client.read(key);
+    OperationResult read = client.read(key);
     if (read instanceof Found found) {
       count(client.compareAndSet(key, found.revision(), nextValue(client)));
     } else if (read instanceof Missing) {
@@ -199,41 +199,41 @@ final class Workload implements UnderWork {
   }
 
   private String key(Random random) {
-    return "p" + phase.get() + "-k" + random.nextInt(KEYS_OF_A_PHASE);
+    return "p" + phase.get() + "-k" + random.nextInt(KEYS_PER_PHASE);
   }
 
   private String nextValue(RecordedClient client) {
     return client.name() + "-" + values.incrementAndGet();
   }
 
-  private void count(Outcome outcome) {
+  private void count(OperationResult outcome) {
     if (outcome instanceof Done) {
       acknowledged.incrementAndGet();
     }
   }
 
-  private static void must(Outcome outcome) {
+  private static void requireDone(OperationResult outcome) {
     if (!(outcome instanceof Done)) {
       throw new AssertionError("a write to a healthy cluster got " + outcome);
     }
   }
 
   private RecordedClient client(String name, int firstNode) {
-    return new RecordedClient(name, nodes, firstNode, NAMESPACE, client, history, surprises);
+    return new RecordedClient(name, nodes, firstNode, NAMESPACE, client, history, anomalies);
   }
 
   private interface Work {
-    void once(RecordedClient client, Random random);
+    void run(RecordedClient client, Random random);
   }
 
   private interface Step {
-    void once(Random random);
+    void run(Random random);
   }
 
-  private void work(String name, int count, Work work) {
+  private void startWorkers(String name, int count, Work work) {
     for (int i = 0; i < count; i++) {
       RecordedClient client = client(name + i, i);
-      loop(client.name(), random.nextLong(), r -> work.once(client, r));
+      loop(client.name(), random.nextLong(), r -> work.run(client, r));
     }
   }
 
@@ -244,7 +244,7 @@ final class Workload implements UnderWork {
             name,
             () -> {
               while (working) {
-                step.once(own);
+                step.run(own);
                 LockSupport.parkNanos(
                     Duration.ofMillis(
                             own.nextInt(throttled ? THROTTLED_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX))
@@ -264,7 +264,7 @@ final class Workload implements UnderWork {
               try {
                 body.run();
               } catch (Throwable e) {
-                surprises.add(name + " ended with " + e);
+                anomalies.add(name + " ended with " + e);
               }
             },
             name);

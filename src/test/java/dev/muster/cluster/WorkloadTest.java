@@ -3,7 +3,7 @@ package dev.muster.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.muster.cluster.FakeNodes.Lie;
+import dev.muster.cluster.FakeNodes.Bug;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -17,18 +17,18 @@ class WorkloadTest {
   private static final int WRITES = 240;
 
   @Test
-  void anHonestClusterIsInnocent() throws Exception {
-    assertEquals(List.of(), violations(Lie.NONE));
+  void acceptsCorrectCluster() throws Exception {
+    assertEquals(List.of(), violations(Bug.NONE));
   }
 
   @ParameterizedTest
-  @EnumSource(value = Lie.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void aLiarIsCaught(Lie lie) throws Exception {
-    assertNotEquals(List.of(), violations(lie));
+  @EnumSource(value = Bug.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  void detectsBug(Bug bug) throws Exception {
+    assertNotEquals(List.of(), violations(bug));
   }
 
-  private static List<String> violations(Lie lie) throws Exception {
-    try (FakeNodes nodes = new FakeNodes(lie)) {
+  private static List<String> violations(Bug bug) throws Exception {
+    try (FakeNodes nodes = new FakeNodes(bug)) {
       Workload workload = new Workload(nodes.uris(), 1);
       workload.start();
       for (int phase = 0; phase < 4; phase++) {
@@ -36,7 +36,7 @@ class WorkloadTest {
         workload.nextPhase();
       }
       long last = workload.finish();
-      return new Judge(workload).violations(nodes.uris(), last);
+      return new WorkloadChecker(workload).violations(nodes.uris(), last);
     }
   }
 }

@@ -11,7 +11,7 @@ import org.apache.zookeeper.ZooKeeper;
 
 /** Wraps the official ZooKeeper client and records its events. */
 final class ZooKeeperClient implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final List<WatchedEvent> events = new CopyOnWriteArrayList<>();
   private final ZooKeeperRoute route;
@@ -60,7 +60,7 @@ final class ZooKeeperClient implements AutoCloseable {
   /** Waits until the latest event has this state. The client's own state getter may lag behind. */
   private void await(KeeperState state) {
     Await.until(
-        PATIENCE,
+        TIMEOUT,
         () -> state + " after " + events,
         () -> {
           KeeperState last =
@@ -76,7 +76,7 @@ final class ZooKeeperClient implements AutoCloseable {
 
   void awaitEvent(EventType type, String path) {
     Await.until(
-        PATIENCE,
+        TIMEOUT,
         () -> type + " of " + path + " among " + events,
         () ->
             events.stream()

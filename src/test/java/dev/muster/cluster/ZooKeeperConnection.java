@@ -28,7 +28,7 @@ import org.apache.zookeeper.proto.WatcherEvent;
 
 /** A raw ZooKeeper connection that sends no pings and never closes its session. */
 final class ZooKeeperConnection implements AutoCloseable {
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int READ_TIMEOUT_MILLIS = 60_000;
 
   private final Socket socket;
   private final DataInputStream in;
@@ -38,7 +38,7 @@ final class ZooKeeperConnection implements AutoCloseable {
   ZooKeeperConnection(int port, int timeoutMillis) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setTcpNoDelay(true);
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(READ_TIMEOUT_MILLIS);
     in = new DataInputStream(socket.getInputStream());
     out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     send(new ConnectRequest(0, 0, timeoutMillis, 0, new byte[16], false));

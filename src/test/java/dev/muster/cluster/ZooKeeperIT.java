@@ -65,11 +65,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("extended")
 class ZooKeeperIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int TIMEOUT_MILLIS = 30_000;
   private static final int WRITES = 10_000;
   private static final int TURNS = 20;
-  private static final byte[] NOTHING = {};
+  private static final byte[] EMPTY = {};
   private static final String JAAS =
       """
       Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann=secret; };
@@ -100,7 +100,7 @@ class ZooKeeperIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aSessionGoesOnWhenItsNodeIsKilled(boolean isLeader) throws Exception {
+  void sessionSurvivesKillOfItsNode(boolean isLeader) throws Exception {
     MusterProcess leader = cluster.leader();
     MusterProcess other = otherThan(leader);
     MusterProcess killed = isLeader ? leader : other;
@@ -111,9 +111,9 @@ class ZooKeeperIT {
       ZooKeeper client = survivor.client();
       long session = client.getSessionId();
       for (String name : List.of("", "/changed", "/deleted", "/kept", "/log")) {
-        client.create(top + name, NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        client.create(top + name, EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       }
-      client.create(top + "/alive", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+      client.create(top + "/alive", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
       client.getData(top + "/changed", true, null);
       client.exists(top + "/deleted", true);
       client.exists(top + "/created", true);
@@ -121,7 +121,7 @@ class ZooKeeperIT {
       client.addWatch(top + "/kept", AddWatchMode.PERSISTENT);
 
       Set<String> acknowledged = writeMany(client, top + "/log");
-      Await.until(PATIENCE, () -> "some writes", () -> acknowledged.size() > WRITES / 20);
+      Await.until(TIMEOUT, () -> "some writes", () -> acknowledged.size() > WRITES / 20);
       route.hold();
       killed.kill();
       survivor.awaitDisconnected();
@@ -152,7 +152,7 @@ class ZooKeeperIT {
     for (String name : names(WRITES).stream().sorted().toList()) {
       client.create(
           parent + "/" + name,
-          NOTHING,
+          EMPTY,
           Ids.OPEN_ACL_UNSAFE,
           CreateMode.PERSISTENT,
           (code, path, context, created) -> {
@@ -187,7 +187,7 @@ class ZooKeeperIT {
                   .forPath("/sasl-");
           assertEquals(new Id("sasl", "ann"), client.getACL().forPath(path).get(0).getId());
           Await.until(
-              PATIENCE, () -> "the member list", () -> client.getConfig().forEnsemble().length > 0);
+              TIMEOUT, () -> "the member list", () -> client.getConfig().forEnsemble().length > 0);
           var config = new Properties();
           config.load(new ByteArrayInputStream(client.getConfig().forEnsemble()));
           assertEquals(Set.of(1L, 2L, 3L), new QuorumMaj(config).getVotingMembers().keySet());
@@ -230,30 +230,30 @@ class ZooKeeperIT {
   }
 
   @Test
-  void whatAClientLeavesGoesAfterItsTimeoutAndNotBefore() throws Exception {
+  void deletesEphemeralNodesOnlyAfterSessionTimeout() throws Exception {
     String path = "/abandoned";
     int timeoutMillis = 10_000;
     List<MusterProcess> nodes = cluster.nodes();
     try (ZooKeeperClient other =
         new ZooKeeperClient(new ZooKeeperRoute(cluster, nodes.get(1)), TIMEOUT_MILLIS)) {
       other.client().addWatch(path, AddWatchMode.PERSISTENT);
-      long lastWord;
+      long lastRequestNanos;
       try (ZooKeeperConnection dying =
           new ZooKeeperConnection(nodes.get(0).zooKeeperPort(), timeoutMillis)) {
         dying.createEphemeral(path);
-        lastWord = System.nanoTime();
+        lastRequestNanos = System.nanoTime();
         dying.createEphemeral(path + "-too");
       } // Drops the connection without closing the session.
       other.awaitEvent(EventType.NodeCreated, path);
       other.awaitEvent(EventType.NodeDeleted, path);
-      long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastWord);
+      long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastRequestNanos);
       assertTrue(millis >= timeoutMillis, "the session expired after " + millis + " ms");
       assertNull(other.client().exists(path + "-too", false));
     }
   }
 
   @Test
-  void aConnectionThatHasLostItsSessionToAnotherIsRefused() throws Exception {
+  void closesOldConnectionAfterSessionMoves() throws Exception {
     List<MusterProcess> nodes = cluster.nodes();
     try (ZooKeeperConnection first =
         new ZooKeeperConnection(nodes.get(0).zooKeeperPort(), TIMEOUT_MILLIS)) {
@@ -269,14 +269,14 @@ class ZooKeeperIT {
         assertThrows(EOFException.class, () -> first.createEphemeral("/too-late"));
         client.sync("/");
         assertNull(client.exists("/too-late", false));
-        client.create("/in-time", NOTHING, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        client.create("/in-time", EMPTY, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         assertEquals(first.session(), client.exists("/in-time", false).getEphemeralOwner());
       }
     }
   }
 
   @Test
-  void whoeverIsContentWithReadingReadsWithoutAMajority() throws Exception {
+  void readOnlyClientReadsWithoutQuorum() throws Exception {
     MusterProcess last = cluster.nodes().get(0);
     try (ZooKeeperClient writer =
         new ZooKeeperClient(new ZooKeeperRoute(cluster, last), TIMEOUT_MILLIS)) {
@@ -304,16 +304,16 @@ class ZooKeeperIT {
   // ---- Curator
 
   @Test
-  void aMutexHasOneHolderAlsoWhileTheLeaderIsKilled() throws Exception {
+  void mutexStaysExclusiveDuringLeaderKill() throws Exception {
     AtomicInteger turns = new AtomicInteger();
     List<CompletableFuture<Void>> contenders = new ArrayList<>();
     for (MusterProcess node : cluster.nodes()) {
       contenders.add(CompletableFuture.runAsync(() -> contend(node, turns)));
     }
-    Await.until(PATIENCE, () -> "some turns", () -> turns.get() > TURNS / 2);
+    Await.until(TIMEOUT, () -> "some turns", () -> turns.get() > TURNS / 2);
     cluster.leader().kill();
     for (CompletableFuture<Void> contender : contenders) {
-      contender.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      contender.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
     assertEquals(TURNS * contenders.size(), turns.get());
   }
@@ -335,43 +335,43 @@ class ZooKeeperIT {
   }
 
   @Test
-  void recipesGoOnWhenTheLeadersNodeIsKilled() throws Exception {
+  void curatorRecipesSurviveLeaderKill() throws Exception {
     MusterProcess killed = cluster.leader();
-    try (CuratorFramework hit = curator(killed);
-        CuratorFramework spared = curator(otherThan(killed));
-        LeaderLatch second = new LeaderLatch(spared, "/latch", "second");
+    try (CuratorFramework onKilledNode = curator(killed);
+        CuratorFramework onSurvivor = curator(otherThan(killed));
+        LeaderLatch second = new LeaderLatch(onSurvivor, "/latch", "second");
         PersistentNode node =
-            new PersistentNode(hit, CreateMode.EPHEMERAL, false, "/cached/node", text("here"));
-        CuratorCache cache = CuratorCache.build(hit, "/cached")) {
-      LeaderLatch first = new LeaderLatch(hit, "/latch", "first");
+            new PersistentNode(
+                onKilledNode, CreateMode.EPHEMERAL, false, "/cached/node", text("here"));
+        CuratorCache cache = CuratorCache.build(onKilledNode, "/cached")) {
+      LeaderLatch first = new LeaderLatch(onKilledNode, "/latch", "first");
       first.start();
-      Await.until(PATIENCE, () -> "the first latch has leadership", first::hasLeadership);
+      Await.until(TIMEOUT, () -> "the first latch has leadership", first::hasLeadership);
       second.start();
       cache.start();
       node.start();
-      assertTrue(node.waitForInitialCreate(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(node.waitForInitialCreate(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+      Await.until(TIMEOUT, () -> "the node is cached", () -> cache.get("/cached/node").isPresent());
       Await.until(
-          PATIENCE, () -> "the node is cached", () -> cache.get("/cached/node").isPresent());
-      Await.until(
-          PATIENCE,
+          TIMEOUT,
           () -> "the latch has two participants",
           () -> first.getParticipants().size() == 2);
 
       killed.kill();
       Await.until(
-          PATIENCE,
+          TIMEOUT,
           () -> "exactly one latch has leadership",
           () -> first.hasLeadership() != second.hasLeadership());
       first.close();
-      Await.until(PATIENCE, () -> "the second latch has leadership", second::hasLeadership);
-      spared.delete().idempotent().forPath("/cached/node");
+      Await.until(TIMEOUT, () -> "the second latch has leadership", second::hasLeadership);
+      onSurvivor.delete().idempotent().forPath("/cached/node");
       Await.until(
-          PATIENCE,
+          TIMEOUT,
           () -> "the node is recreated",
-          () -> spared.checkExists().forPath("/cached/node") != null);
-      spared.create().idempotent().forPath("/cached/more", text("news"));
+          () -> onSurvivor.checkExists().forPath("/cached/node") != null);
+      onSurvivor.create().idempotent().forPath("/cached/more", text("news"));
       Await.until(
-          PATIENCE,
+          TIMEOUT,
           () -> "the cache is updated",
           () ->
               cache.get("/cached/more").stream()
@@ -380,7 +380,7 @@ class ZooKeeperIT {
   }
 
   @Test
-  void servicesAreFoundByCuratorsDiscoveryAlsoWhenTheLeaderIsKilled() throws Exception {
+  void curatorDiscoverySurvivesLeaderKill() throws Exception {
     ServiceInstance<Void> instance =
         ServiceInstance.<Void>builder().name("payment").address("10.0.0.1").port(8080).build();
     try (CuratorFramework provider = curator(cluster.nodes().get(0));
@@ -391,7 +391,7 @@ class ZooKeeperIT {
       seen.start();
       registered.registerService(instance);
       Await.until(
-          PATIENCE,
+          TIMEOUT,
           () -> "the instance is listed",
           () -> List.of(instance).equals(List.copyOf(seen.queryForInstances("payment"))));
       cluster.leader().kill();
@@ -401,14 +401,14 @@ class ZooKeeperIT {
               .withOptions(Set.of(CreateOption.setDataIfExists)) // The request may be retried.
               .forPath("/async");
       assertEquals(
-          "/async", created.toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+          "/async", created.toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
       Await.until(
-          PATIENCE, // The provider may have to register again.
+          TIMEOUT, // The provider may have to register again.
           () -> "the instance is still listed",
           () -> List.of(instance).equals(List.copyOf(seen.queryForInstances("payment"))));
       registered.unregisterService(instance);
       Await.until(
-          PATIENCE,
+          TIMEOUT,
           () -> "the instance is removed",
           () -> seen.queryForInstances("payment").isEmpty());
     }
@@ -422,7 +422,7 @@ class ZooKeeperIT {
   }
 
   @Test
-  void aTransactionIsDoneAsAWholeOrNotAtAll() throws Exception {
+  void transactionsAreAtomic() throws Exception {
     try (CuratorFramework client = curator(cluster.nodes().get(2))) {
       CuratorOp create = client.transactionOp().create().forPath("/whole", text("1"));
       CuratorOp change = client.transactionOp().setData().withVersion(0).forPath("/whole");

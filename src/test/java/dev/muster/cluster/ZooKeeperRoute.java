@@ -14,7 +14,7 @@ final class ZooKeeperRoute implements HostProvider {
   private static final long HELD_SECONDS_MAX = 60;
 
   private final List<InetSocketAddress> nodes = new ArrayList<>();
-  private volatile CountDownLatch free = new CountDownLatch(0);
+  private volatile CountDownLatch released = new CountDownLatch(0);
   private int tried;
 
   /** Lists all nodes, starting with the given one. */
@@ -29,11 +29,11 @@ final class ZooKeeperRoute implements HostProvider {
 
   /** Blocks reconnection until {@link #release} is called. */
   void hold() {
-    free = new CountDownLatch(1);
+    released = new CountDownLatch(1);
   }
 
   void release() {
-    free.countDown();
+    released.countDown();
   }
 
   @Override
@@ -44,7 +44,7 @@ final class ZooKeeperRoute implements HostProvider {
   @Override
   public InetSocketAddress next(long ignored) {
     try {
-      if (!free.await(HELD_SECONDS_MAX, TimeUnit.SECONDS)) {
+      if (!released.await(HELD_SECONDS_MAX, TimeUnit.SECONDS)) {
         throw new IllegalStateException("the route was never released");
       }
     } catch (InterruptedException stopped) {

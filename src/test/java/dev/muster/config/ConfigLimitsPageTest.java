@@ -54,7 +54,7 @@ class ConfigLimitsPageTest {
         row(
             "Releases per item",
             "%,d, %,d MiB",
-            ConfigLimits.RELEASES_KEPT_MAX,
+            ConfigLimits.RETAINED_RELEASES_MAX,
             ConfigLimits.RELEASES_BYTES_MAX >> 20),
         row("History retention in days", "%,d", ConfigLimits.HISTORY_DAYS_MAX),
         row(
@@ -71,11 +71,11 @@ class ConfigLimitsPageTest {
             "Delivery records per item",
             "%,d revisions per client, %,d MiB per node, for %,d h; all items share 1/%,d of"
                 + " the data budget",
-            ConfigLimits.DELIVERIES_OF_CLIENT_MAX,
+            ConfigLimits.DELIVERIES_PER_CLIENT_MAX,
             ConfigLimits.DELIVERIES_BYTES_MAX >> 20,
-            ConfigLimits.DELIVERIES_KEPT_MILLIS / 3_600_000,
-            ConfigLimits.DELIVERIES_SHARE),
-        row("Items scanned per page", "%,d", ConfigLimits.PAGE_LOOKED_AT_MAX),
+            ConfigLimits.DELIVERY_RETENTION_MILLIS / 3_600_000,
+            ConfigLimits.DELIVERY_BUDGET_DIVISOR),
+        row("Items scanned per page", "%,d", ConfigLimits.PAGE_SCAN_MAX),
         row(
             "Items per namespace",
             "%,d; [can be lowered](configuration.md#namespace-quotas)",
@@ -84,6 +84,6 @@ class ConfigLimitsPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTells("limits.md", "Configuration", rows());
+    LimitsPage.assertTable("limits.md", "Configuration", rows());
   }
 }

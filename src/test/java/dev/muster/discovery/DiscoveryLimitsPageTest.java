@@ -4,7 +4,9 @@ import static dev.muster.LimitsPage.number;
 import static dev.muster.LimitsPage.row;
 
 import dev.muster.LimitsPage;
-import dev.muster.config.Namespaces;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.discovery.health.FlapDamping;
+import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
@@ -17,7 +19,7 @@ class DiscoveryLimitsPageTest {
         row("Service name, instance id", characters(DiscoveryLimits.NAME_LENGTH_MAX)),
         row("Address", characters(DiscoveryLimits.ADDRESS_LENGTH_MAX)),
         row("Named ports", number(DiscoveryLimits.PORTS_MAX)),
-        row("Zone, region", characters(DiscoveryLimits.PLACE_LENGTH_MAX)),
+        row("Zone, region", characters(DiscoveryLimits.LOCALITY_LENGTH_MAX)),
         row("Version", bytes(DiscoveryLimits.VERSION_BYTES_MAX)),
         row("Weight", "0 to " + number(DiscoveryLimits.WEIGHT_MAX)),
         row(
@@ -87,7 +89,7 @@ class DiscoveryLimitsPageTest {
             "Selector",
             characters(Selector.LENGTH_MAX)
                 + ", "
-                + number(Selector.DEMANDS_MAX)
+                + number(Selector.REQUIREMENTS_MAX)
                 + " terms, "
                 + number(Selector.VALUES_MAX)
                 + " values per term"),
@@ -97,13 +99,13 @@ class DiscoveryLimitsPageTest {
             "Instances per namespace",
             number(NamespaceNodes.INSTANCES_MAX_DEFAULT)
                 + ", configurable up to "
-                + number(Namespaces.INSTANCES_MAX_MAX)),
+                + number(Namespaces.INSTANCE_QUOTA_MAX)),
         row("Host maintenance reason", bytes(DiscoveryLimits.MAINTENANCE_BYTES_MAX)));
   }
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTells("limits.md", "Services", rows());
+    LimitsPage.assertTable("limits.md", "Services", rows());
   }
 
   private static String characters(long value) {

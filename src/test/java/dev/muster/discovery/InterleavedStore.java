@@ -15,38 +15,38 @@ import java.util.concurrent.CompletableFuture;
  * Runs a queued action before each submitted command, to put other writes between a read and its
  * write. It can also simulate a lagging node, and records the submitted commands.
  */
-final class InterleavedStore extends ForwardingStore {
-  private final Deque<Runnable> acts = new ArrayDeque<>();
+public final class InterleavedStore extends ForwardingStore {
+  private final Deque<Runnable> actions = new ArrayDeque<>();
   private final List<Command> submitted = new ArrayList<>();
   private State stale;
 
-  InterleavedStore(ReplicatedStore store) {
+  public InterleavedStore(ReplicatedStore store) {
     super(store);
   }
 
   /** Queues an action for the next command that has none yet. */
-  void beforeNextCommand(Runnable act) {
-    acts.add(act);
+  public void beforeNextCommand(Runnable action) {
+    actions.add(action);
   }
 
   /** Freezes the local state until the next write, linearizable read or {@link #catchUp}. */
-  void lag() {
+  public void lag() {
     stale = super.local();
   }
 
-  void catchUp() {
+  public void catchUp() {
     stale = null;
   }
 
-  List<Command> submitted() {
+  public List<Command> submitted() {
     return List.copyOf(submitted);
   }
 
   @Override
   public CompletableFuture<Reply> submit(Command command) {
-    Runnable act = acts.poll();
-    if (act != null) {
-      act.run();
+    Runnable action = actions.poll();
+    if (action != null) {
+      action.run();
     }
     submitted.add(command);
     stale = null;

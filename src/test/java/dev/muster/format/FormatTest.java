@@ -30,7 +30,7 @@ class FormatTest {
     "application/octet-stream, BINARY",
     "image/png; charset=latin1, BINARY"
   })
-  void contentTypes(String contentType, Format expected) {
+  void detectsFormatFromContentType(String contentType, Format expected) {
     assertEquals(expected, Format.ofContentType(contentType));
   }
 
@@ -43,12 +43,12 @@ class FormatTest {
     "pom.xml, XML",
     "readme.txt, TEXT"
   })
-  void names(String name, Format expected) {
+  void detectsFormatFromExtension(String name, Format expected) {
     assertEquals(Optional.of(expected), Format.ofName(name));
   }
 
   @Test
-  void namesWithoutAKnownExtension() {
+  void returnsEmptyForUnknownExtension() {
     assertEquals(Optional.empty(), Format.ofName("a.yaml/b"));
     assertEquals(Optional.empty(), Format.ofName("yaml"));
     assertEquals(Optional.empty(), Format.ofName("a.exe"));

@@ -32,9 +32,9 @@ class PropertyKeyTest {
         "a[b[c]]                  | a[b[c]]",
         "a]b                      | a]b",
       })
-  void stepsAreJoinedAgain(String key, String expected) {
-    assertEquals(Arrays.asList(expected.split(" ", -1)), PropertyKey.steps(key));
-    assertEquals(key, PropertyKey.steps(key).stream().reduce("", PropertyKey::join));
+  void splitAndJoinRoundTrip(String key, String expected) {
+    assertEquals(Arrays.asList(expected.split(" ", -1)), PropertyKey.split(key));
+    assertEquals(key, PropertyKey.split(key).stream().reduce("", PropertyKey::join));
   }
 
   @ParameterizedTest
@@ -53,13 +53,13 @@ class PropertyKeyTest {
     "[-1], -1",
     "[٣], -1"
   })
-  void anIndexHasOneSpelling(String step, int index) {
-    assertEquals(index, PropertyKey.index(step));
+  void parsesOnlyCanonicalIndexes(String segment, int index) {
+    assertEquals(index, PropertyKey.index(segment));
   }
 
   @Test
-  void theWholeHasNoName() {
-    assertEquals("[]", PropertyKey.steps("").toString().replace("\"", ""));
+  void rootKeyIsEmpty() {
+    assertEquals("[]", PropertyKey.split("").toString().replace("\"", ""));
     assertEquals("a", PropertyKey.join("", "a"));
   }
 }

@@ -34,7 +34,7 @@ class ImagesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
-  void oneJavaBuildsAndRunsIt(String file) throws IOException {
+  void allStagesUseOneSupportedJavaVersion(String file) throws IOException {
     Dockerfile dockerfile = Dockerfile.of(file);
     Set<Integer> versions = versions(dockerfile, JAVA);
     assertEquals(1, versions.size(), versions::toString);
@@ -47,7 +47,7 @@ class ImagesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
-  void theDashboardIsBuiltWithANodeThatCan(String file) throws IOException {
+  void buildsDashboardWithSupportedNodeVersion(String file) throws IOException {
     int needed = number(Path.of("dashboard", "package.json"), "\"node\": \">=(\\d+)");
     Set<Integer> versions = versions(Dockerfile.of(file), NODE);
     assertEquals(1, versions.size(), versions::toString);
@@ -57,7 +57,7 @@ class ImagesTest {
   /** {@code ImageIT} covers the files that the build produces. */
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
-  void whatIsCopiedIsThere(String file) throws IOException {
+  void copySourcesExist(String file) throws IOException {
     Dockerfile dockerfile = Dockerfile.of(file);
     for (Stage stage : dockerfile.stages()) {
       for (Dockerfile.Copy copy : stage.copies()) {
@@ -75,8 +75,8 @@ class ImagesTest {
   /** CI must use the same options, so that a misspelled one is noticed. */
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
-  void itsBuildIsTriedInCi(String file) throws IOException {
-    List<String> tried = Files.readAllLines(Path.of(".ci", "extended"));
+  void ciRunsTheSameBuildCommand(String file) throws IOException {
+    List<String> ciLines = Files.readAllLines(Path.of(".ci", "extended"));
     List<String> builds =
         Dockerfile.of(file).stage("build").all("RUN").stream()
             .filter(command -> command.startsWith("./mvnw "))
@@ -84,13 +84,13 @@ class ImagesTest {
     assertEquals(1, builds.size(), builds::toString);
     List<String> words = List.of(builds.get(0).split(" "));
     assertTrue(
-        tried.stream().anyMatch(line -> List.of(line.split(" ")).containsAll(words)),
+        ciLines.stream().anyMatch(line -> List.of(line.split(" ")).containsAll(words)),
         () -> "not in .ci/extended: " + words);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
-  void itStartsWhatEarlierStepsHaveMade(String file) throws IOException {
+  void entryPointUsesFilesFromEarlierSteps(String file) throws IOException {
     Stage image = Dockerfile.of(file).image();
     List<String> made =
         image.instructions().stream()
@@ -114,7 +114,7 @@ class ImagesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
-  void itIsWhatTheManifestsExpect(String file) throws Exception {
+  void matchesManifestUserPortsAndVolume(String file) throws Exception {
     Stage image = Dockerfile.of(file).image();
     Manifests manifests = Manifests.of("base");
     PodSecurityContext context =

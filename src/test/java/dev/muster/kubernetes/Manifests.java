@@ -81,15 +81,15 @@ public final class Manifests {
   public static Manifests of(String folder) throws IOException, InterruptedException {
     List<String> kustomize = kustomize();
     if (kustomize.isEmpty()) {
-      String why =
+      String reason =
           "SKIPPED: manifests are rendered by kubectl or kustomize; neither is on the PATH";
-      System.err.println(why);
-      assumeTrue(false, why);
+      System.err.println(reason);
+      assumeTrue(false, reason);
     }
     List<String> command = new ArrayList<>(kustomize);
     command.add(Path.of("k8s", folder).toString());
-    Path complaints = Files.createTempFile("kustomize", ".log");
-    Process process = new ProcessBuilder(command).redirectError(complaints.toFile()).start();
+    Path errorLog = Files.createTempFile("kustomize", ".log");
+    Process process = new ProcessBuilder(command).redirectError(errorLog.toFile()).start();
     List<HasMetadata> objects = new ArrayList<>();
     try (var documents =
         YAML.readerFor(JsonNode.class).<JsonNode>readValues(process.getInputStream())) {
@@ -98,9 +98,9 @@ public final class Manifests {
       }
     }
     if (process.waitFor() != 0) {
-      throw new AssertionError(command + ": " + Files.readString(complaints));
+      throw new AssertionError(command + ": " + Files.readString(errorLog));
     }
-    Files.delete(complaints);
+    Files.delete(errorLog);
     return new Manifests(objects);
   }
 

@@ -48,7 +48,7 @@ class ManifestsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"base", "overlays/dev", "overlays/full", "overlays/production", "overlays/tls"})
-  void portsAreThoseOfTheServer(String folder) throws Exception {
+  void portsMatchTheServer(String folder) throws Exception {
     Manifests manifests = Manifests.of(folder);
     Container container = manifests.container();
     Map<String, Integer> ports =
@@ -79,7 +79,7 @@ class ManifestsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"base", "overlays/dev", "overlays/full", "overlays/production", "overlays/tls"})
-  void theServerAnswersWhatIsAskedOfIt(String folder) throws Exception {
+  void probeAndMetricsPathsRespond(String folder) throws Exception {
     Manifests manifests = Manifests.of(folder);
     Container container = manifests.container();
     List<String> paths = new ArrayList<>();
@@ -103,7 +103,7 @@ class ManifestsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"base", "overlays/dev", "overlays/full", "overlays/production", "overlays/tls"})
-  void theEnvironmentSetsWhatCanBeSet(String folder) throws Exception {
+  void environmentUsesDocumentedSettings(String folder) throws Exception {
     Set<String> known = variables(Path.of("docs", "configuration.md"));
     known.addAll(variables(Path.of("docs", "zookeeper.md")));
     known.addAll(variables(Path.of("docs", "backup.md")));
@@ -114,7 +114,7 @@ class ManifestsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"base", "overlays/production", "overlays/tls"})
-  void everyPodIsAMemberUnderItsName(String folder) throws Exception {
+  void memberListMatchesPodNames(String folder) throws Exception {
     Manifests manifests = Manifests.of(folder);
     StatefulSet set = manifests.statefulSet();
     String members =
@@ -125,19 +125,19 @@ class ManifestsTest {
     assertEquals(
         members, manifests.environment("muster-0", "10.0.0.1").get("MUSTER_CLUSTER_MEMBERS"));
 
-    Service naming =
+    Service headless =
         manifests.all(Service.class).stream()
             .filter(each -> each.getMetadata().getName().equals(set.getSpec().getServiceName()))
             .findFirst()
             .orElseThrow();
-    assertEquals("None", naming.getSpec().getClusterIP());
-    assertEquals(true, naming.getSpec().getPublishNotReadyAddresses());
+    assertEquals("None", headless.getSpec().getClusterIP());
+    assertEquals(true, headless.getSpec().getPublishNotReadyAddresses());
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"base", "overlays/dev", "overlays/full", "overlays/production", "overlays/tls"})
-  void whatSelectsPodsSelectsTheServers(String folder) throws Exception {
+  void selectorsMatchPodLabels(String folder) throws Exception {
     Manifests manifests = Manifests.of(folder);
     Map<String, String> labels =
         manifests.statefulSet().getSpec().getTemplate().getMetadata().getLabels();
@@ -159,7 +159,7 @@ class ManifestsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"overlays/production", "overlays/tls"})
-  void withTlsNothingIsSaidInTheClear(String folder) throws Exception {
+  void tlsOverlaysDisablePlaintext(String folder) throws Exception {
     Manifests manifests = Manifests.of(folder);
     Container container = manifests.container();
     Map<String, String> environment = manifests.environment("muster-0", "10.0.0.1");
@@ -193,7 +193,7 @@ class ManifestsTest {
 
   /** The server's TLS paths must point into mounted cert-manager secrets. */
   @Test
-  void everyFileOfTheServerIsOneOfACertificate() throws Exception {
+  void tlsFilesComeFromCertificates() throws Exception {
     Manifests manifests = Manifests.of("overlays/tls");
     Map<String, String> secrets =
         manifests.statefulSet().getSpec().getTemplate().getSpec().getVolumes().stream()

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.muster.cluster.MusterClient;
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.MusterProcess;
-import dev.muster.config.secret.Keys;
+import dev.muster.config.secret.TestMasterKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
@@ -59,7 +59,7 @@ final class ReleasedData {
 
   static MusterProcess node(Path data) {
     return new MusterProcess("n1", data, Path.of("target", "cluster-logs", "ReleasedDataIT"))
-        .set("muster.secrets.keys", Keys.text("test"))
+        .set("muster.secrets.keys", TestMasterKeys.text("test"))
         .set("muster.audit.keep-for", "3650d");
   }
 
@@ -84,7 +84,7 @@ final class ReleasedData {
       if (line.contains("$session")) {
         headers.addAll(List.of("Muster-Session-Secret", session.path("secret").asText()));
       }
-      Answer response =
+      Response response =
           CLIENT
               .send(
                   node.uri(), request[0], target(request[1]), body, headers.toArray(String[]::new))
@@ -114,7 +114,7 @@ final class ReleasedData {
     Map<String, String> values = new TreeMap<>();
     for (String line : requests(release, "GET")) {
       String path = line.split(" ", 2)[1];
-      Answer response =
+      Response response =
           CLIENT
               .get(
                   node.uri(),

@@ -12,15 +12,15 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class ConcurrencyLimitTest {
-  private final ConcurrencyLimit turns =
+  private final ConcurrencyLimit limit =
       new ConcurrencyLimit(2, ErrorCode.TOO_MANY_SEARCHES, "searches");
 
   private Cancellable run(Supplier<Uni<HttpResult>> work) {
-    return turns.run(work).subscribe().with(answer -> {}, failure -> {});
+    return limit.run(work).subscribe().with(response -> {}, failure -> {});
   }
 
   @Test
-  void aTurnIsGivenBackHoweverTheWorkEnds() {
+  void releasesPermitHoweverWorkEnds() {
     Cancellable first = run(() -> Uni.createFrom().nothing());
     for (int i = 0; i < 5; i++) {
       run(() -> Uni.createFrom().item(HttpResult.of(200)));
@@ -34,19 +34,19 @@ class ConcurrencyLimitTest {
                   }));
     }
     run(() -> Uni.createFrom().nothing());
-    MusterException refused =
+    MusterException rejected =
         assertThrows(
             MusterException.class, () -> run(() -> Uni.createFrom().item(HttpResult.of(200))));
     assertEquals(
         "This node is already running 2 searches. Try again later.",
-        String.valueOf(refused.getMessage()));
+        String.valueOf(rejected.getMessage()));
     first.cancel();
     run(() -> Uni.createFrom().item(HttpResult.of(200)));
   }
 
   @Test
   void cancellingFinishedWorkReleasesNoSecondPermit() {
-    turns
+    limit
         .run(() -> Uni.createFrom().item(1))
         .flatMap(done -> Uni.createFrom().nothing())
         .subscribe()

@@ -11,7 +11,7 @@ import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Json;
 import dev.muster.protocol.rest.session.SessionsResource;
 import dev.muster.store.core.LimitExceededException;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,14 +26,14 @@ import org.junit.jupiter.api.Test;
 
 class ErrorsTest {
   @Test
-  void everyRefusalHasACode() {
-    for (Refusal refusal : Refusal.values()) {
-      assertNotNull(Errors.code(refusal));
+  void everyRejectionReasonHasACode() {
+    for (RejectionReason reason : RejectionReason.values()) {
+      assertNotNull(Errors.code(reason));
     }
   }
 
   @Test
-  void everyCodeIsDocumentedWithItsStatusAndNoOtherIs() throws IOException {
+  void documentsExactlyTheErrorCodes() throws IOException {
     String document = Files.readString(Path.of("docs/errors.md"));
     for (ErrorCode code : ErrorCode.values()) {
       assertTrue(
@@ -66,7 +66,7 @@ class ErrorsTest {
   }
 
   @Test
-  void anUnexpectedFailureShowsNothingOfItself() {
+  void hidesDetailsOfUnexpectedFailure() {
     MusterException problem = Errors.of(new IllegalStateException("secret detail"));
     assertEquals(500, problem.status());
     assertFalse(problem.detail().contains("secret"));
@@ -74,7 +74,7 @@ class ErrorsTest {
   }
 
   @Test
-  void malformedJsonIsToldWithItsPlaceAndNothingOfTheParser() {
+  void reportsJsonErrorPositionWithoutParserInternals() {
     for (String json : new String[] {"{", "{\"owner\":\"a", "{\"owner\":[1", "{} {}", "{'a'}"}) {
       byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
       MusterException problem =
@@ -91,7 +91,7 @@ class ErrorsTest {
   }
 
   @Test
-  void limitsAreNamed() {
+  void reportsLimitNameAndBounds() {
     MusterException problem =
         Errors.of(
             new CompletionException(new LimitExceededException("session.ttl", 1, 2, 3, "ms")));

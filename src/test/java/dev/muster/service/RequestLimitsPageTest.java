@@ -6,7 +6,7 @@ import static dev.muster.LimitsPage.row;
 
 import dev.muster.LimitsPage;
 import dev.muster.access.AccessLimits;
-import dev.muster.access.Rate;
+import dev.muster.access.ratelimit.RequestRate;
 import dev.muster.config.delivery.Watchlist;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,19 +23,19 @@ class RequestLimitsPageTest {
             mebibytes(RequestLimits.CONTENTS_BYTES_MAX) + ", or one item"),
         row("Content scanned per search page", mebibytes(RequestLimits.SEARCH_BYTES_MAX)),
         row("Search text", number(RequestLimits.SEARCH_CHARS_MAX) + " characters"),
-        row("Concurrent key searches per node", number(RequestLimits.KEY_SEARCHES_AT_ONCE_MAX)),
+        row("Concurrent key searches per node", number(RequestLimits.CONCURRENT_KEY_SEARCHES_MAX)),
         row(
             "Instances scanned per Prometheus response",
             number(RequestLimits.PROMETHEUS_INSTANCES_MAX)),
         row("Prometheus response size", mebibytes(RequestLimits.PROMETHEUS_BYTES_MAX)),
-        rates("identity", Rate.IDENTITY_READS, Rate.IDENTITY_WRITES),
-        rates("namespace", Rate.NAMESPACE_READS, Rate.NAMESPACE_WRITES),
+        rates("identity", RequestRate.IDENTITY_READS, RequestRate.IDENTITY_WRITES),
+        rates("namespace", RequestRate.NAMESPACE_READS, RequestRate.NAMESPACE_WRITES),
         row("Rate limit burst", "the allowance for %d s", AccessLimits.BURST_SECONDS));
   }
 
-  private static String rates(String of, Rate reads, Rate writes) {
+  private static String rates(String subject, RequestRate reads, RequestRate writes) {
     return row(
-        "Requests per second per node and " + of,
+        "Requests per second per node and " + subject,
         "%,d reads, %,d writes; [can be set](configuration.md#limits)",
         reads.perSecondDefault(),
         writes.perSecondDefault());
@@ -43,6 +43,6 @@ class RequestLimitsPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTells("limits.md", "REST API", rows());
+    LimitsPage.assertTable("limits.md", "REST API", rows());
   }
 }

@@ -5,15 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.store.core.ApplyResult;
 import dev.muster.store.core.Event;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Proposer;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
-import dev.muster.store.core.Step;
 import dev.muster.store.core.Tree;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,12 +29,12 @@ public final class Invariants {
 
   /** Checks one state: subtree totals, indexes, revisions and retained replies. */
   public static void check(State state) {
-    Set<Path> perishable = new TreeSet<>();
+    Set<Path> expirable = new TreeSet<>();
     Map<Long, Set<Path>> owned = new TreeMap<>();
     state.sessions().keySet().forEach(id -> owned.put(id, new TreeSet<>()));
-    checkNode(state, Path.ROOT, state.tree().root(), perishable, owned);
+    checkNode(state, Path.ROOT, state.tree().root(), expirable, owned);
 
-    assertEquals(perishable, new TreeSet<>(state.tree().perishable()), "expirable nodes");
+    assertEquals(expirable, new TreeSet<>(state.tree().expirable()), "expirable nodes");
     state
         .sessions()
         .forEach(
@@ -45,16 +45,17 @@ public final class Invariants {
             });
     for (Proposer proposer : state.proposers().values()) {
       assertTrue(
-          proposer.answers().size() <= Limits.ENTRIES_IN_FLIGHT_MAX, "too many retained replies");
+          proposer.recentReplies().size() <= Limits.ENTRIES_IN_FLIGHT_MAX,
+          "too many retained replies");
       assertEquals(
           proposer.sequence(),
-          proposer.answers().get(proposer.answers().size() - 1).sequence(),
+          proposer.recentReplies().get(proposer.recentReplies().size() - 1).sequence(),
           "the newest replies belong to the last entry");
     }
   }
 
   private static void checkNode(
-      State state, Path path, Node node, Set<Path> perishable, Map<Long, Set<Path>> owned) {
+      State state, Path path, Node node, Set<Path> expirable, Map<Long, Set<Path>> owned) {
     Stat stat = node.stat();
     long newestBelow =
         Math.max(
@@ -66,7 +67,7 @@ public final class Invariants {
       bytes += attribute.getKey().length() + attribute.getValue().length();
     }
     for (Map.Entry<String, Node> child : node.children().entrySet()) {
-      checkNode(state, path.child(child.getKey()), child.getValue(), perishable, owned);
+      checkNode(state, path.child(child.getKey()), child.getValue(), expirable, owned);
       nodes += child.getValue().subtreeNodes();
       bytes += child.getKey().length() + child.getValue().subtreeBytes();
       newestBelow = Math.max(newestBelow, child.getValue().stat().subtreeRevision());
@@ -82,10 +83,10 @@ public final class Invariants {
     assertTrue(
         Math.max(stat.modifiedMillis(), stat.childrenMillis()) <= state.timeMillis(),
         () -> path + " changed later than the state's time, " + state.timeMillis());
-    if (stat.life().isPerishable()) {
-      perishable.add(path);
+    if (stat.lifetime().isExpirable()) {
+      expirable.add(path);
     }
-    if (stat.life() instanceof Life.Ephemeral ephemeral) {
+    if (stat.lifetime() instanceof NodeLifetime.Ephemeral ephemeral) {
       Set<Path> paths = owned.get(ephemeral.session());
       assertNotNull(paths, () -> path + " outlives session " + ephemeral.session());
       paths.add(path);
@@ -94,16 +95,16 @@ public final class Invariants {
   }
 
   /** Checks a transition: counters never decrease, and the events describe every change. */
-  public static void checkStep(State before, Step step) {
-    State after = step.state();
+  public static void checkTransition(State before, ApplyResult result) {
+    State after = result.state();
     check(after);
     assertTrue(after.applied() > before.applied(), "applied went back");
     assertTrue(after.revision() >= before.revision(), "revision went back");
     assertTrue(after.timeMillis() >= before.timeMillis(), "time went back");
-    if (step.verdict() != Proposer.Verdict.APPLIED) {
+    if (result.verdict() != Proposer.Verdict.APPLIED) {
       assertEquals(before.revision(), after.revision());
-      assertEquals(List.of(), step.events());
-      assertEquals(List.of(), step.replies());
+      assertEquals(List.of(), result.events());
+      assertEquals(List.of(), result.replies());
       assertSame(before.proposers(), after.proposers());
     }
     if (before.revision() == after.revision()) {
@@ -111,12 +112,12 @@ public final class Invariants {
       assertSame(before.sessions(), after.sessions());
       assertSame(before.settings(), after.settings());
     }
-    checkAges(Path.ROOT, before.tree().root(), after.tree().root(), before.revision());
-    checkEvents(before, step);
+    checkRevisions(Path.ROOT, before.tree().root(), after.tree().root(), before.revision());
+    checkEvents(before, result);
   }
 
   /** Checks that changed nodes have a new revision and unchanged nodes are the same objects. */
-  private static void checkAges(Path path, Node before, Node after, long revisionBefore) {
+  private static void checkRevisions(Path path, Node before, Node after, long revisionBefore) {
     if (before == after) {
       return;
     }
@@ -127,19 +128,19 @@ public final class Invariants {
       Node old = before.child(child.getKey());
       if (old != null
           && old.stat().createdRevision() == child.getValue().stat().createdRevision()) {
-        checkAges(path.child(child.getKey()), old, child.getValue(), revisionBefore);
+        checkRevisions(path.child(child.getKey()), old, child.getValue(), revisionBefore);
       }
     }
   }
 
   /** Checks that replaying the events on the old tree gives the new tree. */
-  private static void checkEvents(State before, Step step) {
+  private static void checkEvents(State before, ApplyResult result) {
     Map<Path, Node> known = nodes(before.tree());
     long revision = before.revision();
-    for (Event event : step.events()) {
+    for (Event event : result.events()) {
       assertTrue(event.revision() >= revision, "events out of order");
       assertTrue(event.revision() > before.revision(), "an event of the past");
-      assertTrue(event.revision() <= step.state().revision(), "an event of the future");
+      assertTrue(event.revision() <= result.state().revision(), "an event of the future");
       revision = event.revision();
       Path path = event.path();
       switch (event.type()) {
@@ -155,16 +156,16 @@ public final class Invariants {
         }
       }
     }
-    Map<Path, Node> after = nodes(step.state().tree());
+    Map<Path, Node> after = nodes(result.state().tree());
     assertEquals(after.keySet(), known.keySet(), "paths after replaying the events");
     after.forEach(
         (path, node) -> {
-          Node told = known.get(path);
-          assertSame(node.data(), told.data(), () -> "data of " + path);
-          assertSame(node.attributes(), told.attributes(), () -> "attributes of " + path);
-          assertEquals(node.stat().createdRevision(), told.stat().createdRevision());
-          assertEquals(node.stat().modifiedRevision(), told.stat().modifiedRevision());
-          assertEquals(node.stat().version(), told.stat().version());
+          Node replayed = known.get(path);
+          assertSame(node.data(), replayed.data(), () -> "data of " + path);
+          assertSame(node.attributes(), replayed.attributes(), () -> "attributes of " + path);
+          assertEquals(node.stat().createdRevision(), replayed.stat().createdRevision());
+          assertEquals(node.stat().modifiedRevision(), replayed.stat().modifiedRevision());
+          assertEquals(node.stat().version(), replayed.stat().version());
         });
   }
 

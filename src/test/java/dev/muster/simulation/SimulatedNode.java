@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.muster.store.codec.EntryCodec;
+import dev.muster.store.core.ApplyResult;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Entry;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Proposer;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.core.Step;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
@@ -21,16 +21,16 @@ import java.util.TreeMap;
  */
 final class SimulatedNode {
   private final String name;
-  private final History history;
+  private final ReplicaChecker checker;
   private final TreeMap<Long, byte[]> inFlight = new TreeMap<>();
   private State state = State.EMPTY;
   private int next; // The index of the next log entry to apply.
   private long incarnation = 1;
   private long sequence;
 
-  SimulatedNode(String name, History history) {
+  SimulatedNode(String name, ReplicaChecker checker) {
     this.name = name;
-    this.history = history;
+    this.checker = checker;
   }
 
   State state() {
@@ -41,7 +41,7 @@ final class SimulatedNode {
     return next;
   }
 
-  boolean mayPropose() {
+  boolean canPropose() {
     return inFlight.size() < Limits.ENTRIES_IN_FLIGHT_MAX;
   }
 
@@ -53,51 +53,53 @@ final class SimulatedNode {
   }
 
   /** Returns the entries that this node has proposed but not yet applied, in order. */
-  Collection<byte[]> unanswered() {
+  Collection<byte[]> pendingEntries() {
     return inFlight.values();
   }
 
-  void applyNext(List<History.Logged> log) {
-    History.Logged logged = log.get(next++);
+  void applyNext(List<ReplicaChecker.LoggedEntry> log) {
+    ReplicaChecker.LoggedEntry logged = log.get(next++);
     Entry entry = logged.decode();
-    Step step = state.apply(logged.position(), entry);
+    ApplyResult result = state.apply(logged.position(), entry);
     try {
-      Invariants.checkStep(state, step);
-      history.applied(logged, entry, step);
+      Invariants.checkTransition(state, result);
+      checker.checkApplied(logged, entry, result);
     } catch (AssertionError broken) {
       throw new AssertionError(
           "node %s, incarnation %d, at entry %d: %s; the entry is %s"
               .formatted(name, incarnation, logged.position(), broken.getMessage(), entry),
           broken);
     }
-    state = step.state();
+    state = result.state();
     if (entry.proposer().equals(name) && entry.incarnation() == incarnation) {
       assertNotEquals(
-          Proposer.Verdict.STALE, step.verdict(), "an entry of the current incarnation");
-      if (step.verdict() != Proposer.Verdict.OUT_OF_ORDER) {
+          Proposer.Verdict.STALE, result.verdict(), "an entry of the current incarnation");
+      if (result.verdict() != Proposer.Verdict.OUT_OF_ORDER) {
         inFlight.remove(entry.sequence());
       }
     }
   }
 
   /** Installs a snapshot, and checks that it holds the replies to this node's skipped entries. */
-  void install(History.Snapshot snapshot) {
+  void install(ReplicaChecker.Snapshot snapshot) {
     state = snapshot.read();
     next = snapshot.next();
     Proposer self = state.proposers().get(name);
     if (self == null || self.incarnation() != incarnation) {
       return;
     }
-    for (Long answered : List.copyOf(inFlight.headMap(self.sequence(), true).keySet())) {
-      List<Reply> answers = self.answersTo(answered);
-      assertNotNull(answers, () -> name + " cannot find the replies to its entry " + answered);
-      assertEquals(history.answers(new History.Id(name, incarnation, answered)), answers);
-      inFlight.remove(answered);
+    for (Long pendingSequence : List.copyOf(inFlight.headMap(self.sequence(), true).keySet())) {
+      List<Reply> replies = self.repliesTo(pendingSequence);
+      assertNotNull(
+          replies, () -> name + " cannot find the replies to its entry " + pendingSequence);
+      assertEquals(
+          checker.replies(new ReplicaChecker.EntryId(name, incarnation, pendingSequence)), replies);
+      inFlight.remove(pendingSequence);
     }
   }
 
   /** Restarts from a snapshot. Entries of the previous incarnation may still reach the log. */
-  void restart(History.Snapshot from) {
+  void restart(ReplicaChecker.Snapshot from) {
     incarnation++;
     sequence = 0;
     inFlight.clear();
@@ -105,8 +107,8 @@ final class SimulatedNode {
     next = from.next();
   }
 
-  History.Snapshot snapshot() {
-    return history.snapshot(state, next);
+  ReplicaChecker.Snapshot snapshot() {
+    return checker.snapshot(state, next);
   }
 
   @Override

@@ -12,22 +12,22 @@ import java.util.Set;
  * A deterministic, single-threaded cluster. Nodes propose random commands over a network that
  * drops, duplicates and reorders messages, and each applies the shared log at its own pace. Nodes
  * restart from the beginning or from any snapshot, or install a snapshot while running. {@link
- * History} and {@link Invariants} do the checking.
+ * ReplicaChecker} and {@link Invariants} do the checking.
  */
 final class Simulation {
   private static final int COMMANDS_MAX = 4;
 
   private final Random random;
   private final Workload workload;
-  private final History history = new History();
-  private final List<History.Logged> log = new ArrayList<>();
+  private final ReplicaChecker checker = new ReplicaChecker();
+  private final List<ReplicaChecker.LoggedEntry> log = new ArrayList<>();
   private final List<byte[]> network = new ArrayList<>();
-  private final List<History.Snapshot> snapshots = new ArrayList<>();
+  private final List<ReplicaChecker.Snapshot> snapshots = new ArrayList<>();
   private final List<SimulatedNode> nodes =
       List.of(
-          new SimulatedNode("a", history),
-          new SimulatedNode("b", history),
-          new SimulatedNode("c", history));
+          new SimulatedNode("a", checker),
+          new SimulatedNode("b", checker),
+          new SimulatedNode("c", checker));
   private long clockMillis = 1_700_000_000_000L;
   private long position;
 
@@ -42,26 +42,26 @@ final class Simulation {
     for (int i = 0; i < steps; i++) {
       step(nodes.get(random.nextInt(nodes.size())));
     }
-    settle();
+    heal();
     return this;
   }
 
   private void step(SimulatedNode node) {
-    int die = random.nextInt(1_000);
-    if (die < 300) {
+    int roll = random.nextInt(1_000);
+    if (roll < 300) {
       propose(node);
-    } else if (die < 600) {
+    } else if (roll < 600) {
       deliver();
-    } else if (die < 900) {
+    } else if (roll < 900) {
       apply(node, 1 + random.nextInt(3));
-    } else if (die < 940) {
-      network.addAll(node.unanswered());
-    } else if (die < 980) {
+    } else if (roll < 940) {
+      network.addAll(node.pendingEntries());
+    } else if (roll < 980) {
       snapshots.add(node.snapshot());
-    } else if (die < 990) {
+    } else if (roll < 990) {
       node.restart(snapshots.get(random.nextInt(3) == 0 ? 0 : random.nextInt(snapshots.size())));
     } else {
-      History.Snapshot newest = snapshots.get(snapshots.size() - 1);
+      ReplicaChecker.Snapshot newest = snapshots.get(snapshots.size() - 1);
       if (newest.next() > node.next()) {
         node.install(newest);
       }
@@ -69,7 +69,7 @@ final class Simulation {
   }
 
   private void propose(SimulatedNode node) {
-    if (!node.mayPropose()) {
+    if (!node.canPropose()) {
       return;
     }
     clockMillis += random.nextInt(2_000) - 500; // Clocks differ between nodes and can go backwards.
@@ -86,11 +86,11 @@ final class Simulation {
       return;
     }
     byte[] message = network.remove(random.nextInt(Math.min(4, network.size())));
-    int fate = random.nextInt(20);
-    if (fate == 0) {
+    int roll = random.nextInt(20);
+    if (roll == 0) {
       return;
     }
-    if (fate <= 2) {
+    if (roll <= 2) {
       network.add(message);
     }
     append(message);
@@ -99,7 +99,7 @@ final class Simulation {
   /** Appends an entry, sometimes after a gap that stands for one of Raft's own entries. */
   private void append(byte[] message) {
     position += random.nextInt(10) == 0 ? 2 : 1;
-    log.add(new History.Logged(position, Bytes.wrap(message)));
+    log.add(new ReplicaChecker.LoggedEntry(position, Bytes.wrap(message)));
   }
 
   private void apply(SimulatedNode node, int entries) {
@@ -109,14 +109,14 @@ final class Simulation {
   }
 
   /** Heals the network, and checks that every node applies all of its pending entries. */
-  private void settle() {
+  private void heal() {
     for (SimulatedNode node : nodes) {
       apply(node, log.size());
-      List.copyOf(node.unanswered()).forEach(this::append);
+      List.copyOf(node.pendingEntries()).forEach(this::append);
     }
     for (SimulatedNode node : nodes) {
       apply(node, log.size());
-      if (!node.unanswered().isEmpty()) {
+      if (!node.pendingEntries().isEmpty()) {
         throw new AssertionError(node + " still has pending entries");
       }
     }
@@ -124,14 +124,14 @@ final class Simulation {
   }
 
   /** Checks that replaying from a snapshot at any log position reaches the same final state. */
-  void replayFromEveryCut() {
-    byte[] end = History.write(nodes.get(0).state());
-    SimulatedNode whole = new SimulatedNode("whole", history);
+  void replayFromEverySnapshot() {
+    byte[] end = ReplicaChecker.write(nodes.get(0).state());
+    SimulatedNode whole = new SimulatedNode("whole", checker);
     for (int cut = 0; cut <= log.size(); cut++) {
-      SimulatedNode part = new SimulatedNode("from entry " + cut, history);
+      SimulatedNode part = new SimulatedNode("from entry " + cut, checker);
       part.restart(whole.snapshot());
       apply(part, log.size());
-      if (!Arrays.equals(end, History.write(part.state()))) {
+      if (!Arrays.equals(end, ReplicaChecker.write(part.state()))) {
         throw new AssertionError("replayed from entry " + cut + ", the final state differs");
       }
       apply(whole, 1);
@@ -139,12 +139,12 @@ final class Simulation {
   }
 
   /** Returns the names of the verdicts, rejection reasons and event types that occurred. */
-  Set<String> met() {
-    return history.met();
+  Set<String> covered() {
+    return checker.covered();
   }
 
   /** Returns the encoded final state. */
-  byte[] end() {
-    return History.write(nodes.get(0).state());
+  byte[] finalState() {
+    return ReplicaChecker.write(nodes.get(0).state());
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Proposer;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -23,13 +23,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SimulationTest {
 
   /** These rejections need more data than a short run creates. The core's unit tests cover them. */
-  private static final Set<String> BEYOND_A_SMALL_RUN =
+  private static final Set<String> NOT_COVERED =
       Stream.of(
-              Refusal.SUBTREE_TOO_LARGE,
-              Refusal.TOO_MANY_EPHEMERALS,
-              Refusal.TOO_MANY_SESSIONS,
-              Refusal.PATH_TOO_LONG)
-          .map(Refusal::toString)
+              RejectionReason.SUBTREE_TOO_LARGE,
+              RejectionReason.TOO_MANY_EPHEMERALS,
+              RejectionReason.TOO_MANY_SESSIONS,
+              RejectionReason.PATH_TOO_LONG)
+          .map(RejectionReason::toString)
           .collect(Collectors.toSet());
 
   static LongStream seeds() {
@@ -39,32 +39,33 @@ class SimulationTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void replicasAgreeHoweverTheyLagAndAreRestarted(long seed) {
+  void replicasAgreeDespiteLagAndRestarts(long seed) {
     new Simulation(seed).run(1_500);
   }
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void aLogCutAnywhereEndsTheSame(long seed) {
-    new Simulation(seed).run(250).replayFromEveryCut();
+  void replayFromAnySnapshotReachesSameState(long seed) {
+    new Simulation(seed).run(250).replayFromEverySnapshot();
   }
 
   /** A run that never produces a repeated entry, for example, proves nothing about them. */
   @Test
-  void runsMeetWhatTheyAreFor() {
-    Set<String> met = new TreeSet<>();
-    seeds().forEach(seed -> met.addAll(new Simulation(seed).run(1_500).met()));
-    Set<String> wanted = new TreeSet<>();
-    Stream.of(Proposer.Verdict.values()).forEach(verdict -> wanted.add(verdict.toString()));
-    Stream.of(Event.Type.values()).forEach(type -> wanted.add(type.toString()));
-    Stream.of(Refusal.values()).forEach(why -> wanted.add(why.toString()));
-    wanted.removeAll(BEYOND_A_SMALL_RUN);
-    wanted.removeAll(met);
-    assertEquals(Set.of(), wanted, "not covered");
+  void coversEveryVerdictEventAndRejection() {
+    Set<String> covered = new TreeSet<>();
+    seeds().forEach(seed -> covered.addAll(new Simulation(seed).run(1_500).covered()));
+    Set<String> missing = new TreeSet<>();
+    Stream.of(Proposer.Verdict.values()).forEach(verdict -> missing.add(verdict.toString()));
+    Stream.of(Event.Type.values()).forEach(type -> missing.add(type.toString()));
+    Stream.of(RejectionReason.values()).forEach(reason -> missing.add(reason.toString()));
+    missing.removeAll(NOT_COVERED);
+    missing.removeAll(covered);
+    assertEquals(Set.of(), missing, "not covered");
   }
 
   @Test
-  void theSameSeedIsTheSameRun() {
-    assertArrayEquals(new Simulation(1).run(300).end(), new Simulation(1).run(300).end());
+  void isDeterministic() {
+    assertArrayEquals(
+        new Simulation(1).run(300).finalState(), new Simulation(1).run(300).finalState());
   }
 }

@@ -5,8 +5,8 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.RandomCommands;
 import dev.muster.store.core.Stat;
@@ -28,27 +28,27 @@ final class Workload {
   private static final int SESSIONS = 5;
 
   private final Random random;
-  private final RandomCommands wide;
+  private final RandomCommands general;
 
-  private static final Acl.Who BOB = new Acl.Who("digest", "bob");
+  private static final Acl.Principal BOB = new Acl.Principal("digest", "bob");
 
   Workload(Random random) {
     this.random = random;
-    this.wide = new RandomCommands(random);
+    this.general = new RandomCommands(random);
   }
 
   /** Returns a command that is plausible for the state, which may be stale when it is applied. */
   Command next(State state) {
-    int die = random.nextInt(100);
-    if (die < 20) {
-      return wide.next(state);
-    } else if (die < 32) {
+    int roll = random.nextInt(100);
+    if (roll < 20) {
+      return general.next(state);
+    } else if (roll < 32) {
       return new Command.OpenSession(session(), 5_000, "somebody", Bytes.utf8("secret"));
-    } else if (die < 37) {
+    } else if (roll < 37) {
       return new Command.CloseSessions(guards(state), List.of(session(), session()));
-    } else if (die < 39) {
-      long weight = state.tree().root().subtreeBytes();
-      return new Command.SetDataBudget(random.nextBoolean() ? weight + 500 : 1L << 30);
+    } else if (roll < 39) {
+      long treeBytes = state.tree().root().subtreeBytes();
+      return new Command.SetDataBudget(random.nextBoolean() ? treeBytes + 500 : 1L << 30);
     }
     List<Change> changes = new ArrayList<>();
     for (int i = random.nextInt(4); i >= 0; i--) {
@@ -63,7 +63,7 @@ final class Workload {
 
   /** Returns a guard that holds in the state or, one time in four, just fails. */
   private Guard guard(State state) {
-    Path path = present(state, 3);
+    Path path = existingPath(state, 3);
     Node node = Objects.requireNonNull(state.tree().find(path));
     Stat stat = node.stat();
     int miss = random.nextInt(4) == 0 ? 1 : 0;
@@ -73,54 +73,56 @@ final class Workload {
       case 2 -> new Guard.Created(path, stat.createdRevision() + miss);
       case 3 -> new Guard.Unchanged(path, stat.subtreeRevision() - miss);
       case 4 -> new Guard.SessionAlive(session());
-      case 5 -> new Guard.Lighter(List.of(path), node.subtreeBytes() + 1 - miss);
-      case 6 -> new Guard.Fewer(path, node.subtreeNodes() + 1 - miss);
+      case 5 -> new Guard.SubtreeBytesBelow(List.of(path), node.subtreeBytes() + 1 - miss);
+      case 6 -> new Guard.SubtreeNodesBelow(path, node.subtreeNodes() + 1 - miss);
       case 8 -> new Guard.SessionHeld(session(), miss);
       case 7 -> new Guard.Permitted(path, Acl.WRITE, List.of(BOB));
-      default -> wide.guard(state);
+      default -> general.guard(state);
     };
   }
 
   private Change change(State state) {
-    int die = random.nextInt(100);
-    Path parent = present(state, 2);
+    int roll = random.nextInt(100);
+    Path parent = existingPath(state, 2);
     Path path = parent.child(NAMES[random.nextInt(NAMES.length)]);
-    if (die < 40) {
-      Life life = random.nextInt(3) == 0 ? life() : new Life.Ephemeral(session());
-      return new Change.Create(path, data(), TreePMap.empty(), life, random.nextInt(3) == 0);
-    } else if (die < 50) {
-      return new Change.Ensure(path, random.nextBoolean() ? Life.container() : Life.persistent());
-    } else if (die < 60) {
+    if (roll < 40) {
+      NodeLifetime lifetime =
+          random.nextInt(3) == 0 ? lifetime() : new NodeLifetime.Ephemeral(session());
+      return new Change.Create(path, data(), TreePMap.empty(), lifetime, random.nextInt(3) == 0);
+    } else if (roll < 50) {
+      return new Change.Ensure(
+          path, random.nextBoolean() ? NodeLifetime.container() : NodeLifetime.persistent());
+    } else if (roll < 60) {
       return new Change.Put(path, data(), Change.attributes(Map.of("k", "" + random.nextInt(3))));
-    } else if (die < 65) {
+    } else if (roll < 65) {
       long delta = random.nextInt(4) == 0 ? Long.MAX_VALUE : random.nextInt(5) - 2L;
       return new Change.Add(random.nextBoolean() ? path : NUMBER, delta);
-    } else if (die < 75) {
-      return new Change.SetData(present(state, 3), data());
-    } else if (die < 77) {
+    } else if (roll < 75) {
+      return new Change.SetData(existingPath(state, 3), data());
+    } else if (roll < 77) {
       Acl acl = new Acl(List.of(new Acl.Rule(Acl.READ, BOB)));
-      return new Change.Protect(present(state, 1), acl);
-    } else if (die < 79) {
+      return new Change.SetAcl(existingPath(state, 1), acl);
+    } else if (roll < 79) {
       return new Change.Require(
-          new Guard.Permitted(present(state, 1), Acl.READ << random.nextInt(2), List.of(BOB)));
-    } else if (die < 80) {
-      return new Change.SetAttributes(present(state, 3), TreePMap.empty());
-    } else if (die < 95) {
-      return new Change.Delete(present(state, 3));
+          new Guard.Permitted(existingPath(state, 1), Acl.READ << random.nextInt(2), List.of(BOB)));
+    } else if (roll < 80) {
+      return new Change.SetAttributes(existingPath(state, 3), TreePMap.empty());
+    } else if (roll < 95) {
+      return new Change.Delete(existingPath(state, 3));
     }
-    return new Change.DeleteSubtree(present(state, 3));
+    return new Change.DeleteSubtree(existingPath(state, 3));
   }
 
-  private Life life() {
+  private NodeLifetime lifetime() {
     return switch (random.nextInt(3)) {
-      case 0 -> Life.container();
-      case 1 -> new Life.Ttl(1_000 + random.nextInt(5_000));
-      default -> Life.persistent();
+      case 0 -> NodeLifetime.container();
+      case 1 -> new NodeLifetime.Ttl(1_000 + random.nextInt(5_000));
+      default -> NodeLifetime.persistent();
     };
   }
 
   /** Returns the path of a random existing node, at most {@code depthMax} segments deep. */
-  private Path present(State state, int depthMax) {
+  private Path existingPath(State state, int depthMax) {
     Path path = Path.ROOT;
     Node node = state.tree().root();
     while (path.depth() < depthMax && !node.children().isEmpty() && random.nextInt(4) != 0) {

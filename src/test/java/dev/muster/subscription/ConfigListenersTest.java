@@ -13,8 +13,8 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.MemoryPeers;
-import dev.muster.store.replicated.Peers;
+import dev.muster.store.replicated.peer.MemoryPeers;
+import dev.muster.store.replicated.peer.Peers;
 import dev.muster.subscription.ClientSummary.ClientFilter;
 import dev.muster.subscription.ClientSummary.LastSeen;
 import dev.muster.subscription.ClientSummary.TargetType;
@@ -53,13 +53,14 @@ class ConfigListenersTest {
   private final Member second = new Member(secondPeers);
 
   private final class Member {
-    final Subscribers registry;
-    final ClusterSubscribers cluster;
+    final SubscriptionRegistry registry;
+    final ClusterSubscriptions cluster;
 
     Member(MemoryPeers nodePeers) {
       registry =
-          new Subscribers(store, nodePeers.self(), ConfigListenersTest::revision, clock::get);
-      cluster = new ClusterSubscribers(store, nodePeers, registry, clock::get);
+          new SubscriptionRegistry(
+              store, nodePeers.self(), ConfigListenersTest::revision, clock::get);
+      cluster = new ClusterSubscriptions(store, nodePeers, registry, clock::get);
     }
 
     void tick() {
@@ -67,14 +68,14 @@ class ConfigListenersTest {
       cluster.announceArrivals();
     }
 
-    Subscription polls(String client, Followed followed) {
-      return registry.watchConfig(named(client), Kind.POLL, "", followed);
+    Subscription startPoll(String client, WatchTargets targets) {
+      return registry.watchConfig(named(client), WatchKind.POLL, "", targets);
     }
 
-    void polled(String client, Followed followed, long told) {
-      Subscription subscription = polls(client, followed);
-      subscription.told(told);
-      subscription.leave();
+    void completePoll(String client, WatchTargets targets, long sent) {
+      Subscription subscription = startPoll(client, targets);
+      subscription.markSent(sent);
+      subscription.close();
     }
 
     void close() {
@@ -83,20 +84,20 @@ class ConfigListenersTest {
   }
 
   /** The targets of a batch poll. */
-  private static final class Many implements Followed {
+  private static final class Batch implements WatchTargets {
     private final String[] paths;
     private final long[] revisions;
     private final int weight;
 
-    Many(String[] paths, long[] revisions, int weight) {
+    Batch(String[] paths, long[] revisions, int weight) {
       this.paths = paths;
       this.revisions = revisions;
       this.weight = weight;
     }
 
-    static Many of(Map<String, Long> known) {
+    static Batch of(Map<String, Long> known) {
       Map<String, Long> sorted = new TreeMap<>(known);
-      return new Many(
+      return new Batch(
           sorted.keySet().stream().map(name -> FOLDER + name).toArray(String[]::new),
           sorted.values().stream().mapToLong(Long::longValue).toArray(),
           sorted.size());
@@ -123,17 +124,17 @@ class ConfigListenersTest {
     }
 
     @Override
-    public Object sameItems() {
+    public Object sharedPaths() {
       return paths;
     }
 
     @Override
-    public int hashOfItems() {
+    public int pathsHash() {
       return Arrays.hashCode(paths);
     }
 
     @Override
-    public int weight() {
+    public int unsharedPaths() {
       return weight;
     }
   }
@@ -170,11 +171,11 @@ class ConfigListenersTest {
     return ((Reply.Done) reply).revision();
   }
 
-  private static Followed item(String name, long revision) {
-    return Followed.item(FOLDER + name, revision);
+  private static WatchTargets item(String name, long revision) {
+    return WatchTargets.item(FOLDER + name, revision);
   }
 
-  private SubscriptionListing<ListenerStatus> of(String item) throws Exception {
+  private SubscriptionListing<ListenerStatus> listenersOf(String item) throws Exception {
     return first.cluster.listeners(Path.of(FOLDER + item), 100).get(30, TimeUnit.SECONDS);
   }
 
@@ -196,18 +197,18 @@ class ConfigListenersTest {
   }
 
   @Test
-  void allWaysOfFollowingCountOnAllNodes() throws Exception {
+  void countsEveryKindOfListenerOnAllNodes() throws Exception {
     long a = put("x/a");
-    first.polls("poll", item("x/a", a));
-    second.polls("many", Many.of(Map.of("x/a", a, "x/b", 0L)));
+    first.startPoll("poll", item("x/a", a));
+    second.startPoll("many", Batch.of(Map.of("x/a", a, "x/b", 0L)));
     second
         .registry
-        .watchConfig(named("stream"), Kind.STREAM, "", Followed.prefix(FOLDER + "x/", a))
-        .told(a);
-    second.polls("other", item("x/b", 0));
+        .watchConfig(named("stream"), WatchKind.STREAM, "", WatchTargets.prefix(FOLDER + "x/", a))
+        .markSent(a);
+    second.startPoll("other", item("x/b", 0));
     second.registry.watchConfig(
-        named("elsewhere"), Kind.STREAM, "", Followed.prefix(FOLDER + "y", a));
-    SubscriptionListing<ListenerStatus> found = of("x/a");
+        named("elsewhere"), WatchKind.STREAM, "", WatchTargets.prefix(FOLDER + "y", a));
+    SubscriptionListing<ListenerStatus> found = listenersOf("x/a");
     assertEquals(List.of("many@n2", "poll@local", "stream@n2"), names(found));
     assertEquals(3, found.total());
     assertEquals(0, found.behind());
@@ -218,95 +219,97 @@ class ConfigListenersTest {
   }
 
   @Test
-  void aNodeThatDoesNotAnswerIsNamed() throws Exception {
-    first.polls("a", item("a", 0));
-    second.polls("b", item("a", 0));
+  void reportsSilentNode() throws Exception {
+    first.startPoll("a", item("a", 0));
+    second.startPoll("b", item("a", 0));
     secondPeers.hang(true);
-    assertEquals(Set.of("n2"), of("a").silentNodes());
-    assertEquals(List.of("a@local"), names(of("a")));
+    assertEquals(Set.of("n2"), listenersOf("a").silentNodes());
+    assertEquals(List.of("a@local"), names(listenersOf("a")));
     assertEquals(Set.of("n2"), page(null, 10).silentNodes());
     assertEquals(Set.of("n2"), clients(null, false).silentNodes());
     secondPeers.hang(false);
-    assertEquals(Set.of(), of("a").silentNodes());
+    assertEquals(Set.of(), listenersOf("a").silentNodes());
   }
 
   @Test
-  void whoHasTheOldestComesFirst() throws Exception {
+  void listsOldestRevisionFirst() throws Exception {
     long one = put("a");
     long two = put("a");
     long three = put("a");
-    second.polls("now", item("a", three));
-    second.polled("late", item("a", two), three);
-    first.polled("latest", Many.of(Map.of("a", one)), three);
-    first.polled("unsaid", item("a", Followed.UNSAID), three);
-    SubscriptionListing<ListenerStatus> found = of("a");
+    second.startPoll("now", item("a", three));
+    second.completePoll("late", item("a", two), three);
+    first.completePoll("latest", Batch.of(Map.of("a", one)), three);
+    first.completePoll("unsaid", item("a", WatchTargets.UNKNOWN_REVISION), three);
+    SubscriptionListing<ListenerStatus> found = listenersOf("a");
     assertEquals(List.of("latest@local", "late@n2", "now@n2", "unsaid@local"), names(found));
     assertEquals(2, found.behind());
     assertEquals(List.of("latest", "late"), clientNames(clients(null, true)));
-    second.polls("late", item("a", three));
-    first.polls("latest", Many.of(Map.of("a", three)));
-    assertEquals(0, of("a").behind());
-    assertEquals(4, of("a").total(), "a new poll replaces the client's previous one");
+    second.startPoll("late", item("a", three));
+    first.startPoll("latest", Batch.of(Map.of("a", three)));
+    assertEquals(0, listenersOf("a").behind());
+    assertEquals(4, listenersOf("a").total(), "a new poll replaces the client's previous one");
     submit(new Change.Delete(Path.of(FOLDER + "a")));
-    assertEquals(2, of("a").behind(), "single-item polls have not received the deletion yet");
+    assertEquals(
+        2, listenersOf("a").behind(), "single-item polls have not received the deletion yet");
   }
 
   @Test
-  void aStreamHasWhatItWasSent() throws Exception {
+  void streamHoldsRevisionItWasSent() throws Exception {
     Subscription subscription =
-        second.registry.watchConfig(named("s"), Kind.STREAM, "", item("a", Followed.UNSAID));
-    subscription.told(put("a"));
-    assertEquals(0, of("a").behind());
+        second.registry.watchConfig(
+            named("s"), WatchKind.STREAM, "", item("a", WatchTargets.UNKNOWN_REVISION));
+    subscription.markSent(put("a"));
+    assertEquals(0, listenersOf("a").behind());
     long current = put("a");
-    assertEquals(1, of("a").behind());
-    subscription.told(current);
-    assertEquals(0, of("a").behind());
-    subscription.leave();
-    assertEquals(0, of("a").total(), "a closed stream is removed");
+    assertEquals(1, listenersOf("a").behind());
+    subscription.markSent(current);
+    assertEquals(0, listenersOf("a").behind());
+    subscription.close();
+    assertEquals(0, listenersOf("a").total(), "a closed stream is removed");
   }
 
   @Test
-  void whoWasAnsweredIsRememberedForAWhile() throws Exception {
-    first.polled("a", item("a", 0), 1);
-    first.polls("gone", item("a", 0)).leave();
+  void retainsCompletedPollUntilExpiry() throws Exception {
+    first.completePoll("a", item("a", 0), 1);
+    first.startPoll("gone", item("a", 0)).close();
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS - 1);
     first.tick();
-    assertEquals(List.of("a@local"), names(of("a")));
+    assertEquals(List.of("a@local"), names(listenersOf("a")));
     clock.incrementAndGet();
     first.tick();
-    assertEquals(0, of("a").total());
+    assertEquals(0, listenersOf("a").total());
     assertEquals(0, first.registry.listeners.size());
   }
 
   @Test
-  void whoGoesToAnotherNodeIsForgottenWhereItWas() throws Exception {
+  void removesEntryOfClientThatMoved() throws Exception {
     long old = put("a");
-    second.polled("moves", item("a", old), put("a"));
-    second.polled("stays", item("a", old), 1);
-    assertEquals(2, of("a").behind());
-    first.polls("moves", item("b", 0));
+    second.completePoll("moves", item("a", old), put("a"));
+    second.completePoll("stays", item("a", old), 1);
+    assertEquals(2, listenersOf("a").behind());
+    first.startPoll("moves", item("b", 0));
     first.tick();
-    assertEquals(List.of("stays@n2"), names(of("a")));
+    assertEquals(List.of("stays@n2"), names(listenersOf("a")));
     assertEquals(1, second.registry.listeners.size());
   }
 
   @Test
-  void pollsForManyTakeEachOthersPlace() {
-    first.polled("a", Many.of(Map.of("a", 0L, "b", 0L)), 1);
-    first.polled("a", Many.of(Map.of("a", 0L, "b", 0L, "c", 0L)), 1);
+  void batchPollReplacesPreviousOne() {
+    first.completePoll("a", Batch.of(Map.of("a", 0L, "b", 0L)), 1);
+    first.completePoll("a", Batch.of(Map.of("a", 0L, "b", 0L, "c", 0L)), 1);
     assertEquals(1, first.registry.listeners.size(), "the larger batch replaces the previous one");
-    ClientIdentity nobody = new ClientIdentity(null, "10.0.0.9", "curl");
+    ClientIdentity anonymous = new ClientIdentity(null, "10.0.0.9", "curl");
     for (int i = 0; i < 3; i++) {
-      first.registry.watchConfig(nobody, Kind.POLL, "", Many.of(Map.of("a", 0L)));
+      first.registry.watchConfig(anonymous, WatchKind.POLL, "", Batch.of(Map.of("a", 0L)));
     }
     assertEquals(4, first.registry.listeners.size(), "each anonymous poll has its own entry");
   }
 
   @Test
-  void whoeverThereIsNoRoomForIsCounted() throws Exception {
+  void countsListenersBeyondLimitAsUntracked() throws Exception {
     List<Subscription> subscriptions = new ArrayList<>();
     for (int i = 0; i < SubscriberLimits.LISTENERS_MAX + 2; i++) {
-      subscriptions.add(first.polls("c" + i, item("a", 0)));
+      subscriptions.add(first.startPoll("c" + i, item("a", 0)));
     }
     assertEquals(SubscriberLimits.LISTENERS_MAX, first.registry.listeners.size());
     RevisionView view =
@@ -316,25 +319,25 @@ class ConfigListenersTest {
     assertEquals(SubscriberLimits.LISTENERS_MAX, found.total());
     assertEquals(100, found.entries().size());
     assertEquals(2, found.untracked());
-    subscriptions.forEach(Subscription::leave);
+    subscriptions.forEach(Subscription::close);
     assertEquals(0, first.registry.listeners.size());
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
-    assertEquals(0, of("a").untracked());
+    assertEquals(0, listenersOf("a").untracked());
   }
 
   @Test
-  void whatIsKeptOfThoseAwayIsBounded() {
+  void limitsItemsRetainedBetweenPolls() {
     int weight = SubscriberLimits.IDLE_ITEMS_MAX / 2;
-    Many large = new Many(new String[] {FOLDER + "a"}, new long[1], weight);
+    Batch large = new Batch(new String[] {FOLDER + "a"}, new long[1], weight);
     for (int i = 0; i < 3; i++) {
-      first.polled("c" + i, large, 1);
+      first.completePoll("c" + i, large, 1);
     }
     assertEquals(2, first.registry.listeners.size());
     assertEquals(1, first.registry.listeners.untracked.count());
-    first.polled("c0", large, 1);
+    first.completePoll("c0", large, 1);
     assertEquals(2, first.registry.listeners.size(), "the replaced poll released its items");
-    Many shared = new Many(large.paths, large.revisions, 0);
-    first.polled("d", shared, 1);
+    Batch shared = new Batch(large.paths, large.revisions, 0);
+    first.completePoll("d", shared, 1);
     assertEquals(3, first.registry.listeners.size());
   }
 
@@ -366,7 +369,7 @@ class ConfigListenersTest {
   /** Compares pages of several sizes with counts computed independently from random listeners. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void pagesTellEachListenerOfEachItemOnce(long seed) throws Exception {
+  void pagesCountEachListenerOnce(long seed) throws Exception {
     Random random = new Random(seed);
     List<String> names = List.of("a", "a/b", "a-b", "a/c", "b", "b/a", "b/a/c", "c", "d");
     Map<String, Long> current = new TreeMap<>();
@@ -375,12 +378,12 @@ class ConfigListenersTest {
     }
     long newest = put("z");
     TreeMap<Target, int[]> expected = new TreeMap<>();
-    Many shared = Many.of(current);
+    Batch shared = Batch.of(current);
     for (int i = 0; i < 40; i++) {
       Member member = random.nextBoolean() ? first : second;
       if (random.nextInt(4) == 0) {
         String prefix = List.of("", "a", "a/", "b/").get(random.nextInt(4));
-        member.polls("c" + i, Followed.prefix(FOLDER + prefix, newest));
+        member.startPoll("c" + i, WatchTargets.prefix(FOLDER + prefix, newest));
         expected.computeIfAbsent(new Target(prefix, true), target -> new int[2])[0]++;
         continue;
       }
@@ -391,7 +394,7 @@ class ConfigListenersTest {
         }
       }
       boolean isShared = known.isEmpty();
-      member.polled("c" + i, isShared ? shared : Many.of(known), newest);
+      member.completePoll("c" + i, isShared ? shared : Batch.of(known), newest);
       (isShared ? current : known)
           .forEach(
               (name, has) -> {
@@ -416,12 +419,12 @@ class ConfigListenersTest {
   }
 
   @Test
-  void whatIsTooLongForAnAnswerComesWithTheNextPages() throws Exception {
+  void continuesOversizedResponseOnNextPage() throws Exception {
     Map<String, Long> known = new TreeMap<>();
     for (int i = 0; i < 1_000; i++) {
       known.put(String.format("%04d", i) + "\u20AC".repeat(500), 0L);
     }
-    second.polls("a", Many.of(known));
+    second.startPoll("a", Batch.of(known));
     ListenerCounts page = page(null, 1_000);
     assertTrue(page.hasMore());
     assertEquals(Set.of(), page.silentNodes());
@@ -429,14 +432,14 @@ class ConfigListenersTest {
   }
 
   @Test
-  void aClientIsShownWithAllThatItFollows() throws Exception {
+  void summarizesAllWatchesOfClient() throws Exception {
     long a = put("a");
     long b = put("b");
     Path cart = Path.of("/services/shop/cart");
-    first.polls("app", item("a", a));
-    first.polled("app", Many.of(Map.of("b", a, "c", 0L)), b);
-    second.registry.follow(cart, named("app"), Kind.STREAM, "", 0L);
-    second.polls("other", item("a", a));
+    first.startPoll("app", item("a", a));
+    first.completePoll("app", Batch.of(Map.of("b", a, "c", 0L)), b);
+    second.registry.watchService(cart, named("app"), WatchKind.STREAM, "", 0L);
+    second.startPoll("other", item("a", a));
     SubscriptionListing<ClientSummary> found = clients(null, false);
     assertEquals(List.of("app", "other"), clientNames(found));
     assertEquals(2, found.total());
@@ -450,10 +453,10 @@ class ConfigListenersTest {
   }
 
   @Test
-  void clientsAreFoundByAPartOfNameAddressAndAgent() throws Exception {
-    first.polls("Cart-1", item("a", 0));
+  void searchesClientsByNameAddressAndAgent() throws Exception {
+    first.startPoll("Cart-1", item("a", 0));
     second.registry.watchConfig(
-        new ClientIdentity(null, "10.7.7.7", "Curl/8"), Kind.POLL, "", item("a", 0));
+        new ClientIdentity(null, "10.7.7.7", "Curl/8"), WatchKind.POLL, "", item("a", 0));
     assertEquals(List.of("Cart-1"), clientNames(clients("cart", false)));
     assertEquals(List.of("null"), clientNames(clients("7.7", false)));
     assertEquals(List.of("null"), clientNames(clients("cURL", false)));
@@ -462,24 +465,26 @@ class ConfigListenersTest {
   }
 
   @Test
-  void ofManyClientsWithMuchAnAnswerTellsWhatFits() {
+  void truncatesSamplesToFitResponse() {
     List<Watch> watches =
         Collections.nCopies(
             SubscriberLimits.CLIENT_SAMPLE_MAX,
             new Watch(TargetType.ITEM, FOLDER + "x".repeat(1_000), 1, 2, true));
-    List<ClientSummary> some = new ArrayList<>();
+    List<ClientSummary> clientList = new ArrayList<>();
     for (int i = 0; i < SubscriberLimits.LISTED_MAX; i++) {
       ClientIdentity identity = new ClientIdentity("c" + i, "10.0.0.1", "\u00E4".repeat(128));
-      some.add(
-          new ClientSummary(new LastSeen(identity, Kind.POLL, "n", 0), true, 20, 20, 2, watches));
+      clientList.add(
+          new ClientSummary(
+              new LastSeen(identity, WatchKind.POLL, "n", 0), true, 20, 20, 2, watches));
     }
-    byte[] bytes = SubscriptionCodec.encodeClients(SubscriptionListing.ofNode(some, 5_000, 0, 0));
-    assertTrue(bytes.length <= Peers.ANSWER_BYTES_MAX, bytes.length + " bytes");
+    byte[] bytes =
+        SubscriptionCodec.encodeClients(SubscriptionListing.ofNode(clientList, 5_000, 0, 0));
+    assertTrue(bytes.length <= Peers.RESPONSE_BYTES_MAX, bytes.length + " bytes");
     SubscriptionListing<ClientSummary> read =
         SubscriptionCodec.clients(0, new ClientFilter(null, false, 1_000))
             .decoder()
             .apply(bytes, "n");
-    assertEquals(clientNames(SubscriptionListing.ofNode(some, 0, 0, 0)), clientNames(read));
+    assertEquals(clientNames(SubscriptionListing.ofNode(clientList, 0, 0, 0)), clientNames(read));
     assertEquals(20, read.entries().get(999).watching());
     assertFalse(read.entries().get(0).sample().isEmpty());
   }

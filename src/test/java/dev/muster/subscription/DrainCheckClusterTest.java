@@ -15,8 +15,8 @@ import dev.muster.store.raft.RaftConfig;
 import dev.muster.store.raft.RaftStore;
 import dev.muster.store.raft.log.LogOptions;
 import dev.muster.store.replicated.StoreListener;
-import dev.muster.subscription.ClusterSubscribers.Claim;
-import dev.muster.subscription.ClusterSubscribers.Result;
+import dev.muster.subscription.ClusterSubscriptions.DrainCheck;
+import dev.muster.subscription.ClusterSubscriptions.DrainCheckResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,31 +43,34 @@ class DrainCheckClusterTest {
 
   private static final class Member {
     final RaftStore store;
-    final Subscribers own;
-    final ClusterSubscribers all;
+    final SubscriptionRegistry registry;
+    final ClusterSubscriptions cluster;
 
     Member(RaftStore store) {
       this.store = store;
-      this.own = new Subscribers(store, store.peers().self(), (state, item) -> 0, Member::millis);
-      this.all = new ClusterSubscribers(store, store.peers(), own, Member::millis);
-      own.start();
+      this.registry =
+          new SubscriptionRegistry(store, store.peers().self(), (state, item) -> 0, Member::millis);
+      this.cluster = new ClusterSubscriptions(store, store.peers(), registry, Member::millis);
+      registry.start();
     }
 
     static long millis() {
       return System.nanoTime() / 1_000_000;
     }
 
-    Subscription polls(String client, long known) {
-      return own.follow(
-          SERVICE, new ClientIdentity(client, "10.0.0.1", "test"), Kind.POLL, "", known);
+    Subscription startPoll(String client, long known) {
+      return registry.watchService(
+          SERVICE, new ClientIdentity(client, "10.0.0.1", "test"), WatchKind.POLL, "", known);
     }
 
-    CompletableFuture<Result> prove(long since, long revision, long waitMillis) {
-      return all.prove(new Claim(SERVICE, since, revision), waitMillis, () -> false);
+    CompletableFuture<DrainCheckResult> checkDrain(
+        long createdRevision, long revision, long waitMillis) {
+      return cluster.awaitConfirmations(
+          new DrainCheck(SERVICE, createdRevision, revision), waitMillis, () -> false);
     }
 
     void close() {
-      own.close();
+      registry.close();
       store.close();
     }
   }
@@ -90,61 +93,65 @@ class DrainCheckClusterTest {
   }
 
   @Test
-  void itIsProvenByAllNodesAndNotWithoutOneOfThem() throws Exception {
+  void drainRequiresEveryNode() throws Exception {
     startThree();
-    Member asked = members.get("n1");
+    Member coordinator = members.get("n1");
     Await.until(
         "every node has read its start revision",
         () -> {
           try {
-            long since = write(asked);
-            return asked.prove(since, since, 0).get().isProven();
-          } catch (Exception notYet) {
+            long createdRevision = write(coordinator);
+            return coordinator.checkDrain(createdRevision, createdRevision, 0).get().isComplete();
+          } catch (Exception notReady) {
             return false;
           }
         });
-    long since = write(asked);
+    long createdRevision = write(coordinator);
     List<Subscription> subscriptions = new ArrayList<>();
     for (String name : NAMES) {
-      subscriptions.add(members.get(name).polls("at-" + name, since));
+      subscriptions.add(members.get(name).startPoll("at-" + name, createdRevision));
     }
-    long revision = write(asked);
-    CompletableFuture<Result> proof = asked.prove(since, revision, 50_000);
-    Result open = unproven(asked, since, revision, Set.of());
-    assertEquals(3, open.unconfirmedTotal());
+    long revision = write(coordinator);
+    CompletableFuture<DrainCheckResult> check =
+        coordinator.checkDrain(createdRevision, revision, 50_000);
+    DrainCheckResult incomplete = awaitIncomplete(coordinator, createdRevision, revision, Set.of());
+    assertEquals(3, incomplete.unconfirmedTotal());
     assertEquals(
         Set.copyOf(NAMES),
-        Set.copyOf(open.unconfirmed().stream().map(SubscriberStatus::node).toList()));
-    assertFalse(proof.isDone());
-    subscriptions.forEach(Subscription::leave);
+        Set.copyOf(incomplete.unconfirmed().stream().map(SubscriberStatus::node).toList()));
+    assertFalse(check.isDone());
+    subscriptions.forEach(Subscription::close);
     for (String name : NAMES) {
-      members.get(name).polls("at-" + name, revision);
+      members.get(name).startPoll("at-" + name, revision);
     }
-    assertTrue(proof.get(60, TimeUnit.SECONDS).isProven());
+    assertTrue(check.get(60, TimeUnit.SECONDS).isComplete());
 
     members.remove("n3").close();
-    assertEquals(0, unproven(asked, since, revision, Set.of("n3")).unconfirmedTotal());
+    assertEquals(
+        0,
+        awaitIncomplete(coordinator, createdRevision, revision, Set.of("n3")).unconfirmedTotal());
   }
 
   /**
    * Repeats an incomplete check until exactly these nodes are silent. A slow node can be silent
    * briefly.
    */
-  private static Result unproven(Member asked, long since, long revision, Set<String> silent)
+  private static DrainCheckResult awaitIncomplete(
+      Member coordinator, long createdRevision, long revision, Set<String> silent)
       throws Exception {
-    AtomicReference<Result> last = new AtomicReference<>();
+    AtomicReference<DrainCheckResult> last = new AtomicReference<>();
     Await.until(
         "only " + silent + " are silent",
         () -> {
-          last.set(asked.prove(since, revision, 0).get(30, TimeUnit.SECONDS));
-          assertFalse(last.get().isProven());
+          last.set(coordinator.checkDrain(createdRevision, revision, 0).get(30, TimeUnit.SECONDS));
+          assertFalse(last.get().isComplete());
           return last.get().silentNodes().equals(silent);
         });
     return last.get();
   }
 
   private void startThree() throws Exception {
-    LoopbackMembers.found(LoopbackMembers.three(directory).values(), this::start);
+    LoopbackMembers.bootstrap(LoopbackMembers.three(directory).values(), this::start);
     Await.until(
         "all nodes are connected and know the leader",
         () ->
@@ -152,7 +159,7 @@ class DrainCheckClusterTest {
                 .allMatch(
                     member ->
                         member.store.status().leader() != null
-                            && member.store.peers().up().size() == NAMES.size()));
+                            && member.store.peers().reachable().size() == NAMES.size()));
   }
 
   private void start(RaftConfig config) {
@@ -168,8 +175,8 @@ class DrainCheckClusterTest {
                   (reason, message, cause) -> {
                     throw new AssertionError(message, cause);
                   })));
-    } catch (Exception failed) {
-      throw new IllegalStateException(failed);
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
     }
   }
 }

@@ -10,11 +10,11 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.MemoryPeers;
-import dev.muster.store.replicated.Peers;
-import dev.muster.subscription.ClusterSubscribers.Claim;
-import dev.muster.subscription.ClusterSubscribers.Confirmation;
-import dev.muster.subscription.ClusterSubscribers.Result;
+import dev.muster.store.replicated.peer.MemoryPeers;
+import dev.muster.store.replicated.peer.Peers;
+import dev.muster.subscription.ClusterSubscriptions.Confirmation;
+import dev.muster.subscription.ClusterSubscriptions.DrainCheck;
+import dev.muster.subscription.ClusterSubscriptions.DrainCheckResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,32 +33,33 @@ import org.pcollections.TreePMap;
 @Timeout(60)
 class ServiceSubscribersTest {
   private static final Path SERVICE = Path.of("/services/shop/cart");
-  private static final long LONG = 50_000;
+  private static final long LONG_WAIT_MILLIS = 50_000;
 
   private final LocalStore store = new LocalStore();
   private final AtomicLong clock = new AtomicLong(1_000);
   private final MemoryPeers peers = new MemoryPeers("local");
   private final MemoryPeers secondPeers = peers.join("n2");
-  private final List<Subscribers> all = new ArrayList<>();
-  private Subscribers first;
-  private Subscribers second;
-  private ClusterSubscribers cluster;
-  private long since;
+  private final List<SubscriptionRegistry> registries = new ArrayList<>();
+  private SubscriptionRegistry first;
+  private SubscriptionRegistry second;
+  private ClusterSubscriptions cluster;
+  private long createdRevision;
 
   @BeforeEach
   void start() throws Exception {
     first = node("local", peers);
     second = node("n2", secondPeers);
-    since = change();
+    createdRevision = change();
   }
 
-  private Subscribers node(String name, MemoryPeers its) {
-    Subscribers node = new Subscribers(store, name, (state, item) -> 0, clock::get);
+  private SubscriptionRegistry node(String name, MemoryPeers nodePeers) {
+    SubscriptionRegistry node =
+        new SubscriptionRegistry(store, name, (state, item) -> 0, clock::get);
     node.start();
-    all.add(node);
-    ClusterSubscribers queries =
-        new ClusterSubscribers(store, its, node, () -> System.nanoTime() / 1_000_000);
-    if (its == peers) {
+    registries.add(node);
+    ClusterSubscriptions queries =
+        new ClusterSubscriptions(store, nodePeers, node, () -> System.nanoTime() / 1_000_000);
+    if (nodePeers == peers) {
       cluster = queries;
     }
     return node;
@@ -66,7 +67,7 @@ class ServiceSubscribersTest {
 
   @AfterEach
   void close() {
-    all.forEach(Subscribers::close);
+    registries.forEach(SubscriptionRegistry::close);
     store.close();
   }
 
@@ -86,30 +87,33 @@ class ServiceSubscribersTest {
     return new ClientIdentity(client, "10.0.0.1", "test");
   }
 
-  private static ClientIdentity nobody() {
+  private static ClientIdentity anonymousClient() {
     return new ClientIdentity(null, "10.0.0.9", "curl");
   }
 
-  private Subscription poll(Subscribers node, ClientIdentity identity, @Nullable Long known) {
-    return node.follow(SERVICE, identity, Kind.POLL, "", known);
+  private Subscription poll(
+      SubscriptionRegistry node, ClientIdentity identity, @Nullable Long known) {
+    return node.watchService(SERVICE, identity, WatchKind.POLL, "", known);
   }
 
   /** Runs a complete poll, including its response. */
-  private void poll(Subscribers node, ClientIdentity identity, @Nullable Long known, long told) {
+  private void poll(
+      SubscriptionRegistry node, ClientIdentity identity, @Nullable Long known, long sent) {
     Subscription subscription = poll(node, identity, known);
-    subscription.told(told);
-    subscription.leave();
+    subscription.markSent(sent);
+    subscription.close();
   }
 
-  private CompletableFuture<Result> prove(long revision, long waitMillis) {
-    return cluster.prove(new Claim(SERVICE, since, revision), waitMillis, () -> false);
+  private CompletableFuture<DrainCheckResult> checkDrain(long revision, long waitMillis) {
+    return cluster.awaitConfirmations(
+        new DrainCheck(SERVICE, createdRevision, revision), waitMillis, () -> false);
   }
 
-  private Result now(long revision) throws Exception {
-    return prove(revision, 0).get(30, TimeUnit.SECONDS);
+  private DrainCheckResult checkNow(long revision) throws Exception {
+    return checkDrain(revision, 0).get(30, TimeUnit.SECONDS);
   }
 
-  private static List<String> names(Result result) {
+  private static List<String> names(DrainCheckResult result) {
     return result.unconfirmed().stream()
         .map(each -> String.valueOf(each.identity().client()))
         .sorted()
@@ -117,309 +121,331 @@ class ServiceSubscribersTest {
   }
 
   @Test
-  void itIsProvenOnceAllHaveConfirmedOnAllNodes() throws Exception {
-    Subscription a = poll(first, named("a"), since);
-    Subscription b = poll(second, named("b"), since);
+  void completesOnceAllNodesSubscribersConfirm() throws Exception {
+    Subscription a = poll(first, named("a"), createdRevision);
+    Subscription b = poll(second, named("b"), createdRevision);
     long drained = change();
-    assertEquals(List.of("a", "b"), names(now(drained)));
-    CompletableFuture<Result> proof = prove(drained, LONG);
+    assertEquals(List.of("a", "b"), names(checkNow(drained)));
+    CompletableFuture<DrainCheckResult> check = checkDrain(drained, LONG_WAIT_MILLIS);
     for (Subscription each : List.of(a, b)) {
-      each.told(drained);
-      each.leave();
+      each.markSent(drained);
+      each.close();
     }
-    assertEquals(List.of("a", "b"), names(now(drained)), "a sent revision is not yet confirmed");
+    assertEquals(
+        List.of("a", "b"), names(checkNow(drained)), "a sent revision is not yet confirmed");
     poll(first, named("a"), drained);
-    assertFalse(proof.isDone());
+    assertFalse(check.isDone());
     poll(second, named("b"), drained);
-    assertTrue(proof.get(30, TimeUnit.SECONDS).isProven());
+    assertTrue(check.get(30, TimeUnit.SECONDS).isComplete());
   }
 
   @Test
-  void whoHangsIsNamedAndWhoIsGoneIsForgotten() throws Exception {
-    poll(first, named("a"), since);
-    Subscription hangs = poll(second, named("hangs"), since);
+  void reportsStuckSubscriberUntilItExpires() throws Exception {
+    poll(first, named("a"), createdRevision);
+    Subscription hangs = poll(second, named("hangs"), createdRevision);
     long drained = change();
     poll(first, named("a"), drained);
-    Result result;
+    DrainCheckResult result;
     do {
-      result = prove(drained, 20).get(30, TimeUnit.SECONDS);
+      result = checkDrain(drained, 20).get(30, TimeUnit.SECONDS);
     } while (!result.silentNodes().isEmpty()); // Retries if a response missed the short timeout.
-    assertFalse(result.isProven());
+    assertFalse(result.isComplete());
     assertEquals(List.of("hangs"), names(result));
-    SubscriberStatus standing = result.unconfirmed().get(0);
-    assertEquals("n2", standing.node());
-    assertEquals(since, standing.confirmed());
+    SubscriberStatus status = result.unconfirmed().get(0);
+    assertEquals("n2", status.node());
+    assertEquals(createdRevision, status.confirmed());
     assertEquals(1, result.unconfirmedTotal());
 
-    hangs.leave(); // The client was killed, and its connection closed.
+    hangs.close(); // The client was killed, and its connection closed.
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS - 1);
-    all.forEach(Subscribers::tick);
-    assertEquals(List.of("hangs"), names(now(drained)), "the client may reconnect");
+    registries.forEach(SubscriptionRegistry::tick);
+    assertEquals(List.of("hangs"), names(checkNow(drained)), "the client may reconnect");
     clock.incrementAndGet();
-    all.forEach(Subscribers::tick);
-    assertTrue(now(drained).isProven());
+    registries.forEach(SubscriptionRegistry::tick);
+    assertTrue(checkNow(drained).isComplete());
   }
 
   @Test
-  void whoMovesToAnotherNodeIsTheSame() throws Exception {
-    poll(first, named("a"), since, since);
+  void recognizesClientThatMovedToAnotherNode() throws Exception {
+    poll(first, named("a"), createdRevision, createdRevision);
     long drained = change();
-    CompletableFuture<Result> proof = prove(drained, LONG);
+    CompletableFuture<DrainCheckResult> check = checkDrain(drained, LONG_WAIT_MILLIS);
     clock.incrementAndGet();
-    poll(second, named("a"), since, drained);
-    assertFalse(proof.isDone());
+    poll(second, named("a"), createdRevision, drained);
+    assertFalse(check.isDone());
     poll(second, named("a"), drained);
-    assertTrue(proof.get(30, TimeUnit.SECONDS).isProven());
+    assertTrue(check.get(30, TimeUnit.SECONDS).isComplete());
     assertEquals(
         1, cluster.subscribers(SERVICE, 10).get().entries().size(), "the client is listed once");
     assertEquals(1, cluster.subscribers(SERVICE, 10).get().total());
   }
 
   @Test
-  void whoReadsAnewElsewhereHasNotConfirmed() throws Exception {
-    poll(first, named("a"), null, since);
+  void unconditionalReadOnAnotherNodeDoesNotConfirm() throws Exception {
+    poll(first, named("a"), null, createdRevision);
     long drained = change();
     clock.incrementAndGet();
     poll(second, named("a"), null, drained); // The response may not have arrived.
-    assertEquals(List.of("a"), names(now(drained)));
+    assertEquals(List.of("a"), names(checkNow(drained)));
   }
 
   @Test
-  void whoSaysNotWhatItHasConfirmsNothingByAskingAgain() throws Exception {
-    poll(first, named("a"), null, since);
+  void repeatedPollWithoutRevisionDoesNotConfirm() throws Exception {
+    poll(first, named("a"), null, createdRevision);
     long drained = change();
     for (int i = 0; i < 3; i++) {
       poll(first, named("a"), null, drained); // Each poll may be a retry after a lost response.
-      assertEquals(-1, now(drained).unconfirmed().get(0).confirmed());
+      assertEquals(-1, checkNow(drained).unconfirmed().get(0).confirmed());
     }
     assertEquals(Confirmation.CONFIRMED, cluster.confirm(SERVICE, "a", drained).get());
-    assertTrue(now(drained).isProven());
+    assertTrue(checkNow(drained).isComplete());
   }
 
   @Test
-  void whoBeginsAfterwardsIsNotWaitedFor() throws Exception {
+  void doesNotWaitForLaterSubscribers() throws Exception {
     long drained = change();
     poll(first, named("new"), null, drained);
-    assertTrue(now(drained).isProven());
+    assertTrue(checkNow(drained).isComplete());
     Subscription reading = poll(first, named("reading"), null);
     assertEquals(
-        List.of("reading"), names(now(drained)), "the response may come from an old state");
-    reading.leave();
-    assertTrue(now(drained).isProven(), "the client was sent nothing");
+        List.of("reading"), names(checkNow(drained)), "the response may come from an old state");
+    reading.close();
+    assertTrue(checkNow(drained).isComplete(), "the client was sent nothing");
   }
 
   @Test
-  void eachViewOfAClientCounts() throws Exception {
-    first.follow(SERVICE, named("a"), Kind.POLL, "health=passing", since);
-    first.follow(SERVICE, named("a"), Kind.POLL, "", since);
+  void tracksEachQueryOfClient() throws Exception {
+    first.watchService(SERVICE, named("a"), WatchKind.POLL, "health=passing", createdRevision);
+    first.watchService(SERVICE, named("a"), WatchKind.POLL, "", createdRevision);
     long drained = change();
-    first.follow(SERVICE, named("a"), Kind.POLL, "", drained);
-    assertEquals("health=passing", now(drained).unconfirmed().get(0).query());
+    first.watchService(SERVICE, named("a"), WatchKind.POLL, "", drained);
+    assertEquals("health=passing", checkNow(drained).unconfirmed().get(0).query());
   }
 
   @Test
-  void longViewsThatBeginAlikeAreNotOne() throws Exception {
-    String begin = "client=" + "c".repeat(SubscriberLimits.TEXT_LENGTH_MAX) + "&where=zone%3D";
-    first.follow(SERVICE, named("a"), Kind.POLL, begin + "a", since);
-    first.follow(SERVICE, named("a"), Kind.POLL, begin + "b", since);
+  void distinguishesLongQueriesWithCommonPrefix() throws Exception {
+    String commonPrefix =
+        "client=" + "c".repeat(SubscriberLimits.TEXT_LENGTH_MAX) + "&where=zone%3D";
+    first.watchService(SERVICE, named("a"), WatchKind.POLL, commonPrefix + "a", createdRevision);
+    first.watchService(SERVICE, named("a"), WatchKind.POLL, commonPrefix + "b", createdRevision);
     long drained = change();
-    first.follow(SERVICE, named("a"), Kind.POLL, begin + "b", drained);
-    assertEquals(1, now(drained).unconfirmedTotal());
-    String query = now(drained).unconfirmed().get(0).query();
+    first.watchService(SERVICE, named("a"), WatchKind.POLL, commonPrefix + "b", drained);
+    assertEquals(1, checkNow(drained).unconfirmedTotal());
+    String query = checkNow(drained).unconfirmed().get(0).query();
     assertEquals(SubscriberLimits.TEXT_LENGTH_MAX, query.length());
-    first.follow(SERVICE, named("a"), Kind.POLL, begin + "a", drained);
-    assertTrue(now(drained).isProven());
+    first.watchService(SERVICE, named("a"), WatchKind.POLL, commonPrefix + "a", drained);
+    assertTrue(checkNow(drained).isComplete());
   }
 
   @Test
-  void longAgentsThatBeginAlikeAreNotOne() throws Exception {
-    String begin = "x".repeat(SubscriberLimits.TEXT_LENGTH_MAX);
-    ClientIdentity one = new ClientIdentity(null, "10.0.0.9", begin + "1");
-    ClientIdentity other = new ClientIdentity(null, "10.0.0.9", begin + "2");
+  void distinguishesLongAgentsWithCommonPrefix() throws Exception {
+    String commonPrefix = "x".repeat(SubscriberLimits.TEXT_LENGTH_MAX);
+    ClientIdentity one = new ClientIdentity(null, "10.0.0.9", commonPrefix + "1");
+    ClientIdentity other = new ClientIdentity(null, "10.0.0.9", commonPrefix + "2");
     assertEquals(
         one, new ClientIdentity(null, one.address(), one.agent()), "shortening is idempotent");
-    poll(first, one, since, since);
+    poll(first, one, createdRevision, createdRevision);
     long drained = change();
     poll(first, other, drained, drained);
     assertEquals(
-        List.of(one), now(drained).unconfirmed().stream().map(SubscriberStatus::identity).toList());
+        List.of(one),
+        checkNow(drained).unconfirmed().stream().map(SubscriberStatus::identity).toList());
   }
 
   @Test
-  void clientsWithoutANameAreCounted() throws Exception {
+  void matchesAnonymousClientsByRevision() throws Exception {
     List<Subscription> three = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      three.add(poll(first, nobody(), since));
+      three.add(poll(first, anonymousClient(), createdRevision));
     }
     assertEquals(3, first.subscriberCount());
     long drained = change();
     for (Subscription each : three) {
-      each.told(drained);
-      each.leave();
+      each.markSent(drained);
+      each.close();
     }
-    assertEquals(3, now(drained).unconfirmedTotal());
+    assertEquals(3, checkNow(drained).unconfirmedTotal());
     for (int i = 0; i < 5; i++) {
-      poll(first, nobody(), drained, drained); // The same client polls repeatedly.
-      assertEquals(2, now(drained).unconfirmedTotal());
+      poll(first, anonymousClient(), drained, drained); // The same client polls repeatedly.
+      assertEquals(2, checkNow(drained).unconfirmedTotal());
     }
-    poll(first, nobody(), drained); // This poll stays open, so the next one is from another client.
-    poll(first, nobody(), since); // A retry after a lost response.
-    assertEquals(2, now(drained).unconfirmedTotal());
-    poll(first, nobody(), drained);
-    assertEquals(1, now(drained).unconfirmedTotal());
+    poll(
+        first,
+        anonymousClient(),
+        drained); // This poll stays open, so the next one is from another client.
+    poll(first, anonymousClient(), createdRevision); // A retry after a lost response.
+    assertEquals(2, checkNow(drained).unconfirmedTotal());
+    poll(first, anonymousClient(), drained);
+    assertEquals(1, checkNow(drained).unconfirmedTotal());
     assertEquals(3, first.subscriberCount());
   }
 
   @Test
-  void aNodeThatDoesNotAnswerProvesNothing() throws Exception {
+  void silentNodeBlocksDrain() throws Exception {
     secondPeers.hang(true);
-    Result result = now(change());
-    assertFalse(result.isProven());
+    DrainCheckResult result = checkNow(change());
+    assertFalse(result.isComplete());
     assertEquals(Set.of("n2"), result.silentNodes());
     assertEquals(List.of(), result.unconfirmed());
     secondPeers.hang(false);
-    assertTrue(now(since).isProven());
+    assertTrue(checkNow(createdRevision).isComplete());
   }
 
   @Test
-  void aNodeThatHasJustBegunDoesNotKnowWhomItToldBefore() throws Exception {
+  void restartedNodeCountsAsSilent() throws Exception {
     long drained = change();
-    all.remove(second);
+    registries.remove(second);
     second.close();
     second = node("n2", secondPeers); // Restarts the node.
-    Result result = now(drained);
+    DrainCheckResult result = checkNow(drained);
     assertEquals(Set.of("n2"), result.silentNodes());
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
-    assertTrue(now(drained).isProven());
+    assertTrue(checkNow(drained).isComplete());
   }
 
   @Test
-  void whatItWasToldOfOnlySinceItBeganItKnows() throws Exception {
-    since = change();
+  void newNodeReportsOnInstancesCreatedAfterItsStart() throws Exception {
+    createdRevision = change();
     long drained = change();
-    assertTrue(now(drained).isProven());
+    assertTrue(checkNow(drained).isComplete());
   }
 
   @Test
-  void aStreamConfirmsOnItsOwnAccount() throws Exception {
-    Subscription stream = second.follow(SERVICE, named("s"), Kind.STREAM, "", null);
-    stream.told(since);
-    Subscription anonymous = second.follow(SERVICE, nobody(), Kind.STREAM, "", null);
-    anonymous.told(since);
+  void streamMustConfirmExplicitly() throws Exception {
+    Subscription stream = second.watchService(SERVICE, named("s"), WatchKind.STREAM, "", null);
+    stream.markSent(createdRevision);
+    Subscription anonymous =
+        second.watchService(SERVICE, anonymousClient(), WatchKind.STREAM, "", null);
+    anonymous.markSent(createdRevision);
     long drained = change();
-    stream.told(drained);
-    anonymous.told(drained);
-    assertEquals(List.of("null", "s"), names(now(drained)));
+    stream.markSent(drained);
+    anonymous.markSent(drained);
+    assertEquals(List.of("null", "s"), names(checkNow(drained)));
     assertEquals(Confirmation.CONFIRMED, cluster.confirm(SERVICE, "s", drained).get());
     assertEquals(Confirmation.UNKNOWN_CLIENT, cluster.confirm(SERVICE, "unknown", drained).get());
-    assertEquals(List.of("null"), names(now(drained)), "an anonymous stream cannot confirm");
-    anonymous.leave();
+    assertEquals(List.of("null"), names(checkNow(drained)), "an anonymous stream cannot confirm");
+    anonymous.close();
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
-    all.forEach(Subscribers::tick);
-    assertTrue(now(drained).isProven());
+    registries.forEach(SubscriptionRegistry::tick);
+    assertTrue(checkNow(drained).isComplete());
   }
 
   @Test
-  void aRevisionThatIsNotThereYetIsNotConfirmed() throws Exception {
-    first.follow(SERVICE, named("here"), Kind.STREAM, "", null).told(since);
-    second.follow(SERVICE, named("there"), Kind.STREAM, "", null).told(since);
+  void rejectsFutureRevision() throws Exception {
+    first
+        .watchService(SERVICE, named("here"), WatchKind.STREAM, "", null)
+        .markSent(createdRevision);
+    second
+        .watchService(SERVICE, named("there"), WatchKind.STREAM, "", null)
+        .markSent(createdRevision);
     assertEquals(
         Confirmation.FUTURE_REVISION, cluster.confirm(SERVICE, "here", Long.MAX_VALUE).get());
     // The receiving node must also reject the revision, in case the sender did not check it.
     peers
-        .ask(
+        .request(
             "n2",
             Peers.Topic.SUBSCRIBERS,
-            SubscriptionCodec.confirm(SERVICE, "there", since + 1).bytes().get(),
+            SubscriptionCodec.confirm(SERVICE, "there", createdRevision + 1).bytes().get(),
             Duration.ofSeconds(30))
         .get();
     long drained = change();
-    assertEquals(List.of("here", "there"), names(now(drained)));
+    assertEquals(List.of("here", "there"), names(checkNow(drained)));
     assertEquals(Confirmation.FUTURE_REVISION, cluster.confirm(SERVICE, "here", drained + 1).get());
   }
 
   @Test
-  void aNodeThatLagsBehindBelievesInWhatIsThereElsewhere() throws Exception {
-    first.follow(SERVICE, named("s"), Kind.STREAM, "", null).told(since);
+  void laggingNodeAcceptsCommittedRevision() throws Exception {
+    first.watchService(SERVICE, named("s"), WatchKind.STREAM, "", null).markSent(createdRevision);
     store.holdBack();
-    store.submitElsewhere(
+    store.submitFromOtherNode(
         new Command.Transact(
             List.of(), List.of(new Change.Put(Path.of("/y"), Bytes.EMPTY, TreePMap.empty()))));
-    CompletableFuture<Confirmation> confirmed = cluster.confirm(SERVICE, "s", since + 1);
+    CompletableFuture<Confirmation> confirmed = cluster.confirm(SERVICE, "s", createdRevision + 1);
     assertFalse(confirmed.isDone(), "the node waits for a linearizable read");
     store.catchUp();
     assertEquals(Confirmation.CONFIRMED, confirmed.get(30, TimeUnit.SECONDS));
-    assertTrue(now(since + 1).isProven());
+    assertTrue(checkNow(createdRevision + 1).isComplete());
   }
 
   @Test
-  void whetherSomebodyIsKnownIsNotDeniedWhileANodeIsSilent() throws Exception {
-    first.follow(SERVICE, named("here"), Kind.STREAM, "", null).told(since);
-    second.follow(SERVICE, named("there"), Kind.STREAM, "", null).told(since);
+  void confirmationIsInconclusiveWhileNodeIsSilent() throws Exception {
+    first
+        .watchService(SERVICE, named("here"), WatchKind.STREAM, "", null)
+        .markSent(createdRevision);
+    second
+        .watchService(SERVICE, named("there"), WatchKind.STREAM, "", null)
+        .markSent(createdRevision);
     long drained = change();
     secondPeers.hang(true);
     assertEquals(Confirmation.CONFIRMED, cluster.confirm(SERVICE, "here", drained).get());
     assertEquals(Confirmation.INCONCLUSIVE, cluster.confirm(SERVICE, "there", drained).get());
     secondPeers.hang(false);
-    assertEquals(List.of("there"), names(now(drained)));
+    assertEquals(List.of("there"), names(checkNow(drained)));
     assertEquals(Confirmation.CONFIRMED, cluster.confirm(SERVICE, "there", drained).get());
-    assertTrue(now(drained).isProven());
+    assertTrue(checkNow(drained).isComplete());
   }
 
   @Test
-  void aClientConfirmsAllItsViewsAndNoOthers() throws Exception {
-    first.follow(SERVICE, named("s"), Kind.STREAM, "", null).told(since);
-    first.follow(SERVICE, named("s"), Kind.STREAM, "health=passing", null).told(since);
-    first.follow(SERVICE, named("other"), Kind.STREAM, "", null).told(since);
+  void confirmationCoversOnlyThatClientsQueries() throws Exception {
+    first.watchService(SERVICE, named("s"), WatchKind.STREAM, "", null).markSent(createdRevision);
+    first
+        .watchService(SERVICE, named("s"), WatchKind.STREAM, "health=passing", null)
+        .markSent(createdRevision);
+    first
+        .watchService(SERVICE, named("other"), WatchKind.STREAM, "", null)
+        .markSent(createdRevision);
     long drained = change();
     assertEquals(Confirmation.CONFIRMED, cluster.confirm(SERVICE, "s", drained).get());
-    assertEquals(List.of("other"), names(now(drained)));
+    assertEquals(List.of("other"), names(checkNow(drained)));
   }
 
   @Test
-  void whoeverThereIsNoRoomForMakesAProofImpossible() throws Exception {
+  void untrackedSubscriberBlocksDrain() throws Exception {
     List<Subscription> subscriptions = new ArrayList<>();
     for (int i = 0; i <= SubscriberLimits.PER_SERVICE_MAX; i++) {
-      subscriptions.add(poll(first, named("c" + i), since + 1));
+      subscriptions.add(poll(first, named("c" + i), createdRevision + 1));
     }
     long drained = change();
-    Result result = now(drained);
-    assertFalse(result.isProven());
+    DrainCheckResult result = checkNow(drained);
+    assertFalse(result.isComplete());
     assertEquals(0, result.unconfirmedTotal());
-    assertEquals(1, result.notKept());
+    assertEquals(1, result.untracked());
     assertTrue(
         cluster
-            .prove(new Claim(Path.of("/services/shop/other"), since, drained), 0, () -> false)
+            .awaitConfirmations(
+                new DrainCheck(Path.of("/services/shop/other"), createdRevision, drained),
+                0,
+                () -> false)
             .get()
-            .isProven(),
+            .isComplete(),
         "another service is below its limit");
-    subscriptions.get(subscriptions.size() - 1).leave();
+    subscriptions.get(subscriptions.size() - 1).close();
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
-    assertTrue(now(drained).isProven());
+    assertTrue(checkNow(drained).isComplete());
   }
 
   @Test
-  void aNodeThatLagsBehindCatchesUpFirst() throws Exception {
+  void laggingNodeCatchesUpBeforeReporting() throws Exception {
     store.holdBack();
     var written =
         store.submit(
             new Command.Transact(
                 List.of(), List.of(new Change.Put(Path.of("/y"), Bytes.EMPTY, TreePMap.empty()))));
-    CompletableFuture<Result> proof = prove(since + 1, LONG);
-    poll(first, named("late"), null, since); // The lagging node sends its old revision.
+    CompletableFuture<DrainCheckResult> check = checkDrain(createdRevision + 1, LONG_WAIT_MILLIS);
+    poll(first, named("late"), null, createdRevision); // The lagging node sends its old revision.
     store.catchUp();
-    assertEquals(since + 1, ((Reply.Done) written.get()).revision());
-    assertEquals(List.of("late"), names(now(since + 1)));
-    assertFalse(proof.isDone());
-    poll(first, named("late"), since + 1);
-    assertTrue(proof.get(30, TimeUnit.SECONDS).isProven());
+    assertEquals(createdRevision + 1, ((Reply.Done) written.get()).revision());
+    assertEquals(List.of("late"), names(checkNow(createdRevision + 1)));
+    assertFalse(check.isDone());
+    poll(first, named("late"), createdRevision + 1);
+    assertTrue(check.get(30, TimeUnit.SECONDS).isComplete());
   }
 
   @Test
-  void nothingIsLeftOfThoseWhoAreForgotten() {
-    poll(first, named("a"), since, since);
-    poll(first, nobody(), since, since);
-    poll(first, nobody(), null, since);
+  void removesExpiredSubscribers() {
+    poll(first, named("a"), createdRevision, createdRevision);
+    poll(first, anonymousClient(), createdRevision, createdRevision);
+    poll(first, anonymousClient(), null, createdRevision);
     assertEquals(3, first.subscriberCount());
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
     first.tick();

@@ -31,6 +31,6 @@ class SubscriberLimitsPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTells("limits.md", "Subscribers, per node", rows());
+    LimitsPage.assertTable("limits.md", "Subscribers, per node", rows());
   }
 }

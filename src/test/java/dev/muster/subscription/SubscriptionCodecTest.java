@@ -7,13 +7,13 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.MemoryPeers;
-import dev.muster.store.replicated.Peers;
+import dev.muster.store.replicated.peer.MemoryPeers;
+import dev.muster.store.replicated.peer.Peers;
 import dev.muster.subscription.ClientSummary.ClientFilter;
 import dev.muster.subscription.ClientSummary.LastSeen;
 import dev.muster.subscription.ClientSummary.TargetType;
 import dev.muster.subscription.ClientSummary.Watch;
-import dev.muster.subscription.ClusterSubscribers.Confirmation;
+import dev.muster.subscription.ClusterSubscriptions.Confirmation;
 import dev.muster.subscription.ListenerCounts.Count;
 import dev.muster.subscription.ListenerCounts.PageRequest;
 import dev.muster.subscription.ListenerCounts.Target;
@@ -54,12 +54,12 @@ class SubscriptionCodecTest {
   private final Member remote = new Member(localPeers.join("n2"));
 
   private final class Member {
-    final Subscribers registry;
-    final ClusterSubscribers cluster;
+    final SubscriptionRegistry registry;
+    final ClusterSubscriptions cluster;
 
     Member(Peers peers) {
-      registry = new Subscribers(store, peers.self(), (state, item) -> 3, clock::get);
-      cluster = new ClusterSubscribers(store, peers, registry, clock::get);
+      registry = new SubscriptionRegistry(store, peers.self(), (state, item) -> 3, clock::get);
+      cluster = new ClusterSubscriptions(store, peers, registry, clock::get);
     }
   }
 
@@ -76,21 +76,29 @@ class SubscriptionCodecTest {
       Change put = new Change.Put(Path.of("/x"), Bytes.EMPTY, TreePMap.empty());
       store.submit(new Command.Transact(List.of(), List.of(put))).get();
     }
-    var check = new ClusterSubscribers.Claim(SERVICE, 1, 3);
-    local.cluster.prove(check, 0, () -> true).get(); // The node has only just started.
+    var check = new ClusterSubscriptions.DrainCheck(SERVICE, 1, 3);
+    local.cluster.awaitConfirmations(check, 0, () -> true).get(); // The node has only just started.
     clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
 
-    remote.registry.follow(SERVICE, NAMED, Kind.STREAM, "health=passing", 2L).told(4);
-    Subscription poll = remote.registry.follow(SERVICE, ANONYMOUS, Kind.POLL, "", 3L);
-    poll.leave();
-    poll = remote.registry.watchConfig(NAMED, Kind.POLL, "raw", Followed.item(FOLDER + "a", 2));
-    poll.told(3);
-    poll.leave();
-    remote.registry.watchConfig(ANONYMOUS, Kind.STREAM, "", Followed.prefix(FOLDER, -1)).told(4);
+    remote
+        .registry
+        .watchService(SERVICE, NAMED, WatchKind.STREAM, "health=passing", 2L)
+        .markSent(4);
+    Subscription poll = remote.registry.watchService(SERVICE, ANONYMOUS, WatchKind.POLL, "", 3L);
+    poll.close();
+    poll =
+        remote.registry.watchConfig(
+            NAMED, WatchKind.POLL, "raw", WatchTargets.item(FOLDER + "a", 2));
+    poll.markSent(3);
+    poll.close();
+    remote
+        .registry
+        .watchConfig(ANONYMOUS, WatchKind.STREAM, "", WatchTargets.prefix(FOLDER, -1))
+        .markSent(4);
     clock.addAndGet(300);
 
     var subscribers = local.cluster.subscribers(SERVICE, 10).get();
-    local.cluster.prove(check, 7, () -> true).get();
+    local.cluster.awaitConfirmations(check, 7, () -> true).get();
     var confirmed = local.cluster.confirm(SERVICE, "app", 4).get();
     var unknown = local.cluster.confirm(SERVICE, "other", 4).get();
     var listeners = local.cluster.listeners(Path.of(FOLDER + "a"), 10).get();
@@ -99,7 +107,7 @@ class SubscriptionCodecTest {
     var lastPage = local.cluster.listenerCounts(new PageRequest(FOLDER, "a", after, 5)).get();
     var clients = local.cluster.clients(new ClientFilter(null, false, 10)).get();
     local.cluster.clients(new ClientFilter("APP", true, 1)).get();
-    local.registry.watchConfig(NAMED, Kind.POLL, "", Followed.item(FOLDER + "a", 3));
+    local.registry.watchConfig(NAMED, WatchKind.POLL, "", WatchTargets.item(FOLDER + "a", 3));
     local.cluster.announceArrivals();
 
     try (InputStream golden = getClass().getResourceAsStream("/golden/subscription-messages.txt")) {
@@ -111,16 +119,17 @@ class SubscriptionCodecTest {
     assertEquals(
         SubscriptionListing.ofNode(
             List.of(
-                new SubscriberStatus(NAMED, Kind.STREAM, "health=passing", 2, 4, true, 300, "n2"),
-                new SubscriberStatus(ANONYMOUS, Kind.POLL, "", 3, -1, false, 300, "n2")),
+                new SubscriberStatus(
+                    NAMED, WatchKind.STREAM, "health=passing", 2, 4, true, 300, "n2"),
+                new SubscriberStatus(ANONYMOUS, WatchKind.POLL, "", 3, -1, false, 300, "n2")),
             2,
             0,
             0),
         subscribers);
     assertEquals(Confirmation.CONFIRMED, confirmed);
     assertEquals(Confirmation.UNKNOWN_CLIENT, unknown);
-    var named = new SubscriberStatus(NAMED, Kind.POLL, "raw", 2, 3, false, 300, "n2");
-    var anonymous = new SubscriberStatus(ANONYMOUS, Kind.STREAM, "", -1, 4, true, 300, "n2");
+    var named = new SubscriberStatus(NAMED, WatchKind.POLL, "raw", 2, 3, false, 300, "n2");
+    var anonymous = new SubscriberStatus(ANONYMOUS, WatchKind.STREAM, "", -1, 4, true, 300, "n2");
     assertEquals(
         SubscriptionListing.ofNode(
             List.of(new ListenerStatus(named, true, -1), new ListenerStatus(anonymous, false, 13)),
@@ -146,9 +155,9 @@ class SubscriptionCodecTest {
         SubscriptionListing.ofNode(
             List.of(
                 new ClientSummary(
-                    new LastSeen(NAMED, Kind.STREAM, "n2", 0), true, 2, 1, 2, namedWatches),
+                    new LastSeen(NAMED, WatchKind.STREAM, "n2", 0), true, 2, 1, 2, namedWatches),
                 new ClientSummary(
-                    new LastSeen(ANONYMOUS, Kind.STREAM, "n2", 300),
+                    new LastSeen(ANONYMOUS, WatchKind.STREAM, "n2", 300),
                     true,
                     2,
                     0,
@@ -169,10 +178,10 @@ class SubscriptionCodecTest {
     }
 
     @Override
-    public CompletableFuture<byte[]> ask(
+    public CompletableFuture<byte[]> request(
         String node, Topic topic, byte[] request, Duration timeout) {
       // A generous timeout keeps a slow machine from changing the transcript.
-      var response = localPeers.ask(node, topic, request, Duration.ofSeconds(30));
+      var response = localPeers.request(node, topic, request, Duration.ofSeconds(30));
       if (!node.equals(self())) {
         HexFormat hex = HexFormat.of();
         String start = topic.number() + " " + hex.formatHex(request) + " [";
@@ -182,13 +191,13 @@ class SubscriptionCodecTest {
     }
 
     @Override
-    public void onQuestion(Topic topic, Function<byte[], CompletableFuture<byte[]>> handler) {
-      localPeers.onQuestion(topic, handler);
+    public void onRequest(Topic topic, Function<byte[], CompletableFuture<byte[]>> handler) {
+      localPeers.onRequest(topic, handler);
     }
 
     @Override
-    public boolean toLeader(Topic topic, byte[] message) {
-      return localPeers.toLeader(topic, message);
+    public boolean sendToLeader(Topic topic, byte[] message) {
+      return localPeers.sendToLeader(topic, message);
     }
 
     @Override
@@ -202,8 +211,8 @@ class SubscriptionCodecTest {
     }
 
     @Override
-    public SortedSet<String> up() {
-      return localPeers.up();
+    public SortedSet<String> reachable() {
+      return localPeers.reachable();
     }
   }
 }

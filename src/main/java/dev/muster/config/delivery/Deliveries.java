@@ -2,7 +2,7 @@ package dev.muster.config.delivery;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.DisplayText;
-import dev.muster.config.Outcome.Refused;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
@@ -71,7 +71,7 @@ public final class Deliveries {
               millis);
     }
 
-    private String line() {
+    private String encode() {
       return revision + " " + millis + " " + result.text() + " " + client + " " + failure;
     }
 
@@ -85,7 +85,7 @@ public final class Deliveries {
           Long.parseLong(parts[1]));
     }
 
-    DeliveryRecord at(long otherMillis) {
+    DeliveryRecord withMillis(long otherMillis) {
       return new DeliveryRecord(client, revision, result, failure, otherMillis);
     }
   }
@@ -93,11 +93,11 @@ public final class Deliveries {
   /**
    * A client that received an item.
    *
-   * @param words one record per revision, most recent first; never empty
+   * @param records one record per revision, most recent first; never empty
    */
-  public record Recipient(String client, List<DeliveryRecord> words) {
+  public record Recipient(String client, List<DeliveryRecord> records) {
     public DeliveryRecord last() {
-      return words.get(0);
+      return records.get(0);
     }
   }
 
@@ -111,7 +111,7 @@ public final class Deliveries {
 
   /** Returns an item's recent recipients, sorted by client name. */
   public static List<Recipient> recipients(State state, String namespace, String item) {
-    return fold(
+    return groupByClient(
         pages(state, namespace, item, 0).stream()
             .flatMap(page -> page.records().stream())
             .toList());
@@ -149,18 +149,18 @@ public final class Deliveries {
     List<DeliveryRecord> records = new ArrayList<>();
     pages.forEach(page -> records.addAll(select.apply(page)));
     records.removeIf(record -> record.revision != revision);
-    return fold(records).stream().map(Recipient::last).toList();
+    return groupByClient(records).stream().map(Recipient::last).toList();
   }
 
   /** Returns all nodes' pages about an item that were written after a revision. */
   private static List<ParsedPage> pages(State state, String namespace, String item, long after) {
-    Node about = state.tree().find(of(namespace, item));
-    Node present = NamespaceNodes.find(state, namespace);
+    Node itemNode = state.tree().find(of(namespace, item));
+    Node namespaceNode = NamespaceNodes.find(state, namespace);
     List<ParsedPage> pages = new ArrayList<>();
-    if (about != null && present != null) {
-      for (Node node : about.children().values()) {
+    if (itemNode != null && namespaceNode != null) {
+      for (Node node : itemNode.children().values()) {
         for (Node page : node.children().values()) {
-          if (isOf(node, present) && page.stat().createdRevision() > after) {
+          if (belongsTo(node, namespaceNode) && page.stat().createdRevision() > after) {
             pages.add(ParsedPage.of(page));
           }
         }
@@ -173,22 +173,23 @@ public final class Deliveries {
    * Returns a rejection if no client can have received this revision, or else null. Accepts
    * revisions that may belong to a pruned release or to a past canary, which leaves no history.
    */
-  static @Nullable Refused refusal(State state, String namespace, String item, long revision) {
-    Node present = Configs.find(state, namespace, item);
-    Node history = state.tree().find(Releases.of(namespace, item));
-    if (present == null || history == null) {
+  static @Nullable Rejected checkRevision(
+      State state, String namespace, String item, long revision) {
+    Node node = Configs.find(state, namespace, item);
+    Node history = state.tree().find(Releases.path(namespace, item));
+    if (node == null || history == null) {
       return Configs.notFound(state, namespace, item);
     }
-    Node rollouts = state.tree().find(Rollouts.of(namespace));
-    boolean mayBeOfRollout =
+    Node rollouts = state.tree().find(Rollouts.path(namespace));
+    boolean mayBeCanary =
         rollouts != null
             && revision <= rollouts.stat().subtreeRevision()
             && revision > history.stat().createdRevision();
-    if (mayBeOfRollout || Releases.mayHaveMade(history, revision)) {
+    if (mayBeCanary || Releases.mayHaveCreated(history, revision)) {
       return null;
     }
-    long current = present.stat().modifiedRevision();
-    return new Refused(
+    long current = node.stat().modifiedRevision();
+    return new Rejected(
         ErrorCode.UNKNOWN_RELEASE,
         ("Item '%s' never had revision %d; its current revision is %d. Send the ETag of the"
                 + " content that the client received, without the quotes."
@@ -199,74 +200,74 @@ public final class Deliveries {
 
   /** Returns whether the item or a retained release is secret. A failure report may quote it. */
   static boolean mayQuoteSecret(State state, String namespace, String item) {
-    Node present = Configs.find(state, namespace, item);
-    Node history = state.tree().find(Releases.of(namespace, item));
-    return (present != null && ItemMetadata.isSecret(present.attributes()))
+    Node node = Configs.find(state, namespace, item);
+    Node history = state.tree().find(Releases.path(namespace, item));
+    return (node != null && ItemMetadata.isSecret(node.attributes()))
         || (history != null
             && history.children().values().stream()
                 .anyMatch(release -> ItemMetadata.isSecret(release.attributes())));
   }
 
   /** Returns whether scanning the item's records may take milliseconds. */
-  public static boolean isMuch(State state, String namespace, String item) {
-    Node about = state.tree().find(of(namespace, item));
-    return about != null && about.subtreeBytes() > ConfigLimits.PARSED_AT_ONCE_BYTES_MAX;
+  public static boolean isExpensiveToScan(State state, String namespace, String item) {
+    Node itemNode = state.tree().find(of(namespace, item));
+    return itemNode != null && itemNode.subtreeBytes() > ConfigLimits.INLINE_PARSE_BYTES_MAX;
   }
 
   /** Returns false for pages left over from a deleted namespace of the same name. */
-  static boolean isOf(Node pages, Node namespace) {
+  static boolean belongsTo(Node pages, Node namespace) {
     return pages.stat().createdRevision() > namespace.stat().createdRevision();
   }
 
   /** Encodes records as a page. */
-  static String page(Collection<DeliveryRecord> words) {
+  static String encode(Collection<DeliveryRecord> records) {
     StringBuilder text = new StringBuilder();
-    words.forEach(record -> text.append(record.line()).append('\n'));
+    records.forEach(record -> text.append(record.encode()).append('\n'));
     return text.toString();
   }
 
   /** Merges records into one recipient per client, sorted by name. */
-  static List<Recipient> fold(List<DeliveryRecord> words) {
+  static List<Recipient> groupByClient(List<DeliveryRecord> records) {
     Map<String, LinkedHashMap<Long, DeliveryRecord>> byClient = new TreeMap<>();
-    words.stream()
+    records.stream()
         .sorted(Comparator.comparingLong(DeliveryRecord::millis))
         .forEach(
             record ->
                 add(record, byClient.computeIfAbsent(record.client, any -> new LinkedHashMap<>())));
     List<Recipient> recipients = new ArrayList<>();
     byClient.forEach(
-        (client, known) -> {
-          List<DeliveryRecord> newest = new ArrayList<>(known.values());
+        (client, byRevision) -> {
+          List<DeliveryRecord> newest = new ArrayList<>(byRevision.values());
           Collections.reverse(newest);
-          int kept = Math.min(newest.size(), ConfigLimits.DELIVERIES_OF_CLIENT_MAX);
-          recipients.add(new Recipient(client, List.copyOf(newest.subList(0, kept))));
+          int retained = Math.min(newest.size(), ConfigLimits.DELIVERIES_PER_CLIENT_MAX);
+          recipients.add(new Recipient(client, List.copyOf(newest.subList(0, retained))));
         });
     return recipients;
   }
 
   /** Merges a record into a client's records, which are ordered with the most recent last. */
-  private static void add(DeliveryRecord record, Map<Long, DeliveryRecord> known) {
-    DeliveryRecord before = known.get(record.revision);
+  private static void add(DeliveryRecord record, Map<Long, DeliveryRecord> byRevision) {
+    DeliveryRecord before = byRevision.get(record.revision);
     if (before == null) {
-      known.put(record.revision, record);
+      byRevision.put(record.revision, record);
       return;
     }
     if (record.result == Result.RECEIVED) {
       // A redelivery does not override the result that the client reported.
-      known.remove(record.revision);
-      known.put(record.revision, before.at(record.millis));
+      byRevision.remove(record.revision);
+      byRevision.put(record.revision, before.withMillis(record.millis));
       return;
     }
     DeliveryRecord last = before;
-    for (DeliveryRecord each : known.values()) {
+    for (DeliveryRecord each : byRevision.values()) {
       last = each;
     }
     if (last != before && last.result == Result.RECEIVED) {
       // Preserve the order: the client has since received another revision, not yet reported.
-      known.put(record.revision, record.at(before.millis));
+      byRevision.put(record.revision, record.withMillis(before.millis));
     } else {
-      known.remove(record.revision);
-      known.put(record.revision, record);
+      byRevision.remove(record.revision);
+      byRevision.put(record.revision, record);
     }
   }
 }

@@ -1,20 +1,20 @@
 package dev.muster.config.delivery;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Outcome;
-import dev.muster.config.Outcome.Refused;
-import dev.muster.config.PlannedWrite;
+import dev.muster.config.WriteResult;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.PlannedWrite;
+import dev.muster.config.change.Preconditions;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.config.delivery.Deliveries.Result;
-import dev.muster.config.item.Preconditions;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -53,45 +53,45 @@ final class DeliveryPages {
       String node,
       List<DeliveryRecord> records,
       long nowMillis) {
-    Node present = NamespaceNodes.find(state, namespace);
-    if (present == null) {
-      throw Refused.unknownNamespace(namespace).toException();
+    Node namespaceNode = NamespaceNodes.find(state, namespace);
+    if (namespaceNode == null) {
+      throw Rejected.unknownNamespace(namespace).toException();
     }
     Preconditions.requireItem(state, namespace, item);
     List<Guard> guards = List.of(new Guard.Exists(NamespaceNodes.path(namespace)));
     Path path = Deliveries.of(namespace, item).child(Segments.of(node));
     Node pages = state.tree().find(path);
-    if (pages != null && !Deliveries.isOf(pages, present)) {
+    if (pages != null && !Deliveries.belongsTo(pages, namespaceNode)) {
       // Left over from a deleted namespace of the same name. Delete them and retry.
       return new PlannedWrite(guards, List.of(new Change.DeleteSubtree(path)), done -> null);
     }
-    List<DeliveryRecord> taken = withinShare(state, capacityBytes, records);
-    if (taken.isEmpty()) {
-      throw new Refused(
+    List<DeliveryRecord> accepted = withinQuota(state, capacityBytes, records);
+    if (accepted.isEmpty()) {
+      throw new Rejected(
               ErrorCode.DATA_BUDGET_EXCEEDED,
               "The storage quota for delivery records is used up. Records expire after a day.")
           .toException();
     }
     List<Change> changes = new ArrayList<>();
-    changes.add(new Change.Ensure(path, Life.container()));
+    changes.add(new Change.Ensure(path, NodeLifetime.container()));
     if (pages != null && pages.subtreeBytes() > ConfigLimits.DELIVERIES_BYTES_MAX) {
-      changes.addAll(shrunk(path, pages, nowMillis));
+      changes.addAll(shrinkPages(path, pages, nowMillis));
     } else if (pages != null && pages.children().size() >= ConfigLimits.DELIVERY_PAGES_MAX) {
-      changes.addAll(merged(path, pages, nowMillis));
+      changes.addAll(mergePages(path, pages, nowMillis));
     }
-    changes.add(page(path, taken, ConfigLimits.DELIVERIES_KEPT_MILLIS));
-    return PlannedWrite.put(guards, changes, Outcome.Effect.CREATED);
+    changes.add(page(path, accepted, ConfigLimits.DELIVERY_RETENTION_MILLIS));
+    return PlannedWrite.put(guards, changes, WriteResult.Effect.CREATED);
   }
 
   /**
    * Accepts RECEIVED records up to half of the quota and APPLIED ones up to three quarters. This
    * reserves capacity for failures, which halt rollouts.
    */
-  private static List<DeliveryRecord> withinShare(
+  private static List<DeliveryRecord> withinQuota(
       State state, long capacityBytes, List<DeliveryRecord> records) {
     Node all = state.tree().find(Deliveries.ALL);
     long bytes = all == null ? 0 : all.subtreeBytes();
-    long quarter = capacityBytes / ConfigLimits.DELIVERIES_SHARE / 4;
+    long quarter = capacityBytes / ConfigLimits.DELIVERY_BUDGET_DIVISOR / 4;
     return records.stream().filter(record -> bytes < quarter * quarters(record.result())).toList();
   }
 
@@ -106,14 +106,14 @@ final class DeliveryPages {
   private static Change page(Path path, List<DeliveryRecord> records, long ttlMillis) {
     return new Change.Create(
         path.child("p"),
-        Bytes.utf8(Deliveries.page(records)),
+        Bytes.utf8(Deliveries.encode(records)),
         TreePMap.empty(),
-        new Life.Ttl(Math.max(Limits.NODE_TTL_MILLIS_MIN, ttlMillis)),
+        new NodeLifetime.Ttl(Math.max(Limits.NODE_TTL_MILLIS_MIN, ttlMillis)),
         true);
   }
 
   /** Replaces pages with one that expires when the last of them would have. */
-  private static List<Change> replaced(
+  private static List<Change> replacePages(
       Path path, Node pages, List<String> names, List<DeliveryRecord> records, long nowMillis) {
     List<Change> changes = new ArrayList<>();
     names.forEach(name -> changes.add(new Change.Delete(path.child(name))));
@@ -126,20 +126,20 @@ final class DeliveryPages {
   }
 
   private static long endMillis(@Nullable Node page) {
-    return page != null && page.stat().life() instanceof Life.Ttl ttl
+    return page != null && page.stat().lifetime() instanceof NodeLifetime.Ttl ttl
         ? page.stat().createdMillis() + ttl.ttlMillis()
         : 0;
   }
 
   /** Merges small pages. Their expiry times must be close, because they will expire together. */
-  private static List<Change> merged(Path path, Node pages, long nowMillis) {
+  private static List<Change> mergePages(Path path, Node pages, long nowMillis) {
     Map<Long, List<String>> byEnd =
         pages.children().entrySet().stream()
             .filter(page -> page.getValue().data().length() <= ConfigLimits.DELIVERY_PAGE_BYTES)
             .sorted(Comparator.comparingInt(page -> page.getValue().data().length()))
             .collect(
                 Collectors.groupingBy(
-                    page -> endMillis(page.getValue()) / ConfigLimits.DELIVERIES_MERGED_MILLIS,
+                    page -> endMillis(page.getValue()) / ConfigLimits.DELIVERY_MERGE_WINDOW_MILLIS,
                     Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
     List<String> small =
         byEnd.values().stream().max(Comparator.comparingInt(List::size)).orElse(List.of()).stream()
@@ -150,11 +150,13 @@ final class DeliveryPages {
     }
     List<DeliveryRecord> records = new ArrayList<>();
     small.forEach(name -> records.addAll(records(pages, name)));
-    return replaced(
+    return replacePages(
         path,
         pages,
         small,
-        Deliveries.fold(records).stream().flatMap(each -> each.words().stream()).toList(),
+        Deliveries.groupByClient(records).stream()
+            .flatMap(each -> each.records().stream())
+            .toList(),
         nowMillis);
   }
 
@@ -167,16 +169,17 @@ final class DeliveryPages {
    * Compacts the pages with the most obsolete records, retaining only failures and each client's
    * last revision. If no record is obsolete, deletes the oldest pages.
    */
-  private static List<Change> shrunk(Path path, Node pages, long nowMillis) {
+  private static List<Change> shrinkPages(Path path, Node pages, long nowMillis) {
     Map<String, List<DeliveryRecord>> byPage = new HashMap<>();
     pages.children().keySet().forEach(name -> byPage.put(name, records(pages, name)));
     Map<String, Long> last = new HashMap<>();
     for (Recipient each :
-        Deliveries.fold(byPage.values().stream().flatMap(List::stream).toList())) {
+        Deliveries.groupByClient(byPage.values().stream().flatMap(List::stream).toList())) {
       last.put(each.client(), each.last().revision());
     }
     List<Compaction> compactions = new ArrayList<>();
-    byPage.forEach((name, all) -> compactions.add(new Compaction(name, all, needed(all, last))));
+    byPage.forEach(
+        (name, all) -> compactions.add(new Compaction(name, all, stillNeeded(all, last))));
     compactions.removeIf(compaction -> compaction.obsolete() == 0);
     compactions.sort(Comparator.comparingInt(Compaction::obsolete).reversed());
     List<Change> changes = new ArrayList<>();
@@ -184,12 +187,12 @@ final class DeliveryPages {
     long rewritten = 0;
     for (Compaction each : compactions) {
       if (freed < SHRINK_BYTES && rewritten < REWRITTEN_BYTES_MAX) {
-        changes.addAll(replaced(path, pages, List.of(each.name), each.rest, nowMillis));
+        changes.addAll(replacePages(path, pages, List.of(each.name), each.rest, nowMillis));
         freed += bytes(each.all) - bytes(each.rest);
         rewritten += bytes(each.rest);
       }
     }
-    return changes.isEmpty() ? withoutOldest(path, pages) : changes;
+    return changes.isEmpty() ? deleteOldest(path, pages) : changes;
   }
 
   private record Compaction(String name, List<DeliveryRecord> all, List<DeliveryRecord> rest) {
@@ -199,10 +202,10 @@ final class DeliveryPages {
   }
 
   private static int bytes(List<DeliveryRecord> records) {
-    return Bytes.utf8(Deliveries.page(records)).length();
+    return Bytes.utf8(Deliveries.encode(records)).length();
   }
 
-  private static List<Change> withoutOldest(Path path, Node pages) {
+  private static List<Change> deleteOldest(Path path, Node pages) {
     List<Change> changes = new ArrayList<>();
     long freed = 0;
     for (Map.Entry<String, Node> page : pages.children().entrySet()) {
@@ -214,7 +217,8 @@ final class DeliveryPages {
     return changes;
   }
 
-  private static List<DeliveryRecord> needed(List<DeliveryRecord> records, Map<String, Long> last) {
+  private static List<DeliveryRecord> stillNeeded(
+      List<DeliveryRecord> records, Map<String, Long> last) {
     return records.stream()
         .filter(
             record ->

@@ -1,9 +1,9 @@
 package dev.muster.config.delivery;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Outcome;
-import dev.muster.config.PlannedWrite;
-import dev.muster.config.Writes;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.ConfigWrites;
+import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.store.core.State;
@@ -34,18 +34,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeliveryRecorder implements AutoCloseable {
   /** The batching delay for client reports about the same item. */
-  static final long SAID_MILLIS = 50;
+  static final long REPORT_DELAY_MILLIS = 50;
 
   /** The batching delay for records that no caller waits for. A crash loses this window. */
-  static final long SENT_MILLIS = 500;
+  static final long SENT_DELAY_MILLIS = 500;
 
   /** The length of a client's renewal window. It must exceed the longest poll of one minute. */
-  public static final long TURN_MILLIS = 120_000;
+  public static final long RENEWAL_WINDOW_MILLIS = 120_000;
 
   private static final long RETRY_MILLIS = 1_000;
 
   /** Limits concurrent writes, because a starting client receives all of its items at once. */
-  private static final int ITEMS_AT_ONCE_MAX = 8;
+  private static final int IN_FLIGHT_MAX = 8;
 
   /** Schedules a task on a thread that may block for a few milliseconds. */
   @FunctionalInterface
@@ -54,26 +54,26 @@ public final class DeliveryRecorder implements AutoCloseable {
   }
 
   /** Replaces a client's failure reason. */
-  private static final String WITHHELD =
+  private static final String REDACTED_REASON =
       "The reason is not stored because it may contain a secret.";
 
   private final ReplicatedStore store;
   private final String node;
   private final LongSupplier clockMillis;
   private final Timer timer;
-  private final Runnable end;
+  private final Runnable stopTimer;
 
   /** Pending records. Guarded by this, as is the mutable state below. */
-  private final Map<Item, Draft> drafts = new HashMap<>();
+  private final Map<Item, Batch> batches = new HashMap<>();
 
   /** Items that are due but waiting for a write slot. */
   private final Set<Item> due = new LinkedHashSet<>();
 
-  private int waiting;
-  private int writing;
+  private int pendingCount;
+  private int inFlight;
 
   /** Set once new records are rejected. */
-  private boolean isOver;
+  private boolean isClosed;
 
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
@@ -81,13 +81,13 @@ public final class DeliveryRecorder implements AutoCloseable {
   private final AtomicInteger renewing = new AtomicInteger();
 
   /** The last record per recipient, to deduplicate repeated reads that send no revision. */
-  private final Map<Recipient, DeliveryRecord> sent =
+  private final Map<Recipient, DeliveryRecord> lastRecorded =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Recipient, DeliveryRecord> eldest) {
-          return size() > Heap.scaled(ConfigLimits.DELIVERIES_REMEMBERED_MAX);
+          return size() > Heap.scaled(ConfigLimits.CACHED_DELIVERIES_MAX);
         }
       };
 
@@ -116,12 +116,16 @@ public final class DeliveryRecorder implements AutoCloseable {
   }
 
   public DeliveryRecorder(
-      ReplicatedStore store, String node, LongSupplier clockMillis, Timer timer, Runnable end) {
+      ReplicatedStore store,
+      String node,
+      LongSupplier clockMillis,
+      Timer timer,
+      Runnable stopTimer) {
     this.store = store;
     this.node = node;
     this.clockMillis = clockMillis;
     this.timer = timer;
-    this.end = end;
+    this.stopTimer = stopTimer;
   }
 
   private record Item(String namespace, String name) {}
@@ -131,12 +135,13 @@ public final class DeliveryRecorder implements AutoCloseable {
   /**
    * A queued record.
    *
-   * @param told completes with the write's result; null if no caller waits
+   * @param reply completes with the write's result; null if no caller waits
    */
-  private record Line(DeliveryRecord word, @Nullable CompletableFuture<Outcome> told) {}
+  private record PendingRecord(
+      DeliveryRecord record, @Nullable CompletableFuture<WriteResult> reply) {}
 
-  private static final class Draft {
-    private final Deque<Line> lines = new ArrayDeque<>();
+  private static final class Batch {
+    private final Deque<PendingRecord> entries = new ArrayDeque<>();
     private long dueMillis = Long.MAX_VALUE;
     private boolean isWriting;
   }
@@ -144,48 +149,49 @@ public final class DeliveryRecorder implements AutoCloseable {
   /**
    * Records that a revision was sent to a client.
    *
-   * @param had the revision that the client reported having, or 0
+   * @param previous the revision that the client reported having, or 0
    */
-  public void sent(String namespace, String item, String client, long had, long revision) {
+  public void recordSent(
+      String namespace, String item, String client, long previous, long revision) {
     Recipient recipient = new Recipient(new Item(namespace, item), client);
-    if (had != 0 || !isNoted(recipient, revision)) {
-      note(
+    if (previous != 0 || !isRecorded(recipient, revision)) {
+      enqueue(
           recipient,
           new DeliveryRecord(client, revision, Result.RECEIVED, "", clockMillis.getAsLong()));
     }
   }
 
-  private synchronized boolean isNoted(Recipient recipient, long revision) {
-    DeliveryRecord before = sent.get(recipient);
+  private synchronized boolean isRecorded(Recipient recipient, long revision) {
+    DeliveryRecord before = lastRecorded.get(recipient);
     return before != null
         && before.revision() == revision
-        && clockMillis.getAsLong() - before.millis() < ConfigLimits.DELIVERIES_KEPT_MILLIS / 2;
+        && clockMillis.getAsLong() - before.millis() < ConfigLimits.DELIVERY_RETENTION_MILLIS / 2;
   }
 
-  private void note(Recipient recipient, DeliveryRecord word) {
+  private void enqueue(Recipient recipient, DeliveryRecord record) {
     synchronized (this) {
       // Half of the queue is reserved for client reports.
-      if (!add(
+      if (!offer(
           recipient.item,
-          new Line(word, null),
-          Heap.scaled(ConfigLimits.DELIVERIES_WAITING_MAX) / 2)) {
+          new PendingRecord(record, null),
+          Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX) / 2)) {
         return;
       }
-      sent.put(recipient, word);
+      lastRecorded.put(recipient, record);
     }
-    writeWithin(recipient.item, SENT_MILLIS);
+    writeWithin(recipient.item, SENT_DELAY_MILLIS);
   }
 
   /**
    * Renews the record of a revision that a client still has. Ignored if the item never had that
    * revision, as can happen after restoring a backup.
    */
-  public void has(String namespace, String item, String client, long revision) {
+  public void confirmRevision(String namespace, String item, String client, long revision) {
     Recipient recipient = new Recipient(new Item(namespace, item), client);
-    if (isNoted(recipient, revision)) {
+    if (isRecorded(recipient, revision)) {
       return;
     }
-    if (renewing.incrementAndGet() > Heap.scaled(ConfigLimits.DELIVERIES_WAITING_MAX)) {
+    if (renewing.incrementAndGet() > Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX)) {
       renewing.decrementAndGet(); // The client will report it again.
       return;
     }
@@ -201,32 +207,32 @@ public final class DeliveryRecorder implements AutoCloseable {
   private void renew(Recipient recipient, long revision) {
     State state = store.local();
     Item item = recipient.item;
-    if (isNoted(recipient, revision)
-        || Deliveries.refusal(state, item.namespace, item.name, revision) != null) {
+    if (isRecorded(recipient, revision)
+        || Deliveries.checkRevision(state, item.namespace, item.name, revision) != null) {
       return;
     }
     long now = clockMillis.getAsLong();
     DeliveryRecord received =
         new DeliveryRecord(recipient.client, revision, Result.RECEIVED, "", now);
-    note(
+    enqueue(
         recipient,
         Deliveries.find(state, item.namespace, item.name, revision, recipient.client)
-            .map(word -> word.at(now))
+            .map(record -> record.withMillis(now))
             .orElse(received));
   }
 
   /**
    * Returns whether the client's records are due for renewal. The window opens twice per retention
-   * period, staggered by client. A client that polls at least every {@link #TURN_MILLIS} never
-   * misses it.
+   * period, staggered by client. A client that polls at least every {@link #RENEWAL_WINDOW_MILLIS}
+   * never misses it.
    */
-  public boolean isTurnOf(String client) {
-    return isTurnOf(client, clockMillis.getAsLong());
+  public boolean isRenewalDue(String client) {
+    return isRenewalDue(client, clockMillis.getAsLong());
   }
 
-  public static boolean isTurnOf(String client, long nowMillis) {
-    long period = ConfigLimits.DELIVERIES_KEPT_MILLIS / 2;
-    return Math.floorMod(nowMillis + client.hashCode() * 1_009L, period) < TURN_MILLIS;
+  public static boolean isRenewalDue(String client, long nowMillis) {
+    long period = ConfigLimits.DELIVERY_RETENTION_MILLIS / 2;
+    return Math.floorMod(nowMillis + client.hashCode() * 1_009L, period) < RENEWAL_WINDOW_MILLIS;
   }
 
   /**
@@ -236,55 +242,58 @@ public final class DeliveryRecorder implements AutoCloseable {
    * @return completes once the record is committed, or with a rejection if the item never had the
    *     revision
    */
-  public CompletableFuture<Outcome> said(
+  public CompletableFuture<WriteResult> recordReport(
       String namespace, String item, String client, long revision, @Nullable String failure) {
-    if (Deliveries.refusal(store.local(), namespace, item, revision) == null) {
-      return note(namespace, item, client, revision, failure);
+    if (Deliveries.checkRevision(store.local(), namespace, item, revision) == null) {
+      return enqueue(namespace, item, client, revision, failure);
     }
     // The node that served the revision may be ahead of this one.
     return store
         .linearizable()
         .thenCompose(
-            fresh -> {
-              Outcome refused = Deliveries.refusal(fresh, namespace, item, revision);
-              return refused == null
-                  ? note(namespace, item, client, revision, failure)
-                  : CompletableFuture.completedFuture(refused);
+            latest -> {
+              WriteResult rejection = Deliveries.checkRevision(latest, namespace, item, revision);
+              return rejection == null
+                  ? enqueue(namespace, item, client, revision, failure)
+                  : CompletableFuture.completedFuture(rejection);
             });
   }
 
-  private CompletableFuture<Outcome> note(
+  private CompletableFuture<WriteResult> enqueue(
       String namespace, String item, String client, long revision, @Nullable String failure) {
-    CompletableFuture<Outcome> told = new CompletableFuture<>();
-    boolean isKept = failure == null || !Deliveries.mayQuoteSecret(store.local(), namespace, item);
-    DeliveryRecord word =
-        DeliveryRecord.of(client, revision, isKept ? failure : WITHHELD, clockMillis.getAsLong());
-    Item about = new Item(namespace, item);
-    if (add(about, new Line(word, told), Heap.scaled(ConfigLimits.DELIVERIES_WAITING_MAX))) {
-      writeWithin(about, SAID_MILLIS);
+    CompletableFuture<WriteResult> reply = new CompletableFuture<>();
+    boolean mayStoreReason =
+        failure == null || !Deliveries.mayQuoteSecret(store.local(), namespace, item);
+    DeliveryRecord record =
+        DeliveryRecord.of(
+            client, revision, mayStoreReason ? failure : REDACTED_REASON, clockMillis.getAsLong());
+    Item key = new Item(namespace, item);
+    if (offer(
+        key, new PendingRecord(record, reply), Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX))) {
+      writeWithin(key, REPORT_DELAY_MILLIS);
     } else {
-      told.completeExceptionally(
+      reply.completeExceptionally(
           notDone("This node is overloaded or shutting down. Send the report again."));
     }
-    return told;
+    return reply;
   }
 
-  private static UnavailableException notDone(String why) {
-    return new UnavailableException(UnavailableException.Outcome.NOT_DONE, why);
+  private static UnavailableException notDone(String reason) {
+    return new UnavailableException(UnavailableException.Outcome.NOT_DONE, reason);
   }
 
   /** Returns the number of unwritten records. */
-  public synchronized int waiting() {
-    return waiting;
+  public synchronized int pendingCount() {
+    return pendingCount;
   }
 
   /** Queues a record. Returns false if the queue is full or closed. */
-  private synchronized boolean add(Item item, Line line, int waitingMax) {
-    if (isOver || waiting >= waitingMax) {
+  private synchronized boolean offer(Item item, PendingRecord pending, int pendingMax) {
+    if (isClosed || pendingCount >= pendingMax) {
       return false;
     }
-    waiting++;
-    drafts.computeIfAbsent(item, absent -> new Draft()).lines.add(line);
+    pendingCount++;
+    batches.computeIfAbsent(item, absent -> new Batch()).entries.add(pending);
     return true;
   }
 
@@ -294,127 +303,132 @@ public final class DeliveryRecorder implements AutoCloseable {
    * @return completes when all are written, which requires a leader
    */
   public CompletableFuture<Void> finish() {
-    List<Item> left;
+    List<Item> remaining;
     synchronized (this) {
-      isOver = true;
-      left = List.copyOf(drafts.keySet());
+      isClosed = true;
+      remaining = List.copyOf(batches.keySet());
     }
-    if (left.isEmpty()) {
+    if (remaining.isEmpty()) {
       finished.complete(null);
     }
-    left.forEach(this::write);
+    remaining.forEach(this::write);
     return finished;
   }
 
   /** Fails pending client reports, and silently discards other pending records. */
   @Override
   public void close() {
-    end.run();
-    List<Line> left = new ArrayList<>();
+    stopTimer.run();
+    List<PendingRecord> remaining = new ArrayList<>();
     synchronized (this) {
-      isOver = true;
-      drafts.values().forEach(draft -> left.addAll(draft.lines));
-      drafts.clear();
+      isClosed = true;
+      batches.values().forEach(batch -> remaining.addAll(batch.entries));
+      batches.clear();
     }
-    for (Line line : left) {
-      if (line.told != null) {
-        line.told.completeExceptionally(notDone("This node is shutting down."));
+    for (PendingRecord pending : remaining) {
+      if (pending.reply != null) {
+        pending.reply.completeExceptionally(notDone("This node is shutting down."));
       }
     }
   }
 
   private void writeWithin(Item item, long delayMillis) {
     synchronized (this) {
-      Draft draft = drafts.get(item);
+      Batch batch = batches.get(item);
       long due = clockMillis.getAsLong() + delayMillis;
-      if (draft == null || draft.isWriting || draft.dueMillis <= due) {
+      if (batch == null || batch.isWriting || batch.dueMillis <= due) {
         return;
       }
-      draft.dueMillis = due;
+      batch.dueMillis = due;
     }
     timer.run(() -> write(item), delayMillis);
   }
 
   private void write(Item item) {
-    List<Line> lines = new ArrayList<>();
+    List<PendingRecord> entries = new ArrayList<>();
     synchronized (this) {
-      Draft draft = drafts.get(item);
-      if (draft == null || draft.isWriting) {
+      Batch batch = batches.get(item);
+      if (batch == null || batch.isWriting) {
         return;
       }
-      if (writing >= ITEMS_AT_ONCE_MAX) {
+      if (inFlight >= IN_FLIGHT_MAX) {
         due.add(item);
         return;
       }
-      writing++;
-      draft.isWriting = true;
-      draft.dueMillis = Long.MAX_VALUE;
-      while (lines.size() < ConfigLimits.DELIVERIES_AT_ONCE_MAX && !draft.lines.isEmpty()) {
-        lines.add(draft.lines.remove());
+      inFlight++;
+      batch.isWriting = true;
+      batch.dueMillis = Long.MAX_VALUE;
+      while (entries.size() < ConfigLimits.DELIVERY_BATCH_MAX && !batch.entries.isEmpty()) {
+        entries.add(batch.entries.remove());
       }
     }
-    List<DeliveryRecord> words = lines.stream().map(Line::word).toList();
+    List<DeliveryRecord> records = entries.stream().map(PendingRecord::record).toList();
     var unused =
-        CompletableFuture.completedFuture(words)
-            .thenCompose(said -> Writes.run(store, state -> planWrite(state, item, said)))
-            .whenComplete((outcome, failure) -> written(item, lines, outcome, failure));
+        CompletableFuture.completedFuture(records)
+            .thenCompose(
+                batchRecords ->
+                    ConfigWrites.run(store, state -> planWrite(state, item, batchRecords)))
+            .whenComplete((result, failure) -> onWritten(item, entries, result, failure));
   }
 
-  private PlannedWrite planWrite(State state, Item item, List<DeliveryRecord> words) {
+  private PlannedWrite planWrite(State state, Item item, List<DeliveryRecord> records) {
     return DeliveryPages.add(
         state,
         store.capacityBytes(),
         item.namespace,
         item.name,
         node,
-        words,
+        records,
         clockMillis.getAsLong());
   }
 
-  private void written(
-      Item item, List<Line> lines, @Nullable Outcome outcome, @Nullable Throwable failure) {
-    boolean isToRepeat =
+  private void onWritten(
+      Item item,
+      List<PendingRecord> entries,
+      @Nullable WriteResult result,
+      @Nullable Throwable failure) {
+    boolean shouldRetry =
         failure != null
             && (failure instanceof UnavailableException
                 || failure.getCause() instanceof UnavailableException);
-    boolean isLeft;
-    boolean isLast;
+    boolean hasMore;
+    boolean isFinished;
     Item next = null;
     synchronized (this) {
-      writing--;
+      inFlight--;
       if (!due.isEmpty()) {
         next = due.iterator().next();
         due.remove(next);
       }
-      Draft draft = drafts.computeIfAbsent(item, closed -> new Draft());
-      draft.isWriting = false;
-      for (int i = lines.size() - 1; i >= 0; i--) {
-        if (isToRepeat && lines.get(i).told == null) {
-          draft.lines.addFirst(lines.get(i));
+      Batch batch = batches.computeIfAbsent(item, closed -> new Batch());
+      batch.isWriting = false;
+      for (int i = entries.size() - 1; i >= 0; i--) {
+        if (shouldRetry && entries.get(i).reply == null) {
+          batch.entries.addFirst(entries.get(i));
         } else {
-          waiting--;
+          pendingCount--;
         }
       }
-      isLeft = !draft.lines.isEmpty();
-      if (!isLeft) {
-        drafts.remove(item);
+      hasMore = !batch.entries.isEmpty();
+      if (!hasMore) {
+        batches.remove(item);
       }
-      isLast = isOver && drafts.isEmpty();
+      isFinished = isClosed && batches.isEmpty();
     }
-    if (isLeft) {
-      writeWithin(item, isToRepeat ? RETRY_MILLIS : SAID_MILLIS);
+    if (hasMore) {
+      writeWithin(item, shouldRetry ? RETRY_MILLIS : REPORT_DELAY_MILLIS);
     }
     if (next != null) {
       write(next);
     }
-    for (Line line : lines) {
-      if (line.told != null && failure != null) {
-        line.told.completeExceptionally(failure);
-      } else if (line.told != null) {
-        line.told.complete(outcome);
+    for (PendingRecord pending : entries) {
+      if (pending.reply != null && failure != null) {
+        pending.reply.completeExceptionally(failure);
+      } else if (pending.reply != null) {
+        pending.reply.complete(result);
       }
     }
-    if (isLast) {
+    if (isFinished) {
       finished.complete(null);
     }
   }

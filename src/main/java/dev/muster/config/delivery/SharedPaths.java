@@ -14,12 +14,12 @@ public final class SharedPaths {
   private final Cache<Integer, String[]> paths = newCache();
   private final Cache<Integer, long[]> revisions = newCache();
 
-  String[] same(String[] given) {
+  String[] intern(String[] given) {
     String[] shared = paths.get(Arrays.hashCode(given), hash -> given);
     return Arrays.equals(shared, given) ? shared : given;
   }
 
-  long[] same(long[] given) {
+  long[] intern(long[] given) {
     long[] shared = revisions.get(Arrays.hashCode(given), hash -> given);
     return Arrays.equals(shared, given) ? shared : given;
   }

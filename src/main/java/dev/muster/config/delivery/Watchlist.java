@@ -42,9 +42,9 @@ public final class Watchlist {
    * An item that differs from the client's version.
    *
    * @param item null if it does not exist
-   * @param ofRollout whether it is a canary
+   * @param isCanary whether it is a canary
    */
-  public record Difference(String namespace, String name, @Nullable Node item, boolean ofRollout) {
+  public record Difference(String namespace, String name, @Nullable Node item, boolean isCanary) {
     /** Returns the item's modified revision, or {@link #ABSENT}. */
     public long revision() {
       return Watchlist.revision(item);
@@ -65,8 +65,8 @@ public final class Watchlist {
 
   /** Returns a copy with interned arrays. */
   public Watchlist shared(SharedPaths shared) {
-    String[] samePaths = shared.same(paths);
-    long[] sameRevisions = shared.same(revisions);
+    String[] samePaths = shared.intern(paths);
+    long[] sameRevisions = shared.intern(revisions);
     return new Watchlist(
         samePaths, sameRevisions, samePaths != paths && sameRevisions != revisions);
   }
@@ -96,7 +96,7 @@ public final class Watchlist {
   }
 
   /** Returns an identity key that is the same for watchlists that share their paths array. */
-  public Object sameItems() {
+  public Object pathsIdentity() {
     return paths;
   }
 
@@ -106,7 +106,7 @@ public final class Watchlist {
   }
 
   /** Returns a hash of the paths, whether or not they are shared. */
-  public int hashOfItems() {
+  public int pathsHash() {
     return Arrays.hashCode(paths);
   }
 
@@ -126,7 +126,7 @@ public final class Watchlist {
   }
 
   /** Returns whether any event's path is in this list, without reading the state. */
-  public boolean concerns(Changes.Batch changes) {
+  public boolean isAffectedBy(Changes.Batch changes) {
     return changes.events().stream()
         .anyMatch(event -> Arrays.binarySearch(paths, event.path().toString()) >= 0);
   }
@@ -149,16 +149,16 @@ public final class Watchlist {
       if (slash != folderPath.length() || !path.startsWith(folderPath)) {
         folderPath = path.substring(0, slash);
         folder = state.tree().find(Path.trusted(folderPath));
-        rollouts = state.tree().find(Rollouts.of(namespaceName(path)));
+        rollouts = state.tree().find(Rollouts.path(namespaceName(path)));
       }
       Node node = folder == null ? null : folder.child(path.substring(slash + 1));
       Node item = node != null && Configs.isItem(node) ? node : null;
-      Node shown =
+      Node selected =
           item == null || rollouts == null
               ? item
               : Rollouts.select(rollouts, name(path), item, recipient);
-      if (revision(shown) != revisions[i]) {
-        found.add(new Difference(namespaceName(path), name(path), shown, shown != item));
+      if (revision(selected) != revisions[i]) {
+        found.add(new Difference(namespaceName(path), name(path), selected, selected != item));
       }
     }
     found.sort(Comparator.comparingLong(Difference::revision));

@@ -1,5 +1,11 @@
 package dev.muster.config.effective;
 
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.ConfigSize;
+import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Content;
 import dev.muster.store.core.Node;
@@ -50,9 +56,9 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
    */
   public record Application(String name, List<String> profiles, List<String> items) {
     /** Returns a client without a profile, and one for each profile. */
-    Stream<Client> clients(String namespace) {
+    Stream<ClientSpec> clients(String namespace) {
       return Stream.concat(Stream.of(List.<String>of()), profiles.stream().map(List::of))
-          .map(requested -> Client.of(namespace, name, requested));
+          .map(requested -> ClientSpec.of(namespace, name, requested));
     }
   }
 
@@ -74,12 +80,14 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
   /**
    * Finds the applications.
    *
-   * @param only the one folder to search besides the defaults; empty for the whole namespace
+   * @param folder the one folder to search besides the defaults; empty for the whole namespace
    */
-  static Applications find(State state, String namespace, String only, ParsedItems.Reader reader) {
+  static Applications find(
+      State state, String namespace, String folder, ParsedItemCache.Reader reader) {
     List<File> files = new ArrayList<>();
     boolean truncated = false;
-    for (String prefix : only.isEmpty() ? List.of("") : List.of(LayerName.DEFAULTS, only + "/")) {
+    for (String prefix :
+        folder.isEmpty() ? List.of("") : List.of(LayerName.DEFAULTS, folder + "/")) {
       ConfigPages.Page page =
           ConfigPages.page(state, namespace, prefix, "", EffectiveLimits.KEYS_ITEMS_MAX);
       truncated |= page.more();
@@ -105,7 +113,7 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
         known.add(app);
       }
     }
-    Extent read = Extent.NONE;
+    ConfigSize parsedSize = ConfigSize.NONE;
     for (File file : files) {
       String app = isAmbiguous(file.name) ? guessApp(file.name, known, shared) : file.name.folder();
       String profile =
@@ -115,14 +123,14 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
         continue;
       }
       boolean isExhausted =
-          read.bytes() > EffectiveLimits.KEYS_BYTES_MAX
-              || read.properties() > EffectiveLimits.KEYS_PROPERTIES_MAX;
+          parsedSize.bytes() > EffectiveLimits.KEYS_BYTES_MAX
+              || parsedSize.properties() > EffectiveLimits.KEYS_PROPERTIES_MAX;
       truncated |= isExhausted;
       Set<String> mentioned = new HashSet<>(profile.isEmpty() ? Set.of() : Set.of(profile));
-      if (!isExhausted && !Content.of(file.node).isSealed()) {
+      if (!isExhausted && !Content.of(file.node).isEncrypted()) {
         ParsedItem parsed = reader.read(file.item, file.node);
-        read = read.plus(parsed.extent());
-        if (parsed.fault() != null
+        parsedSize = parsedSize.plus(parsed.size());
+        if (parsed.error() != null
             && isAmbiguous(file.name)
             && file.item.endsWith(".json")
             && !known.contains(file.name.base())) {

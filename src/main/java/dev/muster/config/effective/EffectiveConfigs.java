@@ -1,5 +1,14 @@
 package dev.muster.config.effective;
 
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.ConfigServerRules;
+import dev.muster.config.effective.layer.ConfigSize;
+import dev.muster.config.effective.layer.EffectiveException;
+import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.layer.Viewer;
+import dev.muster.config.effective.parse.ParsedItemCache;
+import dev.muster.config.effective.search.EncryptedValues;
+import dev.muster.config.effective.search.LayerSearch;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.State;
@@ -10,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes effective configurations. Small ones take about a millisecond and can run on an event
- * loop; {@link #layersAtOnce} and {@link Extent#isLong} identify those that need a worker.
+ * loop; {@link #tryLayersInline} and {@link ConfigSize#isLarge} identify those that need a worker.
  */
 @Singleton
 public class EffectiveConfigs {
-  private final ParsedItems parsed = new ParsedItems();
+  private final ParsedItemCache parsed = new ParsedItemCache();
   private final Secrets secrets;
 
   EffectiveConfigs(Secrets secrets) {
@@ -27,16 +36,16 @@ public class EffectiveConfigs {
    *
    * @throws EffectiveException if a layer is unreadable, missing, circular or too large
    */
-  public Layers layers(State state, Client client) {
+  public Layers layers(State state, ClientSpec client) {
     return layers(state, client, secret -> false);
   }
 
-  /** Like {@link #layers(State, Client)}, but includes the caller's secrets and canaries. */
-  public Layers layers(State state, Client client, Viewer viewer) {
-    ParsedItems items = parsed.of(client);
+  /** Like {@link #layers(State, ClientSpec)}, but includes the caller's secrets and canaries. */
+  public Layers layers(State state, ClientSpec client, Viewer viewer) {
+    ParsedItemCache items = parsed.of(client);
     Layers layers =
         LayerSearch.find(
-            state, client, viewer, decrypting(state, client.namespace(), items, items::get));
+            state, client, viewer, decryptingReader(state, client.namespace(), items, items::get));
     ConfigServerRules rules = client.configServer();
     return rules == null ? layers : EncryptedValues.decrypt(layers, rules.cipher(), viewer);
   }
@@ -45,13 +54,14 @@ public class EffectiveConfigs {
    * Returns a reader that also decrypts secrets. They are parsed every time, so that no plaintext
    * is cached.
    */
-  private ParsedItems.Reader decrypting(
-      State state, String namespace, ParsedItems parser, ParsedItems.Reader plain) {
+  private ParsedItemCache.Reader decryptingReader(
+      State state, String namespace, ParsedItemCache parser, ParsedItemCache.Reader plain) {
     return (item, node) -> {
       Content content = Content.of(node);
-      return content.isSealed()
+      return content.isEncrypted()
           ? parser.parse(
-              item, content.with(secrets.open(state, namespace, item, content.data()), false))
+              item,
+              content.withData(secrets.decrypt(state, namespace, item, content.data()), false))
           : plain.read(item, node);
     };
   }
@@ -60,15 +70,17 @@ public class EffectiveConfigs {
    * Like {@link #layers}, but returns null if the search needs slow parsing or decryption and must
    * run on a worker.
    */
-  public @Nullable Layers layersAtOnce(State state, Client client, Viewer viewer) {
+  public @Nullable Layers tryLayersInline(State state, ClientSpec client, Viewer viewer) {
     ConfigServerRules rules = client.configServer();
     if (rules != null && rules.hasWildcards()) {
       return null;
     }
     try {
-      Layers layers = LayerSearch.find(state, client, viewer, parsed.of(client).atOnce());
-      return rules != null && EncryptedValues.areIn(layers, rules.cipher()) ? null : layers;
-    } catch (ParsedItems.TooLongException unparsed) {
+      Layers layers = LayerSearch.find(state, client, viewer, parsed.of(client).inlineReader());
+      return rules != null && EncryptedValues.needDecryption(layers, rules.cipher())
+          ? null
+          : layers;
+    } catch (ParsedItemCache.NeedsWorkerException e) {
       return null;
     }
   }
@@ -77,9 +89,12 @@ public class EffectiveConfigs {
    * Like {@link #layers}, but adds nothing to the cache. Use it for a temporary state, such as a
    * preview.
    */
-  public Layers layersOnce(State state, Client client, Viewer viewer) {
+  public Layers layersUncached(State state, ClientSpec client, Viewer viewer) {
     return LayerSearch.find(
-        state, client, viewer, decrypting(state, client.namespace(), parsed, parsed::once));
+        state,
+        client,
+        viewer,
+        decryptingReader(state, client.namespace(), parsed, parsed::peekOrParse));
   }
 
   /** Lists the applications of a namespace. Parses its layers, so call it on a worker. */
@@ -95,8 +110,8 @@ public class EffectiveConfigs {
         namespace,
         written,
         mayReveal,
-        parsed.atOnce(),
-        decrypting(state, namespace, parsed, parsed::get));
+        parsed.inlineReader(),
+        decryptingReader(state, namespace, parsed, parsed::get));
   }
 
   /** Returns a single-use search over all items of a namespace. Run it on a worker. */

@@ -1,9 +1,17 @@
 package dev.muster.config.effective;
 
-import dev.muster.config.Namespaces;
-import dev.muster.config.effective.Effective.Setting;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.EffectiveException;
+import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.merge.EffectiveConfig;
+import dev.muster.config.effective.merge.EffectiveConfig.Setting;
+import dev.muster.config.effective.merge.Template;
+import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Content;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.format.Property;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -32,13 +40,13 @@ public final class KeySearch {
   private final State state;
   private final String namespace;
   private final EffectiveConfigs configs;
-  private final ParsedItems parsed;
+  private final ParsedItemCache parsed;
   private boolean truncated;
   private long mergedProperties;
   private long mergedChars;
-  private long toldChars;
+  private long resultChars;
 
-  private record Item(String name, Node node, ParsedItem says) {}
+  private record Item(String name, Node node, ParsedItem parsed) {}
 
   /** A definition of a key. The type's name is part of the OpenAPI document. */
   public record Place(String item, int line, String value, long revision) {}
@@ -68,8 +76,8 @@ public final class KeySearch {
 
   /** The definitions of a key, the references to it and the affected configurations. */
   public record Uses(
-      List<Place> places,
-      List<User> users,
+      List<Place> definitions,
+      List<User> references,
       List<AffectedApplication> affected,
       boolean truncated) {}
 
@@ -79,7 +87,7 @@ public final class KeySearch {
   /** A page of keys. {@code more} is true if another page follows. */
   public record Page(List<Key> keys, boolean more, boolean truncated) {}
 
-  KeySearch(State state, String namespace, EffectiveConfigs configs, ParsedItems parsed) {
+  KeySearch(State state, String namespace, EffectiveConfigs configs, ParsedItemCache parsed) {
     this.state = state;
     this.namespace = namespace;
     this.configs = configs;
@@ -87,9 +95,9 @@ public final class KeySearch {
   }
 
   /** Visits the items one at a time, because all parsed items together could exhaust the heap. */
-  private void forEachItem(Consumer<Item> use) {
+  private void forEachItem(Consumer<Item> action) {
     String after = "";
-    int looked = 0;
+    int examined = 0;
     long bytes = 0;
     long properties = 0;
     ConfigPages.Page page;
@@ -98,22 +106,22 @@ public final class KeySearch {
       for (ConfigPages.Item item : page.items()) {
         after = item.name();
         Content content = Content.of(item.node());
-        if (content.isSealed() || !content.format(item.name()).isStructured()) {
+        if (content.isEncrypted() || !content.format(item.name()).isStructured()) {
           continue;
         }
-        looked++;
+        examined++;
         bytes += item.node().data().length();
-        if (looked > EffectiveLimits.KEYS_ITEMS_MAX || bytes > EffectiveLimits.KEYS_BYTES_MAX) {
+        if (examined > EffectiveLimits.KEYS_ITEMS_MAX || bytes > EffectiveLimits.KEYS_BYTES_MAX) {
           truncated = true;
           return;
         }
-        ParsedItem says = parsed.once(item.name(), item.node());
-        properties += says.extent().properties();
+        ParsedItem parsedItem = parsed.peekOrParse(item.name(), item.node());
+        properties += parsedItem.size().properties();
         if (properties > EffectiveLimits.KEYS_PROPERTIES_MAX) {
           truncated = true;
           return;
         }
-        use.accept(new Item(item.name(), item.node(), says));
+        action.accept(new Item(item.name(), item.node(), parsedItem));
       }
     } while (page.more());
   }
@@ -124,16 +132,16 @@ public final class KeySearch {
     forEachItem(
         item -> {
           Set<String> keys = new LinkedHashSet<>();
-          item.says.forEach((key, property) -> keys.add(key));
+          item.parsed.forEach((key, property) -> keys.add(key));
           for (String key : keys) {
             if (key.startsWith(prefix) && key.compareTo(after) > 0) {
               List<String> names = found.computeIfAbsent(key, name -> new ArrayList<>());
-              if (isRoomFor(names, item.name.length())) {
+              if (tryReserve(names, item.name.length())) {
                 names.add(item.name);
               }
               if (found.size() > limit + 1) {
-                List<String> beyond = found.remove(found.lastKey());
-                toldChars -= beyond.stream().mapToLong(String::length).sum();
+                List<String> dropped = found.remove(found.lastKey());
+                resultChars -= dropped.stream().mapToLong(String::length).sum();
               }
             }
           }
@@ -146,37 +154,37 @@ public final class KeySearch {
 
   /** Finds a key's definitions and everything that depends on it. */
   public Uses uses(String key) {
-    List<Place> places = new ArrayList<>();
-    List<User> users = new ArrayList<>();
+    List<Place> definitions = new ArrayList<>();
+    List<User> references = new ArrayList<>();
     forEachItem(
         item ->
-            item.says.forEach(
+            item.parsed.forEach(
                 (defined, property) -> {
                   long chars = length(property) + item.name.length();
                   if ((defined.equals(key) || property.key().equals(key))
-                      && isRoomFor(places, chars)) {
-                    places.add(
+                      && tryReserve(definitions, chars)) {
+                    definitions.add(
                         new Place(
                             item.name,
                             property.line(),
                             property.value(),
                             item.node.stat().modifiedRevision()));
                   }
-                  if (keys(property).contains(key) && isRoomFor(users, chars)) {
-                    users.add(new User(defined, item.name, property.line(), property.value()));
+                  if (keys(property).contains(key) && tryReserve(references, chars)) {
+                    references.add(new User(defined, item.name, property.line(), property.value()));
                   }
                 }));
     List<AffectedApplication> affected = findAffected(key);
-    return new Uses(places, users, affected, truncated);
+    return new Uses(definitions, references, affected, truncated);
   }
 
-  private boolean isRoomFor(List<?> told, long moreChars) {
-    boolean room =
-        told.size() < EffectiveLimits.KEYS_PLACES_MAX
-            && toldChars + moreChars <= EffectiveLimits.KEYS_TOLD_CHARS_MAX;
-    toldChars += room ? moreChars : 0;
-    truncated |= !room;
-    return room;
+  private boolean tryReserve(List<?> results, long chars) {
+    boolean fits =
+        results.size() < EffectiveLimits.KEYS_LOCATIONS_MAX
+            && resultChars + chars <= EffectiveLimits.KEYS_RESULT_CHARS_MAX;
+    resultChars += fits ? chars : 0;
+    truncated |= !fits;
+    return fits;
   }
 
   private static long length(Property property) {
@@ -193,14 +201,14 @@ public final class KeySearch {
       if (!optedIn && app.items().stream().noneMatch(item -> item.contains("/"))) {
         continue;
       }
-      for (Client client : app.clients(namespace).toList()) {
+      for (ClientSpec client : app.clients(namespace).toList()) {
         if (++computed > EffectiveLimits.KEYS_CONFIGURATIONS_MAX || isExhausted()) {
           truncated = true;
           return affected;
         }
-        AffectedApplication one = affectedOrNull(client, key);
-        if (one != null && isRoomFor(affected, length(one, key))) {
-          affected.add(one);
+        AffectedApplication result = affectedOrNull(client, key);
+        if (result != null && tryReserve(affected, length(result, key))) {
+          affected.add(result);
         }
       }
     }
@@ -219,14 +227,14 @@ public final class KeySearch {
         : length + key.length() + affected.value.length() + affected.item.length();
   }
 
-  private @Nullable AffectedApplication affectedOrNull(Client client, String key) {
+  private @Nullable AffectedApplication affectedOrNull(ClientSpec client, String key) {
     String app = client.app();
     String profile = client.profiles().isEmpty() ? null : client.profiles().get(0);
-    Effective effective;
+    EffectiveConfig effective;
     try {
-      effective = merged(configs.layers(state, client));
-    } catch (EffectiveException refused) {
-      return new AffectedApplication(app, profile, null, null, null, List.of(), refused.detail());
+      effective = merge(configs.layers(state, client));
+    } catch (EffectiveException e) {
+      return new AffectedApplication(app, profile, null, null, null, List.of(), e.detail());
     }
     Setting winner = effective.properties().get(key);
     List<String> through = dependents(effective, key);
@@ -240,10 +248,10 @@ public final class KeySearch {
         app, profile, winner.layer().item(), property.line(), property.value(), through, null);
   }
 
-  private Effective merged(Layers layers) {
-    mergedProperties += layers.extent().properties();
-    mergedChars += layers.extent().chars();
-    Effective effective = Effective.of(layers, true);
+  private EffectiveConfig merge(Layers layers) {
+    mergedProperties += layers.size().properties();
+    mergedChars += layers.size().chars();
+    EffectiveConfig effective = EffectiveConfig.of(layers, true);
     for (Setting setting : effective.properties().values()) {
       mergedChars += setting.raw() == null ? 0 : setting.property().value().length();
     }
@@ -251,7 +259,7 @@ public final class KeySearch {
   }
 
   /** Returns the keys whose values depend on a key, in breadth-first order. */
-  private static List<String> dependents(Effective effective, String key) {
+  private static List<String> dependents(EffectiveConfig effective, String key) {
     Map<String, List<String>> users = new HashMap<>();
     effective
         .properties()
@@ -263,7 +271,7 @@ public final class KeySearch {
                         used -> users.computeIfAbsent(used, name -> new ArrayList<>()).add(user)));
     Set<String> found = new LinkedHashSet<>();
     Deque<String> next = new ArrayDeque<>(List.of(key));
-    while (!next.isEmpty() && found.size() < EffectiveLimits.KEYS_PLACES_MAX) {
+    while (!next.isEmpty() && found.size() < EffectiveLimits.KEYS_LOCATIONS_MAX) {
       for (String user : users.getOrDefault(next.remove(), List.of())) {
         if (found.add(user)) {
           next.add(user);
@@ -277,7 +285,7 @@ public final class KeySearch {
     try {
       Template template = Template.of(property);
       return template == null ? List.of() : template.keys();
-    } catch (EffectiveException tooDeep) {
+    } catch (EffectiveException e) {
       return List.of();
     }
   }

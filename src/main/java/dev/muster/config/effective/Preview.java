@@ -1,20 +1,20 @@
 package dev.muster.config.effective;
 
-import dev.muster.config.Namespaces;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.store.core.ApplyResult;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Entry;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.core.Step;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,7 +31,7 @@ import org.pcollections.TreePMap;
  */
 public final class Preview {
   /** A proposer name that no node has, because node names are never empty. */
-  private static final String NOBODY = "";
+  private static final String NO_PROPOSER = "";
 
   private Preview() {}
 
@@ -45,42 +45,44 @@ public final class Preview {
   /**
    * The state after the changes, or the reason they would be rejected.
    *
-   * @param unknown an item to delete that does not exist, or null
+   * @param missingItem an item to delete that does not exist, or null
    */
-  public record Outcome(State state, Reply.@Nullable Refused refused, @Nullable String unknown) {}
+  public record PreviewResult(
+      State state, Reply.@Nullable Rejected rejection, @Nullable String missingItem) {}
 
   /** Applies changes to distinct items in one revision. */
-  public static Outcome of(State state, String namespace, List<Edit> edits) {
+  public static PreviewResult of(State state, String namespace, List<Edit> edits) {
     List<Change> changes = new ArrayList<>();
-    Set<Path> put = new HashSet<>();
+    Set<Path> written = new HashSet<>();
     for (Edit edit : edits) {
       Path path = Configs.path(namespace, edit.item());
       Node node = state.tree().find(path);
       Node item = node != null && Configs.isItem(node) ? node : null;
       Content content = edit.content();
       if (content != null) {
-        PSortedMap<String, String> kept = item == null ? TreePMap.empty() : item.attributes();
-        changes.add(new Change.Ensure(path.parent(), Life.persistent()));
+        PSortedMap<String, String> attributes = item == null ? TreePMap.empty() : item.attributes();
+        changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
         changes.add(
             new Change.Put(
                 path,
                 content.data(),
-                ItemMetadata.unsealed(kept).plus(Configs.CONTENT_TYPE, content.type())));
-        put.add(path);
+                ItemMetadata.withoutSecretFlag(attributes)
+                    .plus(Configs.CONTENT_TYPE, content.type())));
+        written.add(path);
       } else if (item == null) {
-        return new Outcome(state, null, edit.item());
+        return new PreviewResult(state, null, edit.item());
       } else {
         changes.add(new Change.Put(path, Bytes.EMPTY, TreePMap.empty()));
       }
     }
     for (Edit edit : edits) {
-      deleteEmptied(state, Configs.path(namespace, edit.item()), edit, put, changes);
+      deleteNodeIfEmpty(state, Configs.path(namespace, edit.item()), edit, written, changes);
     }
     return apply(state, changes);
   }
 
   /** Applies a change to the namespace setting {@code appNamedLayers}. */
-  public static Outcome withAppNamedLayers(State state, String namespace, boolean enabled) {
+  public static PreviewResult withAppNamedLayers(State state, String namespace, boolean enabled) {
     Node node = Objects.requireNonNull(NamespaceNodes.find(state, namespace));
     return apply(
         state,
@@ -90,30 +92,32 @@ public final class Preview {
                 Namespaces.withAppNamedLayers(node.attributes(), enabled))));
   }
 
-  private static Outcome apply(State state, List<Change> changes) {
+  private static PreviewResult apply(State state, List<Change> changes) {
     Command command = new Command.Transact(List.of(), changes);
     Limits.check(command);
     long incarnation =
-        state.proposers().containsKey(NOBODY) ? state.proposers().get(NOBODY).incarnation() + 1 : 0;
-    Step step =
+        state.proposers().containsKey(NO_PROPOSER)
+            ? state.proposers().get(NO_PROPOSER).incarnation() + 1
+            : 0;
+    ApplyResult step =
         state.apply(
             state.applied() + 1,
-            new Entry(state.timeMillis(), NOBODY, incarnation, 1, List.of(command)));
-    return step.replies().get(0) instanceof Reply.Refused refused
-        ? new Outcome(state, refused, null)
-        : new Outcome(step.state(), null, null);
+            new Entry(state.timeMillis(), NO_PROPOSER, incarnation, 1, List.of(command)));
+    return step.replies().get(0) instanceof Reply.Rejected rejected
+        ? new PreviewResult(state, rejected, null)
+        : new PreviewResult(step.state(), null, null);
   }
 
   /** Deletes the node of a deleted item, unless it has or gains children. */
-  private static void deleteEmptied(
-      State state, Path path, Edit edit, Set<Path> put, List<Change> changes) {
+  private static void deleteNodeIfEmpty(
+      State state, Path path, Edit edit, Set<Path> written, List<Change> changes) {
     Node node = state.tree().find(path);
-    boolean stays =
+    boolean isRetained =
         edit.content() != null
             || node == null
             || !node.children().isEmpty()
-            || put.stream().anyMatch(other -> other.isAtOrUnder(path));
-    if (!stays) {
+            || written.stream().anyMatch(other -> other.isAtOrUnder(path));
+    if (!isRetained) {
       changes.add(new Change.Delete(path));
     }
   }

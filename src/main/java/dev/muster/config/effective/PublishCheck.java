@@ -1,6 +1,19 @@
 package dev.muster.config.effective;
 
 import dev.muster.config.effective.Applications.Application;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.ConfigSize;
+import dev.muster.config.effective.layer.EffectiveException;
+import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.layer.Viewer;
+import dev.muster.config.effective.merge.EffectiveConfig;
+import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.parse.ParsedItemCache;
+import dev.muster.config.effective.search.ActiveProfiles;
+import dev.muster.config.effective.search.LayerSearch;
+import dev.muster.config.effective.search.Variant;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.Rollout;
@@ -35,29 +48,29 @@ public final class PublishCheck {
    *
    * @param items the items that were read up to the failure; the detail may quote them
    */
-  public record Failure(Client client, String detail, Set<String> items) {}
+  public record Failure(ClientSpec client, String detail, Set<String> items) {}
 
   private final State state;
   private final String namespace;
   private final Set<String> written;
   private final Predicate<String> mayReveal;
-  private final ParsedItems.Reader quickReader;
-  private final ParsedItems.Reader reader;
+  private final ParsedItemCache.Reader inlineReader;
+  private final ParsedItemCache.Reader reader;
   private final IdentityHashMap<Node, ParsedItem> parsedWritten = new IdentityHashMap<>();
-  private Extent spent = Extent.NONE;
+  private ConfigSize processed = ConfigSize.NONE;
 
   PublishCheck(
       State state,
       String namespace,
       Set<String> written,
       Predicate<String> mayReveal,
-      ParsedItems.Reader quickReader,
-      ParsedItems.Reader reader) {
+      ParsedItemCache.Reader inlineReader,
+      ParsedItemCache.Reader reader) {
     this.state = state;
     this.namespace = namespace;
     this.written = written;
     this.mayReveal = mayReveal;
-    this.quickReader = quickReader;
+    this.inlineReader = inlineReader;
     // A large item may not fit the cache, and every client that is tried reads it again.
     this.reader =
         written.size() > 1
@@ -72,7 +85,7 @@ public final class PublishCheck {
   public boolean isNeeded() {
     try {
       return !written.stream().allMatch(this::isSelfContained);
-    } catch (ParsedItems.TooLongException e) {
+    } catch (ParsedItemCache.NeedsWorkerException e) {
       return true;
     }
   }
@@ -84,14 +97,14 @@ public final class PublishCheck {
   public List<Failure> failures() {
     Map<String, Failure> failures = new LinkedHashMap<>();
 
-    for (Client client : clients()) {
+    for (ClientSpec client : clients()) {
       Failure failure = compute(client);
       if (failure != null) {
         failures.putIfAbsent(failure.detail(), failure);
       }
       if (failures.size() == EffectiveLimits.WARNINGS_MAX
-          || spent.properties() > EffectiveLimits.KEYS_PROPERTIES_MAX
-          || spent.chars() > EffectiveLimits.KEYS_MERGED_CHARS_MAX) {
+          || processed.properties() > EffectiveLimits.KEYS_PROPERTIES_MAX
+          || processed.chars() > EffectiveLimits.KEYS_MERGED_CHARS_MAX) {
         break;
       }
     }
@@ -115,10 +128,10 @@ public final class PublishCheck {
     if (Rollouts.find(state, namespace, item) != null) {
       return false;
     }
-    ParsedItem parsed = quickReader.read(item, node);
-    return parsed.fault() == null
-        && parsed.extent().references() == 0
-        && !parsed.extent().isLong()
+    ParsedItem parsed = inlineReader.read(item, node);
+    return parsed.error() == null
+        && parsed.size().references() == 0
+        && !parsed.size().isLarge()
         && parsed.sections().stream()
             .allMatch(
                 section ->
@@ -131,7 +144,7 @@ public final class PublishCheck {
   }
 
   /** Returns the clients to try, those of the items' own applications first. */
-  private List<Client> clients() {
+  private List<ClientSpec> clients() {
     LayerName single = written.size() == 1 ? LayerName.parse(written.iterator().next()) : null;
     String folder =
         single != null && single.profileAfter(LayerName.DEFAULTS) != null ? single.folder() : "";
@@ -152,21 +165,22 @@ public final class PublishCheck {
         .toList();
   }
 
-  private @Nullable Failure compute(Client client) {
+  private @Nullable Failure compute(ClientSpec client) {
     Set<String> used = new HashSet<>();
     try {
       Layers layers =
           LayerSearch.find(
               state,
               client,
-              new Tracking(mayReveal, written, used),
+              new RecordingViewer(mayReveal, written, used),
               (item, node) -> {
                 ParsedItem parsed = reader.read(item, node);
-                spent = spent.plus(parsed.extent());
+                processed = processed.plus(parsed.size());
                 return parsed;
               });
       if (!Collections.disjoint(written, used)) {
-        spent = spent.plus(Extent.of(0, Effective.of(layers, true).values().values()));
+        processed =
+            processed.plus(ConfigSize.of(0, EffectiveConfig.of(layers, true).values().values()));
       }
       return null;
     } catch (EffectiveException | SecretException e) {
@@ -177,7 +191,7 @@ public final class PublishCheck {
   }
 
   /** A viewer that receives the canaries of the written items and records which items are read. */
-  private record Tracking(Predicate<String> revealed, Set<String> written, Set<String> used)
+  private record RecordingViewer(Predicate<String> revealed, Set<String> written, Set<String> used)
       implements Viewer {
     @Override
     public boolean mayReveal(String item) {
@@ -191,7 +205,8 @@ public final class PublishCheck {
 
     @Override
     public boolean receives(Rollout rollout) {
-      return written.contains(rollout.item()) && rollout.plan().pace() != RolloutPlan.Pace.HALTED;
+      return written.contains(rollout.item())
+          && rollout.plan().status() != RolloutPlan.RolloutStatus.HALTED;
     }
   }
 }

@@ -2,11 +2,11 @@ package dev.muster.config.history;
 
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Limits;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
-import dev.muster.store.replicated.Cost;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.TransactionCost;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -98,11 +98,12 @@ public final class EvictingStore extends ForwardingStore {
 
   /** Returns the space to free for a transaction, which is none if it can never fit. */
   private long growth(Command.Transact transaction) {
-    long bytes = Cost.of(transaction, local().tree()).growthBytes();
+    long bytes = TransactionCost.of(transaction, local().tree()).growthBytes();
     return bytes > capacityBytes() ? 0 : bytes;
   }
 
   private static boolean isFull(Applied applied) {
-    return applied.reply() instanceof Reply.Refused refused && refused.why() == Refusal.DATA_BUDGET;
+    return applied.reply() instanceof Reply.Rejected refused
+        && refused.reason() == RejectionReason.DATA_BUDGET;
   }
 }

@@ -67,7 +67,7 @@ final class EvictionPlan {
     if (!NamespaceNodes.exists(state, namespace)) {
       return; // HistoryReaper is removing them.
     }
-    Path path = Releases.of(namespace);
+    Path path = Releases.path(namespace);
     for (Map.Entry<String, Node> entry : histories.children().entrySet()) {
       Node history = entry.getValue();
       if (history.children().isEmpty()) {
@@ -101,7 +101,8 @@ final class EvictionPlan {
 
   private static long removeHistories(
       List<Candidate> candidates, long bytes, List<Command.Transact> commands) {
-    candidates.sort(Comparator.comparingLong(each -> each.history.stat().childrenRevision()));
+    candidates.sort(
+        Comparator.comparingLong(candidate -> candidate.history.stat().childrenRevision()));
     long missing = bytes;
     for (Iterator<Candidate> next = candidates.iterator(); missing > 0 && next.hasNext(); ) {
       Candidate candidate = next.next();

@@ -38,18 +38,18 @@ public final class Histories {
 
   /**
    * Returns up to {@code limit} histories. A page ends early after scanning {@link
-   * ConfigLimits#PAGE_LOOKED_AT_MAX} of them.
+   * ConfigLimits#PAGE_SCAN_MAX} of them.
    *
    * @param afterItem {@code ""} for the first page
    */
   public static Page page(
       State state, String namespace, String afterItem, int limit, boolean deletedOnly) {
-    Node all = state.tree().find(Releases.of(namespace));
+    Node all = state.tree().find(Releases.path(namespace));
     List<History> found = new ArrayList<>();
     if (all == null) {
       return new Page(found, null);
     }
-    int looks = 0;
+    int scanned = 0;
     String last = afterItem;
     for (Map.Entry<String, Node> entry :
         all.children().tailMap(Segments.of(afterItem), false).entrySet()) {
@@ -62,7 +62,7 @@ public final class Histories {
         found.add(history);
       }
       last = item;
-      if (++looks == ConfigLimits.PAGE_LOOKED_AT_MAX) {
+      if (++scanned == ConfigLimits.PAGE_SCAN_MAX) {
         return new Page(found, last);
       }
     }

@@ -31,19 +31,19 @@ public final class HistoryReaper implements LeaderTask {
   /** Histories scanned per tick. The next tick resumes from there. */
   static final int SCANNED_MAX = 2_000;
 
-  static final int COMMANDS_UNDER_WAY_MAX = 64;
+  static final int IN_FLIGHT_MAX = 64;
 
   /** Releases deleted from one history per transaction. The next pass deletes more. */
-  static final int RELEASES_AT_ONCE_MAX = 100;
+  static final int RELEASE_BATCH_MAX = 100;
 
   /** Nodes of a deleted namespace removed per transaction. The next tick removes more. */
-  static final int REMAINS_AT_ONCE_MAX = 2_000;
+  static final int ORPHAN_BATCH_MAX = 2_000;
 
   private final ReplicatedStore store;
   private final LongSupplier clockMillis;
 
   /** Guarded by this, because replies arrive on other threads. */
-  private final Set<Path> underWay = new HashSet<>();
+  private final Set<Path> inFlight = new HashSet<>();
 
   private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long nextPassMillis;
@@ -52,10 +52,10 @@ public final class HistoryReaper implements LeaderTask {
   private String namespace = "";
 
   private String history = "";
-  private int looks;
+  private int scanned;
 
   /** The namespaces' revision when no deleted namespace had histories left. */
-  private long tidyRevision;
+  private long cleanRevision;
 
   /**
    * Creates the task.
@@ -68,60 +68,60 @@ public final class HistoryReaper implements LeaderTask {
   }
 
   @Override
-  public synchronized void begin(LeaderTerm newTenure) {
-    leaderTerm = newTenure;
+  public synchronized void begin(LeaderTerm newTerm) {
+    leaderTerm = newTerm;
     nextPassMillis = 0;
-    tidyRevision = -1;
-    goOnAt("", "");
-    underWay.clear();
+    cleanRevision = -1;
+    resumeAt("", "");
+    inFlight.clear();
   }
 
   @Override
   public synchronized void end() {
-    underWay.clear();
+    inFlight.clear();
   }
 
   @Override
-  public synchronized void tick(long tenureMillis) {
+  public synchronized void tick(long termMillis) {
     State state = store.local();
     Node all = state.tree().find(Releases.ALL);
     if (all != null) {
-      dropRemains(state, all);
+      removeOrphans(state, all);
     }
-    if (tenureMillis < nextPassMillis) {
+    if (termMillis < nextPassMillis) {
       return;
     }
-    looks = 0;
-    if (all == null || through(state, all)) {
-      goOnAt("", "");
-      nextPassMillis = tenureMillis + PAUSE_MILLIS;
+    scanned = 0;
+    if (all == null || scan(state, all)) {
+      resumeAt("", "");
+      nextPassMillis = termMillis + PAUSE_MILLIS;
     }
   }
 
-  private void dropRemains(State state, Node all) {
+  private void removeOrphans(State state, Node all) {
     long revision = state.tree().subtreeRevision(NamespaceNodes.ALL);
-    if (revision == tidyRevision) {
+    if (revision == cleanRevision) {
       return;
     }
-    boolean tidy = true;
+    boolean clean = true;
     for (Map.Entry<String, Node> entry : all.children().entrySet()) {
-      Path path = Releases.of(entry.getKey());
+      Path path = Releases.path(entry.getKey());
       if (!NamespaceNodes.exists(state, entry.getKey())) {
-        tidy = false;
-        if (underWay.size() < COMMANDS_UNDER_WAY_MAX && !underWay.contains(path)) {
-          propose(path, remains(entry.getKey(), path, entry.getValue()));
+        clean = false;
+        if (inFlight.size() < IN_FLIGHT_MAX && !inFlight.contains(path)) {
+          propose(path, orphanRemoval(entry.getKey(), path, entry.getValue()));
         }
       }
     }
-    if (tidy) {
-      tidyRevision = revision;
+    if (clean) {
+      cleanRevision = revision;
     }
   }
 
   /** Returns a command that removes the next batch. A deleted namespace has no other writers. */
-  private Command remains(String name, Path path, Node histories) {
+  private Command orphanRemoval(String name, Path path, Node histories) {
     List<Guard> guards = List.of(leaderTerm.fence(), new Guard.Absent(NamespaceNodes.path(name)));
-    if (histories.subtreeNodes() <= REMAINS_AT_ONCE_MAX) {
+    if (histories.subtreeNodes() <= ORPHAN_BATCH_MAX) {
       return new Command.Transact(guards, List.of(new Change.DeleteSubtree(path)));
     }
     List<Change> changes = new ArrayList<>();
@@ -129,7 +129,7 @@ public final class HistoryReaper implements LeaderTask {
     for (Map.Entry<String, Node> history : histories.children().entrySet()) {
       nodes += history.getValue().subtreeNodes();
       if (!changes.isEmpty()
-          && (nodes > REMAINS_AT_ONCE_MAX || changes.size() == Limits.BATCH_CHANGES_MAX)) {
+          && (nodes > ORPHAN_BATCH_MAX || changes.size() == Limits.BATCH_CHANGES_MAX)) {
         break;
       }
       changes.add(new Change.DeleteSubtree(path.child(history.getKey())));
@@ -137,34 +137,37 @@ public final class HistoryReaper implements LeaderTask {
     return new Command.Transact(guards, changes);
   }
 
-  private void goOnAt(String nextNamespace, String nextHistory) {
+  private void resumeAt(String nextNamespace, String nextHistory) {
     namespace = nextNamespace;
     history = nextHistory;
   }
 
   /** Continues the scan, and returns whether it finished. */
-  private boolean through(State state, Node all) {
+  private boolean scan(State state, Node all) {
     for (Map.Entry<String, Node> entry : all.children().tailMap(namespace, true).entrySet()) {
       String from = entry.getKey().equals(namespace) ? history : "";
-      Node present = NamespaceNodes.find(state, entry.getKey());
-      if (present != null && !through(entry.getKey(), present, entry.getValue(), from)) {
+      Node namespaceNode = NamespaceNodes.find(state, entry.getKey());
+      if (namespaceNode != null && !scan(entry.getKey(), namespaceNode, entry.getValue(), from)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean through(String name, Node present, Node histories, String from) {
-    Retention retention = Retention.of(present);
-    Guard asSet = new Guard.Modified(NamespaceNodes.path(name), present.stat().modifiedRevision());
-    Path path = Releases.of(name);
+  private boolean scan(String name, Node namespaceNode, Node histories, String from) {
+    Retention retention = Retention.of(namespaceNode);
+    Guard retentionUnchanged =
+        new Guard.Modified(NamespaceNodes.path(name), namespaceNode.stat().modifiedRevision());
+    Path path = Releases.path(name);
     long now = clockMillis.getAsLong();
     for (Map.Entry<String, Node> entry : histories.children().tailMap(from, true).entrySet()) {
-      if (looks++ >= SCANNED_MAX || underWay.size() >= COMMANDS_UNDER_WAY_MAX) {
-        goOnAt(name, entry.getKey());
+      if (scanned++ >= SCANNED_MAX || inFlight.size() >= IN_FLIGHT_MAX) {
+        resumeAt(name, entry.getKey());
         return false;
       }
-      Command command = due(path.child(entry.getKey()), entry.getValue(), retention, asSet, now);
+      Command command =
+          pruningCommand(
+              path.child(entry.getKey()), entry.getValue(), retention, retentionUnchanged, now);
       if (command != null) {
         propose(path.child(entry.getKey()), command);
       }
@@ -172,35 +175,36 @@ public final class HistoryReaper implements LeaderTask {
     return true;
   }
 
-  private @Nullable Command due(
-      Path path, Node releases, Retention retention, Guard asSet, long now) {
-    if (releases.children().isEmpty() || underWay.contains(path)) {
+  private @Nullable Command pruningCommand(
+      Path path, Node releases, Retention retention, Guard retentionUnchanged, long now) {
+    if (releases.children().isEmpty() || inFlight.contains(path)) {
       return null;
     }
-    List<Guard> guards = new ArrayList<>(List.of(leaderTerm.fence(), asSet));
-    if (retention.isOver(releases, now)) {
+    List<Guard> guards = new ArrayList<>(List.of(leaderTerm.fence(), retentionUnchanged));
+    if (retention.isExpired(releases, now)) {
       // A concurrent restore adds a release, which fails this guard.
       guards.add(new Guard.Unchanged(path, releases.stat().subtreeRevision()));
       return new Command.Transact(guards, List.of(new Change.DeleteSubtree(path)));
     }
-    List<String> dropped = retention.dropped(releases, now, RELEASES_AT_ONCE_MAX);
-    if (dropped.isEmpty()) {
+    List<String> pruned = retention.selectPrunable(releases, now, RELEASE_BATCH_MAX);
+    if (pruned.isEmpty()) {
       return null;
     }
     guards.add(new Guard.Created(path, releases.stat().createdRevision()));
     return new Command.Transact(
-        guards, dropped.stream().<Change>map(name -> new Change.Delete(path.child(name))).toList());
+        guards, pruned.stream().<Change>map(name -> new Change.Delete(path.child(name))).toList());
   }
 
   private void propose(Path path, Command command) {
-    underWay.add(path);
+    inFlight.add(path);
     LeaderTerm proposedIn = leaderTerm;
-    var unused = store.submit(command).whenComplete((reply, failed) -> settled(proposedIn, path));
+    var unused =
+        store.submit(command).whenComplete((reply, failure) -> onCompleted(proposedIn, path));
   }
 
-  private synchronized void settled(LeaderTerm proposedIn, Path path) {
+  private synchronized void onCompleted(LeaderTerm proposedIn, Path path) {
     if (proposedIn.equals(leaderTerm)) {
-      underWay.remove(path);
+      inFlight.remove(path);
     }
   }
 }

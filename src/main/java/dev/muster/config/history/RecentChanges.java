@@ -25,24 +25,24 @@ public final class RecentChanges {
   public record Change(String namespace, String item, Release release) {}
 
   /** A release's sort position. Releases of the same revision, as in an import, sort by name. */
-  public record Place(long revision, String namespace, String item, long release)
-      implements Comparable<Place> {
-    private static final Comparator<Place> NEWEST_FIRST =
-        Comparator.comparingLong(Place::revision)
+  public record Position(long revision, String namespace, String item, long release)
+      implements Comparable<Position> {
+    private static final Comparator<Position> NEWEST_FIRST =
+        Comparator.comparingLong(Position::revision)
             .reversed()
-            .thenComparing(Place::namespace)
-            .thenComparing(Place::item)
-            .thenComparing(Comparator.comparingLong(Place::release).reversed());
+            .thenComparing(Position::namespace)
+            .thenComparing(Position::item)
+            .thenComparing(Comparator.comparingLong(Position::release).reversed());
 
     @Override
-    public int compareTo(Place other) {
+    public int compareTo(Position other) {
       return NEWEST_FIRST.compare(this, other);
     }
   }
 
   /** Filters changes by fields that are cheap to read. */
   @FunctionalInterface
-  public interface Wanted {
+  public interface Filter {
     boolean test(String item, Publication publication);
   }
 
@@ -51,47 +51,47 @@ public final class RecentChanges {
    *
    * @param namespace null for all namespaces
    * @param prefix the item name prefix
-   * @param wanted an optional additional filter
+   * @param filter an optional additional filter
    * @param after the position to start after; null for the first page
-   * @param looksMax the maximum number of releases scanned, which can make a page short or empty
+   * @param scanMax the maximum number of releases scanned, which can make a page short or empty
    */
   public record Selection(
       @Nullable String namespace,
       String prefix,
-      @Nullable Wanted wanted,
-      @Nullable Place after,
+      @Nullable Filter filter,
+      @Nullable Position after,
       int limit,
-      int looksMax) {}
+      int scanMax) {}
 
   /**
    * A page of changes, newest first.
    *
    * @param next the position that the next page starts after; null on the last page
    */
-  public record Page(List<Change> changes, @Nullable Place next) {}
+  public record Page(List<Change> changes, @Nullable Position next) {}
 
   /** Returns the path of a namespace's releases, or of all releases for null. */
   public static Path path(@Nullable String namespace) {
-    return namespace == null ? Releases.ALL : Releases.of(namespace);
+    return namespace == null ? Releases.ALL : Releases.path(namespace);
   }
 
   /** Returns a page, excluding the leftovers of deleted namespaces. */
   public static Page page(State state, Selection selection) {
     PriorityQueue<Head> heads = newestHeads(state, selection);
     List<Change> found = new ArrayList<>();
-    Place last = selection.after;
-    int looks = 0;
+    Position last = selection.after;
+    int scanned = 0;
     for (Head head = heads.poll(); head != null; head = heads.poll()) {
-      if (looks++ == selection.looksMax) {
+      if (scanned++ == selection.scanMax) {
         return new Page(found, last);
       }
-      if (head.isWanted(selection.wanted)) {
+      if (head.matches(selection.filter)) {
         if (found.size() == selection.limit) {
           return new Page(found, last);
         }
         found.add(head.change());
       }
-      last = head.place;
+      last = head.position;
       Head older = head.next();
       if (older != null) {
         heads.add(older);
@@ -105,11 +105,11 @@ public final class RecentChanges {
    * page can scan. No other item can appear on the page.
    */
   private static PriorityQueue<Head> newestHeads(State state, Selection selection) {
-    int most = (selection.wanted == null ? selection.limit : selection.looksMax) + 1;
+    int headsMax = (selection.filter == null ? selection.limit : selection.scanMax) + 1;
     PriorityQueue<Head> oldestFirst = new PriorityQueue<>(Comparator.reverseOrder());
     String start = Segments.of(selection.prefix);
     for (Map.Entry<String, Node> namespace : namespaces(state, selection.namespace)) {
-      if (isTooOld(namespace.getValue(), oldestFirst, most)) {
+      if (isTooOld(namespace.getValue(), oldestFirst, headsMax)) {
         break;
       }
       for (Map.Entry<String, Node> history :
@@ -117,13 +117,13 @@ public final class RecentChanges {
         if (!history.getKey().startsWith(start)) {
           break;
         }
-        if (isTooOld(history.getValue(), oldestFirst, most)) {
+        if (isTooOld(history.getValue(), oldestFirst, headsMax)) {
           continue;
         }
         Head head = Head.first(namespace.getKey(), history, selection.after);
         if (head != null) {
           oldestFirst.add(head);
-          if (oldestFirst.size() > most) {
+          if (oldestFirst.size() > headsMax) {
             oldestFirst.remove();
           }
         }
@@ -135,9 +135,9 @@ public final class RecentChanges {
   }
 
   /** Returns whether the heap is full and the whole subtree is older than its oldest entry. */
-  private static boolean isTooOld(Node node, PriorityQueue<Head> oldestFirst, int most) {
-    Head oldest = oldestFirst.size() < most ? null : oldestFirst.peek();
-    return oldest != null && node.stat().subtreeRevision() < oldest.place.revision;
+  private static boolean isTooOld(Node node, PriorityQueue<Head> oldestFirst, int headsMax) {
+    Head oldest = oldestFirst.size() < headsMax ? null : oldestFirst.peek();
+    return oldest != null && node.stat().subtreeRevision() < oldest.position.revision;
   }
 
   /** Returns the namespaces' history nodes, most recently changed first. */
@@ -162,12 +162,12 @@ public final class RecentChanges {
    * @param older the remaining releases; advancing it invalidates this head
    */
   private record Head(
-      Place place, String name, Node release, Iterator<Map.Entry<String, Node>> older)
+      Position position, String name, Node release, Iterator<Map.Entry<String, Node>> older)
       implements Comparable<Head> {
 
     /** Returns the history's first release after the position, or null. */
     static @Nullable Head first(
-        String namespace, Map.Entry<String, Node> history, @Nullable Place after) {
+        String namespace, Map.Entry<String, Node> history, @Nullable Position after) {
       String item = Segments.name(history.getKey());
       Iterator<Map.Entry<String, Node>> releases =
           history.getValue().children().descendingMap().entrySet().iterator();
@@ -175,7 +175,7 @@ public final class RecentChanges {
         Map.Entry<String, Node> release = releases.next();
         if (after == null || release.getValue().stat().createdRevision() <= after.revision) {
           Head head = of(namespace, item, release, releases);
-          if (after == null || head.place.compareTo(after) > 0) {
+          if (after == null || head.position.compareTo(after) > 0) {
             return head;
           }
         }
@@ -190,26 +190,26 @@ public final class RecentChanges {
         Iterator<Map.Entry<String, Node>> older) {
       Node node = release.getValue();
       long number = Releases.numberOf(release.getKey());
-      Place place = new Place(node.stat().createdRevision(), namespace, item, number);
-      return new Head(place, release.getKey(), node, older);
+      Position position = new Position(node.stat().createdRevision(), namespace, item, number);
+      return new Head(position, release.getKey(), node, older);
     }
 
     /** Advances to the next older release, or returns null. */
     @Nullable Head next() {
-      return older.hasNext() ? of(place.namespace, place.item, older.next(), older) : null;
+      return older.hasNext() ? of(position.namespace, position.item, older.next(), older) : null;
     }
 
-    boolean isWanted(@Nullable Wanted wanted) {
-      return wanted == null || wanted.test(place.item, Releases.publication(release));
+    boolean matches(@Nullable Filter filter) {
+      return filter == null || filter.test(position.item, Releases.publication(release));
     }
 
     Change change() {
-      return new Change(place.namespace, place.item, Release.of(name, release));
+      return new Change(position.namespace, position.item, Release.of(name, release));
     }
 
     @Override
     public int compareTo(Head other) {
-      return place.compareTo(other.place);
+      return position.compareTo(other.position);
     }
   }
 }

@@ -7,8 +7,8 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
@@ -76,7 +76,7 @@ public final class Releases {
       ItemMetadata metadata) {
 
     /** Returns the item's content as of this release. */
-    public Content held() {
+    public Content itemContent() {
       return new Content(contentType, content, metadata.isSecret());
     }
 
@@ -95,11 +95,11 @@ public final class Releases {
     }
   }
 
-  public static Path of(String namespace) {
+  public static Path path(String namespace) {
     return ALL.child(namespace);
   }
 
-  public static Path of(String namespace, String item) {
+  public static Path path(String namespace, String item) {
     return ALL.resolve(namespace + '/' + Segments.of(item));
   }
 
@@ -114,7 +114,7 @@ public final class Releases {
 
   /** Returns the release, or null if it never existed or is no longer retained. */
   public static @Nullable Release find(State state, String namespace, String item, long number) {
-    Node history = state.tree().find(of(namespace, item));
+    Node history = state.tree().find(path(namespace, item));
     Node release = history == null ? null : history.children().get(name(number));
     return release == null ? null : Release.of(name(number), release);
   }
@@ -141,19 +141,20 @@ public final class Releases {
    * Returns whether the revision may have created a release in this history. If releases have been
    * pruned, any revision before the oldest retained one may have.
    */
-  public static boolean mayHaveMade(Node history, long revision) {
+  public static boolean mayHaveCreated(Node history, long revision) {
     String oldest = history.children().firstKey();
     for (Map.Entry<String, Node> release : history.children().entrySet()) {
-      long made = release.getValue().stat().createdRevision();
-      if (made >= revision) {
-        return made == revision || (release.getKey().equals(oldest) && numberOf(oldest) > 1);
+      long createdRevision = release.getValue().stat().createdRevision();
+      if (createdRevision >= revision) {
+        return createdRevision == revision
+            || (release.getKey().equals(oldest) && numberOf(oldest) > 1);
       }
     }
     return false;
   }
 
   private static List<Release> newestFirst(State state, String namespace, String item) {
-    Node history = state.tree().find(of(namespace, item));
+    Node history = state.tree().find(path(namespace, item));
     if (history == null) {
       return List.of();
     }
@@ -183,7 +184,7 @@ public final class Releases {
       long origin,
       Publication publication,
       List<Change> changes) {
-    PSortedMap<String, String> attributes = metadata.in(TreePMap.empty());
+    PSortedMap<String, String> attributes = metadata.addTo(TreePMap.empty());
     attributes = with(attributes, ORIGIN, origin == 0 ? "" : "" + origin);
     attributes = with(attributes, Configs.CONTENT_TYPE, content.type());
     add(state, item, action, attributes, content.data(), publication, changes);
@@ -193,26 +194,27 @@ public final class Releases {
       State state,
       Path item,
       Action action,
-      PSortedMap<String, String> described,
+      PSortedMap<String, String> itemAttributes,
       Bytes content,
       Publication publication,
       List<Change> changes) {
     String namespace = item.segment(1);
-    Path path = of(namespace, Configs.name(item));
+    Path path = path(namespace, Configs.name(item));
     Node history = state.tree().find(path);
     // The history of a deleted item may be evicted before this transaction is applied.
     if (history == null || Configs.asItem(state.tree().find(item)) == null) {
-      changes.add(new Change.Ensure(path, Life.persistent()));
+      changes.add(new Change.Ensure(path, NodeLifetime.persistent()));
     }
     if (history != null) {
       Retention.of(state, namespace)
-          .droppedBy(action, content.length(), history, state.timeMillis())
+          .prunedByWrite(action, content.length(), history, state.timeMillis())
           .forEach(name -> changes.add(new Change.DeleteSubtree(path.child(name))));
     }
     PSortedMap<String, String> attributes =
-        with(described.plus(ACTION, action.text()), publication);
+        with(itemAttributes.plus(ACTION, action.text()), publication);
     changes.add(
-        new Change.Create(path.child(PREFIX), content, attributes, Life.persistent(), true));
+        new Change.Create(
+            path.child(PREFIX), content, attributes, NodeLifetime.persistent(), true));
   }
 
   /** Adds the author and message to the attributes. */
@@ -234,7 +236,7 @@ public final class Releases {
 
   /** Returns whether a deleted item's last content was secret. */
   public static boolean wasSecret(State state, String namespace, String item) {
-    Node history = state.tree().find(of(namespace, item));
+    Node history = state.tree().find(path(namespace, item));
     String newest = history == null || history.children().isEmpty() ? null : newestContent(history);
     Node release = newest == null || history == null ? null : history.child(newest);
     return release != null && ItemMetadata.isSecret(release.attributes());
@@ -264,8 +266,8 @@ public final class Releases {
   }
 
   /** Returns the number of the release that a transaction created, or 0. */
-  public static long made(Reply.Done done) {
-    for (Reply.Outcome outcome : done.outcomes()) {
+  public static long createdRelease(Reply.Done done) {
+    for (Reply.ChangeResult outcome : done.results()) {
       Path path = outcome.path();
       if (outcome.stat() != null && path.depth() == 4 && path.ancestor(1).equals(ALL)) {
         return numberOf(path.name());

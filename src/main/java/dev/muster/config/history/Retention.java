@@ -31,13 +31,13 @@ import org.pcollections.PSortedMap;
  */
 public record Retention(int releasesMax, int days, int deletedDays) {
   public static final Retention DEFAULT =
-      new Retention(ConfigLimits.RELEASES_KEPT_DEFAULT, 0, ConfigLimits.DELETED_DAYS_DEFAULT);
+      new Retention(ConfigLimits.RETAINED_RELEASES_DEFAULT, 0, ConfigLimits.DELETED_DAYS_DEFAULT);
 
   /**
    * Writes prune in batches of this size and tolerate the excess until then, so that concurrent
    * writers rarely delete the same releases.
    */
-  private static final int DROPPED_BY_A_WRITE_MAX = 16;
+  private static final int PRUNE_BATCH_MAX = 16;
 
   private static final String RELEASES_MAX = "history.releases-max";
   private static final String DAYS = "history.days";
@@ -55,7 +55,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
     public Update {
       if (releasesMax != null) {
         Limits.between(
-            "history.releasesMax", releasesMax, 1, ConfigLimits.RELEASES_KEPT_MAX, "releases");
+            "history.releasesMax", releasesMax, 1, ConfigLimits.RETAINED_RELEASES_MAX, "releases");
       }
       if (days != null) {
         Limits.between("history.days", days, 0, ConfigLimits.HISTORY_DAYS_MAX, "days");
@@ -67,11 +67,11 @@ public record Retention(int releasesMax, int days, int deletedDays) {
     }
 
     /** Adds the settings to a namespace's attributes, taking unset ones from {@code before}. */
-    public PSortedMap<String, String> in(
+    public PSortedMap<String, String> addTo(
         PSortedMap<String, String> attributes, PSortedMap<String, String> before) {
-      var all = NamespaceAttributes.with(attributes, RELEASES_MAX, releasesMax, before);
-      all = NamespaceAttributes.with(all, DAYS, days, before);
-      return NamespaceAttributes.with(all, DELETED_DAYS, deletedDays, before);
+      var all = NamespaceAttributes.withSetting(attributes, RELEASES_MAX, releasesMax, before);
+      all = NamespaceAttributes.withSetting(all, DAYS, days, before);
+      return NamespaceAttributes.withSetting(all, DELETED_DAYS, deletedDays, before);
     }
   }
 
@@ -89,22 +89,24 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   }
 
   /** Returns the names of the releases to prune when a new one is added. */
-  List<String> droppedBy(Releases.Action action, int contentBytes, Node history, long nowMillis) {
-    int kept = history.children().size() + 1;
-    boolean slack = kept <= releasesMax + DROPPED_BY_A_WRITE_MAX;
+  List<String> prunedByWrite(
+      Releases.Action action, int contentBytes, Node history, long nowMillis) {
+    int retained = history.children().size() + 1;
+    boolean withinTolerance = retained <= releasesMax + PRUNE_BATCH_MAX;
     // A deletion needs the previous content for a restore. Other releases have their own.
     boolean keepsNewest = action == Releases.Action.DELETED;
-    return dropped(
+    return selectPrunable(
         history,
-        new Surplus(slack ? 0 : kept - releasesMax, surplusBytes(history, contentBytes)),
+        new Surplus(
+            withinTolerance ? 0 : retained - releasesMax, surplusBytes(history, contentBytes)),
         keepsNewest ? history.children().lastKey() : null,
         nowMillis,
-        DROPPED_BY_A_WRITE_MAX);
+        PRUNE_BATCH_MAX);
   }
 
   /** Returns the names of up to {@code atMost} releases to prune. */
-  List<String> dropped(Node history, long nowMillis, int atMost) {
-    return dropped(
+  List<String> selectPrunable(Node history, long nowMillis, int atMost) {
+    return selectPrunable(
         history,
         new Surplus(history.children().size() - releasesMax, surplusBytes(history, 0)),
         Releases.newestContent(history),
@@ -113,7 +115,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   }
 
   /** Returns whether the item was deleted more than {@code deletedDays} ago. */
-  boolean isOver(Node history, long nowMillis) {
+  boolean isExpired(Node history, long nowMillis) {
     Node newest = history.child(history.children().lastKey());
     return newest != null
         && Releases.action(newest) == Releases.Action.DELETED
@@ -136,27 +138,27 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   /**
    * Returns the names of the releases to prune, oldest first.
    *
-   * @param first the first release that must be retained, or null
+   * @param firstRetained the first release that must be retained, or null
    */
-  private List<String> dropped(
-      Node history, Surplus surplus, @Nullable String first, long nowMillis, int atMost) {
+  private List<String> selectPrunable(
+      Node history, Surplus surplus, @Nullable String firstRetained, long nowMillis, int atMost) {
     long windowMillis = days == 0 ? Long.MIN_VALUE : nowMillis - TimeUnit.DAYS.toMillis(days);
-    List<String> dropped = new ArrayList<>();
+    List<String> pruned = new ArrayList<>();
     int releases = surplus.releases;
     long bytes = surplus.bytes;
     Iterator<Map.Entry<String, Node>> oldest = history.children().entrySet().iterator();
     Map.@Nullable Entry<String, Node> release = oldest.hasNext() ? oldest.next() : null;
-    while (release != null && dropped.size() < atMost && !release.getKey().equals(first)) {
+    while (release != null && pruned.size() < atMost && !release.getKey().equals(firstRetained)) {
       Map.@Nullable Entry<String, Node> next = oldest.hasNext() ? oldest.next() : null;
       boolean old = next != null && next.getValue().stat().createdMillis() <= windowMillis;
       if (releases <= 0 && bytes <= 0 && !old) {
         break;
       }
-      dropped.add(release.getKey());
+      pruned.add(release.getKey());
       releases--;
       bytes -= release.getValue().data().length();
       release = next;
     }
-    return dropped;
+    return pruned;
   }
 }

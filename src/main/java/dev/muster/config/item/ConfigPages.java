@@ -31,8 +31,8 @@ public final class ConfigPages {
    * @param afterName must start with the prefix; {@code ""} for the first page
    * @param limit the maximum number of items
    * @param bytesMax the maximum total content size; the first item always fits
-   * @param wanted an additional filter on the items that match the prefix
-   * @param work can make a page short or even empty
+   * @param filter an additional filter on the items that match the prefix
+   * @param scanLimit can make a page short or even empty
    */
   public record Selection(
       String namespace,
@@ -40,8 +40,8 @@ public final class ConfigPages {
       String afterName,
       int limit,
       long bytesMax,
-      Predicate<Item> wanted,
-      Work work) {}
+      Predicate<Item> filter,
+      ScanLimit scanLimit) {}
 
   /**
    * The scan limit for one page.
@@ -49,8 +49,8 @@ public final class ConfigPages {
    * @param items the maximum number of items scanned
    * @param bytes their maximum total content size; the first item is always scanned
    */
-  public record Work(int items, long bytes) {
-    public static final Work UNBOUNDED = new Work(Integer.MAX_VALUE, Long.MAX_VALUE);
+  public record ScanLimit(int items, long bytes) {
+    public static final ScanLimit UNBOUNDED = new ScanLimit(Integer.MAX_VALUE, Long.MAX_VALUE);
   }
 
   /** Returns the folder that holds all names with the prefix, for watches and entity tags. */
@@ -70,7 +70,13 @@ public final class ConfigPages {
     return page(
         state,
         new Selection(
-            namespace, prefix, afterName, limit, Long.MAX_VALUE, item -> true, Work.UNBOUNDED));
+            namespace,
+            prefix,
+            afterName,
+            limit,
+            Long.MAX_VALUE,
+            item -> true,
+            ScanLimit.UNBOUNDED));
   }
 
   public static Page page(State state, Selection selection) {
@@ -84,7 +90,7 @@ public final class ConfigPages {
     Walk walk = new Walk(selection);
     List<String> after =
         afterName.isEmpty() ? List.of() : Arrays.asList(afterName.substring(start).split("/", -1));
-    walk.through(folder, prefix.substring(0, start), prefix.substring(start), after);
+    walk.walkFolder(folder, prefix.substring(0, start), prefix.substring(start), after);
     return new Page(walk.items, walk.last, walk.more);
   }
 
@@ -94,8 +100,8 @@ public final class ConfigPages {
     private String last;
     private boolean more;
     private long bytes;
-    private int lookedAt;
-    private long bytesLookedAt;
+    private int scanned;
+    private long bytesScanned;
 
     Walk(Selection selection) {
       this.selection = selection;
@@ -103,18 +109,19 @@ public final class ConfigPages {
     }
 
     /** Adds the item if it matches, or ends the page before it if a limit is reached. */
-    private void meet(Item item) {
+    private void visit(Item item) {
       int size = item.node.data().length();
-      boolean workIsDone =
-          lookedAt > 0
-              && (lookedAt == selection.work.items || bytesLookedAt + size > selection.work.bytes);
-      if (workIsDone) {
+      boolean scanLimitReached =
+          scanned > 0
+              && (scanned == selection.scanLimit.items
+                  || bytesScanned + size > selection.scanLimit.bytes);
+      if (scanLimitReached) {
         more = true;
         return;
       }
-      lookedAt++;
-      bytesLookedAt += size;
-      if (selection.wanted.test(item)) {
+      scanned++;
+      bytesScanned += size;
+      if (selection.filter.test(item)) {
         boolean full =
             items.size() == selection.limit
                 || (!items.isEmpty() && bytes + size > selection.bytesMax);
@@ -134,7 +141,7 @@ public final class ConfigPages {
      * @param start the prefix of the children's names
      * @param after the remaining segments of the name to start after; empty for all
      */
-    void through(Node folder, String name, String start, List<String> after) {
+    void walkFolder(Node folder, String name, String start, List<String> after) {
       @Nullable String cursor = after.isEmpty() ? null : after.get(0);
       String from = cursor == null || cursor.compareTo(start) < 0 ? start : cursor;
       PSortedMap<String, Node> children =
@@ -146,12 +153,12 @@ public final class ConfigPages {
         boolean onCursor = child.getKey().equals(cursor);
         String childName = name + child.getKey();
         if (!onCursor && Configs.isItem(child.getValue())) {
-          meet(new Item(childName, child.getValue()));
+          visit(new Item(childName, child.getValue()));
           if (more) {
             return;
           }
         }
-        through(
+        walkFolder(
             child.getValue(),
             childName + "/",
             "",

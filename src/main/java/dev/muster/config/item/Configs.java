@@ -1,8 +1,8 @@
 package dev.muster.config.item;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Counts;
-import dev.muster.config.Outcome.Refused;
+import dev.muster.config.NodeCache;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * must survive the deletion of the items below it.
  */
 public final class Configs {
-  private static final Counts<Integer> COUNTS =
-      new Counts<>(ConfigLimits.COUNTED_MAX, Configs::countBelow);
+  private static final NodeCache<Integer> COUNTS =
+      new NodeCache<>(ConfigLimits.CACHED_COUNTS_MAX, Configs::countBelow);
 
   /** Marks a node as an item. */
   public static final String CONTENT_TYPE = "content-type";
@@ -43,7 +43,7 @@ public final class Configs {
 
   /** Counts the items below a namespace's config node. Cached until an item changes. */
   public static int count(Node configs) {
-    return COUNTS.of(configs);
+    return COUNTS.get(configs);
   }
 
   private static int countBelow(Node folder) {
@@ -74,27 +74,27 @@ public final class Configs {
   }
 
   /** The effect of a tree event on an item. */
-  public enum Happening {
+  public enum ItemEvent {
     PUT,
     DELETED,
     /** Only a folder changed. */
     NOTHING
   }
 
-  public static Happening happening(Event event) {
+  public static ItemEvent classify(Event event) {
     boolean item = isItem(event.node());
     return switch (event.type()) {
-      case CREATED, ATTRIBUTES_CHANGED -> item ? Happening.PUT : Happening.NOTHING;
+      case CREATED, ATTRIBUTES_CHANGED -> item ? ItemEvent.PUT : ItemEvent.NOTHING;
       // A deleted item that has children becomes a folder.
-      case DATA_CHANGED -> item ? Happening.PUT : Happening.DELETED;
-      case DELETED -> item ? Happening.DELETED : Happening.NOTHING;
+      case DATA_CHANGED -> item ? ItemEvent.PUT : ItemEvent.DELETED;
+      case DELETED -> item ? ItemEvent.DELETED : ItemEvent.NOTHING;
     };
   }
 
   /** Returns the rejection for a missing item, or for its namespace if that is missing too. */
-  public static Refused notFound(State state, String namespace, String item) {
+  public static Rejected notFound(State state, String namespace, String item) {
     return NamespaceNodes.exists(state, namespace)
-        ? Refused.unknownItem(namespace, item)
-        : Refused.unknownNamespace(namespace);
+        ? Rejected.unknownItem(namespace, item)
+        : Rejected.unknownNamespace(namespace);
   }
 }

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.error.MusterException;
-import dev.muster.format.Encoding;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.Problem;
 import dev.muster.format.SourceText;
+import dev.muster.format.TextEncoding;
 import dev.muster.format.parse.Documents;
 import dev.muster.format.parse.PropertiesReader;
 import dev.muster.store.core.Bytes;
@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * An item's content.
  *
  * @param type the media type that it is stored and served with
- * @param isSealed whether the data is a secret's ciphertext
+ * @param isEncrypted whether the data is a secret's ciphertext
  */
-public record Content(String type, Bytes data, boolean isSealed) {
+public record Content(String type, Bytes data, boolean isEncrypted) {
   public static final String TYPE_DEFAULT = "application/octet-stream";
 
   /** The type of an imported file that does not parse. It is stored and served as it is. */
@@ -74,7 +74,7 @@ public record Content(String type, Bytes data, boolean isSealed) {
    * @throws MusterException if its type is invalid
    * @throws LimitExceededException if it is too large
    */
-  public Content checked() {
+  public Content validated() {
     if (!isType(type)) {
       throw MusterException.field("contentType", "The content type must be " + TYPE_RULE + ".");
     }
@@ -95,8 +95,8 @@ public record Content(String type, Bytes data, boolean isSealed) {
   }
 
   /** Returns a copy with the encrypted or decrypted data. */
-  public Content with(Bytes otherData, boolean sealed) {
-    return new Content(type, otherData, sealed);
+  public Content withData(Bytes otherData, boolean encrypted) {
+    return new Content(type, otherData, encrypted);
   }
 
   /**
@@ -140,7 +140,7 @@ public record Content(String type, Bytes data, boolean isSealed) {
   /** Returns the repeated keys of a valid, unencrypted properties file. Other items have none. */
   public List<Problem> repeatedKeys(String item) {
     try {
-      return isSealed || format(item) != Format.PROPERTIES
+      return isEncrypted || format(item) != Format.PROPERTIES
           ? List.of()
           : PropertiesReader.repeatedKeys(SourceText.decode(utf8()));
     } catch (FormatException malformed) {
@@ -168,7 +168,7 @@ public record Content(String type, Bytes data, boolean isSealed) {
    * @throws FormatException if the charset is unsupported or the data is invalid in it
    */
   public byte[] utf8() {
-    return Encoding.toUtf8(data.array(), charset());
+    return TextEncoding.toUtf8(data.array(), charset());
   }
 
   /** Decodes the data, keeping a byte order mark. Returns null if it is encrypted or not text. */
@@ -176,7 +176,7 @@ public record Content(String type, Bytes data, boolean isSealed) {
     try {
       // Some clients add a charset to every type, and any bytes are valid ISO-8859-1.
       Charset charset = Format.ofContentType(type).isText() ? charset() : UTF_8;
-      return isSealed ? null : Encoding.decode(data.array(), charset);
+      return isEncrypted ? null : TextEncoding.decode(data.array(), charset);
     } catch (FormatException binary) {
       return null;
     }
@@ -185,11 +185,11 @@ public record Content(String type, Bytes data, boolean isSealed) {
   /**
    * Returns this content with edited text, in the same charset and with the same byte order mark.
    */
-  Content withText(String edited) {
-    return new Content(type, Bytes.wrap(Encoding.encodeLike(data.array(), charset(), edited)));
+  public Content withText(String edited) {
+    return new Content(type, Bytes.wrap(TextEncoding.encodeLike(data.array(), charset(), edited)));
   }
 
   private Charset charset() {
-    return Encoding.charset(type, data.array());
+    return TextEncoding.charset(type, data.array());
   }
 }

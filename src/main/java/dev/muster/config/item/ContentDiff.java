@@ -27,9 +27,9 @@ public record ContentDiff(
 
   /** Like {@link #between}, but computes only the line diff. */
   public static @Nullable TextDiff lines(@Nullable Content before, @Nullable Content after) {
-    String old = text(before);
-    String now = text(after);
-    return old == null || now == null ? null : TextDiff.between(old, now);
+    String oldText = text(before);
+    String newText = text(after);
+    return oldText == null || newText == null ? null : TextDiff.between(oldText, newText);
   }
 
   private static @Nullable String text(@Nullable Content content) {
@@ -43,14 +43,14 @@ public record ContentDiff(
     }
     try {
       return SemanticDiff.between(
-          before == null ? nothing() : before.documents(item),
-          after == null ? nothing() : after.documents(item));
-    } catch (FormatException withoutProperties) {
+          before == null ? emptyDocuments() : before.documents(item),
+          after == null ? emptyDocuments() : after.documents(item));
+    } catch (FormatException unstructured) {
       return null;
     }
   }
 
-  private static Documents nothing() {
+  private static Documents emptyDocuments() {
     return Documents.parse(Format.PROPERTIES, new byte[0]);
   }
 }

@@ -55,18 +55,19 @@ public record ItemMetadata(
   }
 
   /** Adds the secret flag if {@code sealed} is true. */
-  public static PSortedMap<String, String> with(
-      PSortedMap<String, String> attributes, boolean sealed) {
-    return sealed ? attributes.plus(SECRET, "true") : attributes;
+  public static PSortedMap<String, String> withSecretFlag(
+      PSortedMap<String, String> attributes, boolean encrypted) {
+    return encrypted ? attributes.plus(SECRET, "true") : attributes;
   }
 
   /** Removes the secret flag. */
-  public static PSortedMap<String, String> unsealed(PSortedMap<String, String> attributes) {
+  public static PSortedMap<String, String> withoutSecretFlag(
+      PSortedMap<String, String> attributes) {
     return attributes.minus(SECRET);
   }
 
   /** Returns a copy with the secret flag set or cleared. */
-  public ItemMetadata secretIf(boolean secret) {
+  public ItemMetadata withSecret(boolean secret) {
     return secret == isSecret ? this : new ItemMetadata(owner, description, labels, secret);
   }
 
@@ -76,7 +77,7 @@ public record ItemMetadata(
    * @throws dev.muster.error.MusterException naming the field and its rule
    * @throws LimitExceededException naming the limit
    */
-  ItemMetadata checked() {
+  public ItemMetadata validated() {
     checkText(OWNER, owner, ConfigLimits.OWNER_BYTES_MAX);
     checkText(
         DESCRIPTION,
@@ -97,10 +98,10 @@ public record ItemMetadata(
   }
 
   private static void checkText(String field, String text, int bytesMax) {
-    PlainText.firstFault(text)
+    PlainText.firstInvalidIndex(text)
         .ifPresent(
-            fault -> {
-              throw MusterException.field(field, PlainText.describe(text, fault));
+            invalid -> {
+              throw MusterException.field(field, PlainText.describe(text, invalid));
             });
     Limits.atMost("item." + field, Bytes.utf8(text).length(), bytesMax, "bytes");
   }
@@ -137,7 +138,7 @@ public record ItemMetadata(
   }
 
   /** Adds this metadata to attributes, which must not contain any metadata yet. */
-  public PSortedMap<String, String> in(PSortedMap<String, String> attributes) {
+  public PSortedMap<String, String> addTo(PSortedMap<String, String> attributes) {
     PSortedMap<String, String> all = attributes;
     if (!owner.isEmpty()) {
       all = all.plus(OWNER, owner);
@@ -148,6 +149,6 @@ public record ItemMetadata(
     for (Map.Entry<String, String> label : labels.entrySet()) {
       all = all.plus(LABEL + label.getKey(), label.getValue());
     }
-    return with(all, isSecret);
+    return withSecretFlag(all, isSecret);
   }
 }

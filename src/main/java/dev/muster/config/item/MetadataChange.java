@@ -32,6 +32,6 @@ public record MetadataChange(
             description == null ? before.description() : description,
             labels == null ? before.labels() : labels,
             secret == null ? before.isSecret() : secret)
-        .checked();
+        .validated();
   }
 }

@@ -29,17 +29,17 @@ public record Publication(String author, String message) {
    * @throws dev.muster.error.MusterException for control characters other than line breaks in the
    *     message
    */
-  public Publication checked() {
+  public Publication validated() {
     requirePlain("author", author);
     message.lines().forEach(line -> requirePlain("message", line));
     return this;
   }
 
   private static void requirePlain(String field, String text) {
-    PlainText.firstFault(text)
+    PlainText.firstInvalidIndex(text)
         .ifPresent(
-            fault -> {
-              throw MusterException.field(field, PlainText.describe(text, fault));
+            invalid -> {
+              throw MusterException.field(field, PlainText.describe(text, invalid));
             });
   }
 }

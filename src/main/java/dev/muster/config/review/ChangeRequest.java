@@ -2,7 +2,7 @@ package dev.muster.config.review;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.ListPage;
-import dev.muster.config.Outcome.Refused;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -38,22 +38,22 @@ import org.pcollections.TreePMap;
  * <p>Whether it can be published depends on the current state: see {@code ChangeRequests}.
  *
  * @param version incremented by each edit and rebase
- * @param makers the identities that created or edited it
+ * @param editors the identities that created or edited it
  * @param publication the author and message for its releases
  * @param approvals the time of each reviewer's approval of this version
  * @param atMillis the scheduled publication time; 0 if not scheduled
- * @param ended null while it is open
- * @param missed why the scheduled publication failed; otherwise empty
+ * @param resolution null while it is open
+ * @param scheduleFailure why the scheduled publication failed; otherwise empty
  */
 public record ChangeRequest(
     long number,
     long version,
-    SortedSet<String> makers,
+    SortedSet<String> editors,
     Publication publication,
     SortedMap<String, Long> approvals,
     long atMillis,
-    @Nullable End ended,
-    String missed,
+    @Nullable Resolution resolution,
+    String scheduleFailure,
     Node node) {
   /** The root of the requests of all namespaces. */
   public static final Path ALL = Path.of("/muster/change-requests");
@@ -70,7 +70,7 @@ public record ChangeRequest(
   private static final String DELETE = "delete";
 
   /** How a request was closed. */
-  public enum End {
+  public enum Resolution {
     PUBLISHED,
     REJECTED,
     WITHDRAWN;
@@ -95,29 +95,31 @@ public record ChangeRequest(
       long base,
       @Nullable RolloutPlan plan) {
 
-    PSortedMap<String, String> attributes() {
+    public PSortedMap<String, String> attributes() {
       PSortedMap<String, String> based = TreePMap.singleton(BASE, Long.toString(base));
       if (isDeletion) {
         return based.plus(DELETE, "true");
       }
       PSortedMap<String, String> all =
-          content == null ? based : metadata.in(based.plus(Configs.CONTENT_TYPE, content.type()));
-      return plan == null ? all : plan.in(all);
+          content == null
+              ? based
+              : metadata.addTo(based.plus(Configs.CONTENT_TYPE, content.type()));
+      return plan == null ? all : plan.addTo(all);
     }
 
     /**
      * Returns this change based on the current item. A rollout adopts the item's metadata.
      *
-     * @param present null if the item does not exist
+     * @param current null if the item does not exist
      */
-    Item rebased(@Nullable Node present) {
-      ItemMetadata now = present == null ? metadata : ItemMetadata.of(present.attributes());
+    public Item rebased(@Nullable Node current) {
+      ItemMetadata now = current == null ? metadata : ItemMetadata.of(current.attributes());
       return new Item(
           name,
           isDeletion,
           content,
           plan != null && now.isSecret() == metadata.isSecret() ? now : metadata,
-          present == null ? 0 : present.stat().modifiedRevision(),
+          current == null ? 0 : current.stat().modifiedRevision(),
           plan);
     }
 
@@ -140,28 +142,30 @@ public record ChangeRequest(
     /**
      * Returns whether the item has changed or become secret, so that the request needs a rebase.
      */
-    public boolean moved(State state, String namespace) {
+    public boolean isOutdated(State state, String namespace) {
       return Configs.revision(state, Configs.path(namespace, name)) != base
           || becameSecret(state, namespace);
     }
 
     /** Returns whether the content is stored in plain text although the item is now secret. */
     public boolean becameSecret(State state, String namespace) {
-      return content != null && !content.isSealed() && Releases.wasSecret(state, namespace, name);
+      return content != null
+          && !content.isEncrypted()
+          && Releases.wasSecret(state, namespace, name);
     }
   }
 
   public ChangeRequest {
-    makers = Collections.unmodifiableSortedSet(new TreeSet<>(makers));
+    editors = Collections.unmodifiableSortedSet(new TreeSet<>(editors));
     approvals = Collections.unmodifiableSortedMap(new TreeMap<>(approvals));
   }
 
-  public static Path of(String namespace) {
+  public static Path path(String namespace) {
     return ALL.child(namespace);
   }
 
-  public static Path of(String namespace, long number) {
-    return of(namespace).child(name(number));
+  public static Path path(String namespace, long number) {
+    return path(namespace).child(name(number));
   }
 
   /** Returns the node name, padded so that names sort by number. */
@@ -171,21 +175,21 @@ public record ChangeRequest(
 
   /** Returns the request, or null if it does not exist or has expired. */
   public static @Nullable ChangeRequest find(State state, String namespace, long number) {
-    Node node = state.tree().find(of(namespace, number));
+    Node node = state.tree().find(path(namespace, number));
     return node == null ? null : read(name(number), node);
   }
 
   /** Returns up to {@code limit} requests below a number, newest first. */
   public static ListPage<ChangeRequest> page(
       State state, String namespace, long below, boolean openOnly, int limit) {
-    Node all = state.tree().find(of(namespace));
+    Node all = state.tree().find(path(namespace));
     if (all == null) {
       return new ListPage<>(List.of(), false);
     }
     return ListPage.of(
         all.children().headMap(name(below), false).descendingMap().entrySet().stream()
             .map(entry -> read(entry.getKey(), entry.getValue()))
-            .filter(request -> !openOnly || request.ended() == null),
+            .filter(request -> !openOnly || request.resolution() == null),
         limit);
   }
 
@@ -200,26 +204,26 @@ public record ChangeRequest(
   public static ChangeRequest read(String name, Node node) {
     PSortedMap<String, String> attributes = node.attributes();
     SortedMap<String, Long> approvals = new TreeMap<>();
-    for (Map.Entry<String, String> each : attributes.tailMap(APPROVAL).entrySet()) {
-      if (each.getKey().startsWith(APPROVAL)) {
-        approvals.put(each.getKey().substring(APPROVAL.length()), Long.valueOf(each.getValue()));
+    for (Map.Entry<String, String> entry : attributes.tailMap(APPROVAL).entrySet()) {
+      if (entry.getKey().startsWith(APPROVAL)) {
+        approvals.put(entry.getKey().substring(APPROVAL.length()), Long.valueOf(entry.getValue()));
       }
     }
-    SortedSet<String> makers = new TreeSet<>();
-    for (String each : attributes.tailMap(MADE_BY).keySet()) {
-      if (each.startsWith(MADE_BY)) {
-        makers.add(each.substring(MADE_BY.length()));
+    SortedSet<String> editors = new TreeSet<>();
+    for (String entry : attributes.tailMap(MADE_BY).keySet()) {
+      if (entry.startsWith(MADE_BY)) {
+        editors.add(entry.substring(MADE_BY.length()));
       }
     }
     String stored = attributes.containsKey(REJECTED) ? REJECTED : attributes.get(ENDED);
     return new ChangeRequest(
         Long.parseLong(name.substring(PREFIX.length())),
         Long.parseLong(attributes.getOrDefault(VERSION, "1")),
-        makers,
+        editors,
         Releases.publication(node),
         approvals,
         Long.parseLong(attributes.getOrDefault(AT, "0")),
-        stored == null ? null : End.valueOf(stored.toUpperCase(Locale.ROOT)),
+        stored == null ? null : Resolution.valueOf(stored.toUpperCase(Locale.ROOT)),
         attributes.getOrDefault(MISSED, ""),
         node);
   }
@@ -238,21 +242,21 @@ public record ChangeRequest(
 
   /** Returns the state as the API shows it, such as {@code open} or {@code rejected}. */
   public String state() {
-    return ended != null ? ended.text() : atMillis == 0 ? "open" : "scheduled";
+    return resolution != null ? resolution.text() : atMillis == 0 ? "open" : "scheduled";
   }
 
   /** Returns the error for a caller that expected another version. */
-  public Refused versionConflict(long seen) {
-    return new Refused(
+  public Rejected versionConflict(long expected) {
+    return new Rejected(
         ErrorCode.CHANGE_REQUEST_CHANGED,
         "Change request %d is now at version %d, not %d. Review it again."
-            .formatted(number, version, seen),
+            .formatted(number, version, expected),
         version);
   }
 
   /** Returns the attributes of a new version, which has no approvals. */
-  static PSortedMap<String, String> made(
-      long version, Set<String> makers, Publication publication) {
+  public static PSortedMap<String, String> versionAttributes(
+      long version, Set<String> editors, Publication publication) {
     Limits.atMost(
         "request.message",
         Bytes.utf8(publication.message()).length(),
@@ -260,8 +264,8 @@ public record ChangeRequest(
         "bytes");
     PSortedMap<String, String> attributes =
         Releases.with(TreePMap.singleton(VERSION, Long.toString(version)), publication);
-    for (String maker : makers) {
-      attributes = attributes.plus(MADE_BY + maker, "");
+    for (String editor : editors) {
+      attributes = attributes.plus(MADE_BY + editor, "");
     }
     return attributes;
   }
@@ -269,31 +273,31 @@ public record ChangeRequest(
   /**
    * Returns the next version's attributes. Earlier editors stay, since their changes may remain.
    */
-  PSortedMap<String, String> revised(String user, Publication publication) {
-    Set<String> all = new TreeSet<>(makers);
+  public PSortedMap<String, String> revised(String user, Publication publication) {
+    Set<String> all = new TreeSet<>(editors);
     all.add(user);
-    return made(version + 1, all, publication);
+    return versionAttributes(version + 1, all, publication);
   }
 
-  PSortedMap<String, String> approved(String user, long millis) {
+  public PSortedMap<String, String> approved(String user, long millis) {
     return node.attributes().plus(APPROVAL + user, Long.toString(millis));
   }
 
-  PSortedMap<String, String> unapproved(String user) {
+  public PSortedMap<String, String> unapproved(String user) {
     return node.attributes().minus(APPROVAL + user);
   }
 
-  PSortedMap<String, String> scheduled(long millis) {
+  public PSortedMap<String, String> scheduled(long millis) {
     return node.attributes().minus(MISSED).plus(AT, Long.toString(millis));
   }
 
-  PSortedMap<String, String> withScheduleFailure(String why) {
-    return node.attributes().minus(AT).plus(MISSED, why);
+  public PSortedMap<String, String> withScheduleFailure(String reason) {
+    return node.attributes().minus(AT).plus(MISSED, reason);
   }
 
   /** Returns the changes that close the request and drop its contents to free the quota. */
-  List<Change> close(String namespace, End how) {
-    Path path = of(namespace, number);
+  public List<Change> close(String namespace, Resolution resolution) {
+    Path path = path(namespace, number);
     List<Change> changes = new ArrayList<>();
     for (Item item : items()) {
       if (item.content != null) {
@@ -307,9 +311,9 @@ public record ChangeRequest(
     // Older members cannot parse "rejected". They read the request as withdrawn, and so never
     // publish it.
     Map<String, String> end =
-        how == End.REJECTED
-            ? Map.of(ENDED, End.WITHDRAWN.text(), REJECTED, "")
-            : Map.of(ENDED, how.text());
+        resolution == Resolution.REJECTED
+            ? Map.of(ENDED, Resolution.WITHDRAWN.text(), REJECTED, "")
+            : Map.of(ENDED, resolution.text());
     changes.add(
         new Change.SetAttributes(path, node.attributes().minus(AT).minus(MISSED).plusAll(end)));
     return changes;

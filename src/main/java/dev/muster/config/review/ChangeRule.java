@@ -1,8 +1,8 @@
 package dev.muster.config.review;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Outcome.Refused;
 import dev.muster.config.RejectedWriteException;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
@@ -51,14 +51,14 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
      *
      * @throws MusterException if the period is empty or the reason has control characters
      */
-    Freeze checked() {
+    Freeze validated() {
       if (untilMillis <= fromMillis) {
         throw MusterException.field("freezes", "a freeze must end after it starts");
       }
-      PlainText.firstFault(reason)
+      PlainText.firstInvalidIndex(reason)
           .ifPresent(
-              fault -> {
-                throw MusterException.field("freezes", PlainText.describe(reason, fault));
+              invalid -> {
+                throw MusterException.field("freezes", PlainText.describe(reason, invalid));
               });
       Limits.atMost(
           "freeze.reason",
@@ -68,11 +68,11 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
       return this;
     }
 
-    private String line() {
+    private String encode() {
       return fromMillis + " " + untilMillis + " " + reason;
     }
 
-    private static Freeze ofLine(String line) {
+    private static Freeze decode(String line) {
       String[] parts = line.split(" ", 3);
       return new Freeze(Long.parseLong(parts[0]), Long.parseLong(parts[1]), parts[2]);
     }
@@ -89,12 +89,12 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
       }
       if (freezes != null) {
         Limits.atMost("namespace.freezes", freezes.size(), ConfigLimits.FREEZES_MAX, "windows");
-        freezes = freezes.stream().map(Freeze::checked).toList();
+        freezes = freezes.stream().map(Freeze::validated).toList();
       }
     }
 
     /** Adds the updated rule to {@code attributes}, taking unset fields from {@code before}. */
-    public PSortedMap<String, String> in(
+    public PSortedMap<String, String> addTo(
         PSortedMap<String, String> attributes, PSortedMap<String, String> before) {
       PSortedMap<String, String> all = attributes;
       String count = approvals == null ? before.get(APPROVALS) : approvals.toString();
@@ -103,7 +103,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
       }
       List<Freeze> windows = freezes == null ? freezesIn(before) : freezes;
       for (int i = 0; i < windows.size(); i++) {
-        all = all.plus(FREEZE + (char) ('a' + i), windows.get(i).line());
+        all = all.plus(FREEZE + (char) ('a' + i), windows.get(i).encode());
       }
       return all;
     }
@@ -118,21 +118,21 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
 
   private static List<Freeze> freezesIn(PSortedMap<String, String> attributes) {
     List<Freeze> freezes = new ArrayList<>();
-    for (Map.Entry<String, String> each : attributes.tailMap(FREEZE).entrySet()) {
-      if (!each.getKey().startsWith(FREEZE)) {
+    for (Map.Entry<String, String> entry : attributes.tailMap(FREEZE).entrySet()) {
+      if (!entry.getKey().startsWith(FREEZE)) {
         break;
       }
-      freezes.add(Freeze.ofLine(each.getValue()));
+      freezes.add(Freeze.decode(entry.getValue()));
     }
     return freezes;
   }
 
   /** Returns the error for a write at that time, or null if the namespace is not frozen then. */
-  @Nullable Refused frozen(String namespace, long millis) {
+  public @Nullable Rejected freezeRejection(String namespace, long millis) {
     for (Freeze freeze : freezes) {
       if (freeze.fromMillis <= millis && millis < freeze.untilMillis) {
         String until = Instant.ofEpochMilli(freeze.untilMillis).toString();
-        return new Refused(
+        return new Rejected(
             ErrorCode.FROZEN,
             "Namespace '%s' is frozen until %s: %s.".formatted(namespace, until, freeze.reason)
                 + " An administrator can force-publish an urgent change request.",
@@ -143,7 +143,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   }
 
   /** How a write was authorized. */
-  public enum Backing {
+  public enum ReviewStatus {
     /** A direct write. */
     NONE,
     /** A change request with the required approvals. */
@@ -158,60 +158,64 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
    * @return guards that those rules are unchanged at commit
    * @throws RejectedWriteException if the transaction violates a rule
    */
-  public static List<Guard> enforce(State state, List<Change> changes, Backing backing) {
+  public static List<Guard> enforce(State state, List<Change> changes, ReviewStatus reviewStatus) {
     List<Guard> guards = new ArrayList<>();
-    for (String namespace : changed(state, changes)) {
-      Refused.throwIfPresent(refusal(state, namespace, backing));
+    for (String namespace : affectedNamespaces(state, changes)) {
+      Rejected.throwIfPresent(rejection(state, namespace, reviewStatus));
       guards.add(unchanged(state, namespace));
     }
     return guards;
   }
 
   /** Returns the error that a direct write would get now, or null if it is allowed. */
-  public static @Nullable Refused refusal(State state, String namespace) {
-    return refusal(state, namespace, Backing.NONE);
+  public static @Nullable Rejected rejection(State state, String namespace) {
+    return rejection(state, namespace, ReviewStatus.NONE);
   }
 
   /** Returns the error that the next step of a rollout would get, or null if it is allowed. */
-  public static @Nullable Refused refusal(State state, String namespace, RolloutPlan plan) {
-    return refusal(state, namespace, backing(state, namespace, plan));
+  public static @Nullable Rejected rejection(State state, String namespace, RolloutPlan plan) {
+    return rejection(state, namespace, reviewStatus(state, namespace, plan));
   }
 
-  private static @Nullable Refused refusal(State state, String namespace, Backing backing) {
+  private static @Nullable Rejected rejection(
+      State state, String namespace, ReviewStatus reviewStatus) {
     Node node =
         NamespaceNodes.find(state, namespace); // The node is absent while it is being created.
-    return node == null ? null : of(node).refusal(namespace, backing);
+    return node == null ? null : of(node).rejection(namespace, reviewStatus);
   }
 
   /** Treats a rollout's steps as approved while it has as many approvals as the rule requires. */
-  public static Backing backing(State state, String namespace, RolloutPlan plan) {
+  public static ReviewStatus reviewStatus(State state, String namespace, RolloutPlan plan) {
     Node node = NamespaceNodes.find(state, namespace);
     return node != null && plan.approvals() >= of(node).approvals()
-        ? Backing.APPROVED
-        : Backing.NONE;
+        ? ReviewStatus.APPROVED
+        : ReviewStatus.NONE;
   }
 
-  private @Nullable Refused refusal(String namespace, Backing backing) {
-    if (approvals > 0 && backing == Backing.NONE) {
-      return new Refused(
+  private @Nullable Rejected rejection(String namespace, ReviewStatus reviewStatus) {
+    if (approvals > 0 && reviewStatus == ReviewStatus.NONE) {
+      return new Rejected(
           ErrorCode.REVIEW_NEEDED,
           ("Changes in namespace '%s' need %d approval%s. Create a change request, or ask a"
                   + " namespace administrator to set 'approvals' to 0.")
               .formatted(namespace, approvals, approvals == 1 ? "" : "s"),
           Map.of("approvals", approvals));
     }
-    return backing == Backing.FORCED ? null : frozen(namespace, System.currentTimeMillis());
+    return reviewStatus == ReviewStatus.FORCED
+        ? null
+        : freezeRejection(namespace, System.currentTimeMillis());
   }
 
   /** Returns whether the change only pauses, halts or aborts a rollout. */
-  private static boolean holdsBack(State state, Change change) {
+  private static boolean onlyStopsRollout(State state, Change change) {
     if (!(change instanceof Change.SetAttributes set)) {
       return change instanceof Change.DeleteSubtree;
     }
     RolloutPlan plan = RolloutPlan.of(set.attributes());
-    Node present = state.tree().find(set.path());
-    RolloutPlan before = present == null ? null : RolloutPlan.find(present.attributes());
-    return plan.pace() == RolloutPlan.Pace.HALTED || (before != null && plan.isPauseOf(before));
+    Node current = state.tree().find(set.path());
+    RolloutPlan before = current == null ? null : RolloutPlan.find(current.attributes());
+    return plan.status() == RolloutPlan.RolloutStatus.HALTED
+        || (before != null && plan.isPauseOf(before));
   }
 
   /** Returns a guard that the namespace's rule is unchanged. */
@@ -224,13 +228,15 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   }
 
   /** Returns the namespaces whose items a transaction changes, for all clients or for a canary. */
-  private static Set<String> changed(State state, List<Change> changes) {
+  private static Set<String> affectedNamespaces(State state, List<Change> changes) {
     Set<String> namespaces = new TreeSet<>();
     for (Change change : changes) {
       Path path = change.path();
       if (path.depth() > 1 && path.isAtOrUnder(NamespaceNodes.CONFIG)) {
         namespaces.add(path.segment(1));
-      } else if (path.depth() > 3 && Rollouts.isAt(path) && !holdsBack(state, change)) {
+      } else if (path.depth() > 3
+          && Rollouts.isRolloutPath(path)
+          && !onlyStopsRollout(state, change)) {
         namespaces.add(path.segment(2));
       }
     }

@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record ReviewComment(String by, long atMillis, long version, String action, String message) {
   /** The encoded size of all comments on a request, not counting the reason for a rejection. */
-  static final int TOTAL_BYTES_MAX = 64 << 10;
+  public static final int TOTAL_BYTES_MAX = 64 << 10;
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -26,7 +26,7 @@ public record ReviewComment(String by, long atMillis, long version, String actio
   }
 
   /** Returns the data of the request's node with this comment appended. */
-  Bytes appendedTo(Node request) {
+  public Bytes appendedTo(Node request) {
     JsonNode line =
         JSON.createObjectNode()
             .put("by", by)

@@ -40,11 +40,11 @@ public record Audience(
     clients = Collections.unmodifiableSortedSet(new TreeSet<>(clients));
     addresses = List.copyOf(addresses);
     Limits.atMost("rollout.where", where.toString().length(), Selector.LENGTH_MAX, "characters");
-    atMost("rollout.clients", String.join(",", clients));
-    atMost("rollout.addresses", joined(addresses));
+    checkSize("rollout.clients", String.join(",", clients));
+    checkSize("rollout.addresses", joined(addresses));
   }
 
-  private static void atMost(String limit, String text) {
+  private static void checkSize(String limit, String text) {
     Limits.atMost(limit, Bytes.utf8(text).length(), ConfigLimits.ROLLOUT_NAMES_BYTES_MAX, "bytes");
   }
 
@@ -52,7 +52,7 @@ public record Audience(
     return addresses.stream().map(AddressRange::toString).collect(Collectors.joining(","));
   }
 
-  public Audience with(int newPercent) {
+  public Audience withPercent(int newPercent) {
     return new Audience(newPercent, where, clients, addresses);
   }
 
@@ -65,7 +65,7 @@ public record Audience(
    */
   public record Recipient(@Nullable String client, String address, Map<String, String> labels) {
     /** A client without a name, address or labels. */
-    public static final Recipient ANYBODY = new Recipient(null, "", Map.of());
+    public static final Recipient ANONYMOUS = new Recipient(null, "", Map.of());
 
     /** Returns whether it sends a name or labels, unlike an operator's browser or script. */
     public boolean isIdentified() {
@@ -74,52 +74,52 @@ public record Audience(
   }
 
   /** Whether a client is targeted, with a human-readable reason. */
-  public record Verdict(boolean isIn, String why) {}
+  public record Targeting(boolean isTargeted, String reason) {}
 
   /**
    * Decides whether a client is targeted.
    *
    * @param seed makes a client's bucket stable within a rollout, but vary between rollouts
    */
-  public Verdict judge(Recipient recipient, long seed) {
+  public Targeting evaluate(Recipient recipient, long seed) {
     String client = recipient.client;
     if (client != null && clients.contains(client)) {
-      return new Verdict(true, "The client is targeted by name.");
+      return new Targeting(true, "The client is targeted by name.");
     }
     for (AddressRange range : addresses) {
       if (contains(range, recipient.address)) {
-        return new Verdict(
+        return new Targeting(
             true, "The client's address " + recipient.address + " is in the range " + range + ".");
       }
     }
     if (percent == 0) {
-      return new Verdict(false, "The client is not targeted by name or address.");
+      return new Targeting(false, "The client is not targeted by name or address.");
     }
     if (!where.matches(Labels.of(recipient.labels))) {
-      return new Verdict(false, "The client's labels do not match the selector '" + where + "'.");
+      return new Targeting(false, "The client's labels do not match the selector '" + where + "'.");
     }
     if (percent == ALL) {
-      return new Verdict(true, "The rollout includes all matching clients.");
+      return new Targeting(true, "The rollout includes all matching clients.");
     }
     if (client == null) {
-      return new Verdict(
+      return new Targeting(
           false, "The client sent no name, so a percentage rollout cannot include it.");
     }
-    int place = place(client, seed);
-    return new Verdict(
-        place < percent,
+    int bucket = bucket(client, seed);
+    return new Targeting(
+        bucket < percent,
         "The client is in bucket %d (0 to 99). The rollout includes buckets below %d."
-            .formatted(place, percent));
+            .formatted(bucket, percent));
   }
 
-  boolean includesAddress(String address) {
+  public boolean includesAddress(String address) {
     return addresses.stream().anyMatch(range -> contains(range, address));
   }
 
   private static boolean contains(AddressRange range, String address) {
     try {
-      return range.contains(AddressRange.literal(address));
-    } catch (UnknownHostException noAddress) {
+      return range.contains(AddressRange.parseLiteral(address));
+    } catch (UnknownHostException invalidAddress) {
       return false;
     }
   }
@@ -128,7 +128,7 @@ public record Audience(
    * Returns the client's bucket, 0 to 99. It is the same on every node, and raising the percentage
    * only adds clients.
    */
-  private static int place(String client, long seed) {
+  private static int bucket(String client, long seed) {
     try {
       byte[] hash =
           MessageDigest.getInstance("SHA-256").digest(Bytes.utf8(seed + " " + client).array());
@@ -150,7 +150,7 @@ public record Audience(
     return text.isEmpty() ? List.of() : Arrays.asList(text.split(",", -1));
   }
 
-  PSortedMap<String, String> in(PSortedMap<String, String> attributes) {
+  PSortedMap<String, String> addTo(PSortedMap<String, String> attributes) {
     return attributes
         .plus(PERCENT, Integer.toString(percent))
         .plus(WHERE, where.toString())

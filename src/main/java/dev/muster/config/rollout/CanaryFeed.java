@@ -4,7 +4,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Feed;
+import dev.muster.store.replicated.ChangeFeed;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.Scope;
@@ -25,15 +25,15 @@ import java.util.function.Predicate;
  * never move it past an item change. They precede each batch of item changes, so a reader that
  * resumes may see one again but never misses one.
  */
-public final class CanaryFeed implements Feed {
+public final class CanaryFeed implements ChangeFeed {
   /** The client may or may not have a canary from an earlier connection. */
   private static final long UNKNOWN = -1;
 
   private final ReplicatedStore store;
-  private final Feed items;
+  private final ChangeFeed items;
   private final String namespace;
   private final Predicate<String> isWatched;
-  private final Audience.Recipient asker;
+  private final Audience.Recipient recipient;
 
   /** The revision of each canary that the client has, by item. */
   private final Map<String, Long> sent = new HashMap<>();
@@ -50,16 +50,16 @@ public final class CanaryFeed implements Feed {
    */
   public CanaryFeed(
       ReplicatedStore store,
-      Feed items,
+      ChangeFeed items,
       String namespace,
       Predicate<String> isWatched,
-      Audience.Recipient asker,
+      Audience.Recipient recipient,
       long resumeFrom) {
     this.store = store;
     this.items = items;
     this.namespace = namespace;
     this.isWatched = isWatched;
-    this.asker = asker;
+    this.recipient = recipient;
     this.replayed = resumeFrom;
   }
 
@@ -76,28 +76,28 @@ public final class CanaryFeed implements Feed {
       return rolloutChanges(replayed).thenApply(missed -> replay(missed, after));
     }
     replayed = -1;
-    List<Event> due = reconcile(state, after);
-    if (!due.isEmpty()) {
-      return CompletableFuture.completedFuture(new Changes.Batch(after, due));
+    List<Event> pending = reconcile(state, after);
+    if (!pending.isEmpty()) {
+      return CompletableFuture.completedFuture(new Changes.Batch(after, pending));
     }
     reconciled = state.revision();
-    CompletableFuture<Changes> ofItems = items.changes(after);
-    CompletableFuture<Changes> ofRollouts = rolloutChanges(reconciled);
+    CompletableFuture<Changes> nextItemChanges = items.changes(after);
+    CompletableFuture<Changes> nextRolloutChanges = rolloutChanges(reconciled);
     CompletableFuture<Changes> next =
-        ofItems.applyToEither(
-            ofRollouts.<Changes>thenApply(any -> new Changes.Batch(after, List.of())),
+        nextItemChanges.applyToEither(
+            nextRolloutChanges.<Changes>thenApply(any -> new Changes.Batch(after, List.of())),
             changes -> merge(changes, after));
     var unused =
         next.whenComplete(
             (changes, failure) -> {
-              ofItems.cancel(false);
-              ofRollouts.cancel(false);
+              nextItemChanges.cancel(false);
+              nextRolloutChanges.cancel(false);
             });
     return next;
   }
 
   private CompletableFuture<Changes> rolloutChanges(long after) {
-    return store.changes(Scope.SUBTREE, Rollouts.of(namespace), after);
+    return store.changes(Scope.SUBTREE, Rollouts.path(namespace), after);
   }
 
   private synchronized Changes replay(Changes missed, long after) {
@@ -137,12 +137,13 @@ public final class CanaryFeed implements Feed {
       if (item == null || item.stat().modifiedRevision() > after) {
         continue; // The item's own event must be sent first.
       }
-      Node shown = Rollouts.select(state, namespace, name, item, asker);
-      Long revision = shown.stat().modifiedRevision();
-      if (shown == item && sent.remove(name) != null) {
+      Node selected = Rollouts.select(state, namespace, name, item, recipient);
+      Long revision = selected.stat().modifiedRevision();
+      if (selected == item && sent.remove(name) != null) {
         events.add(new Event(after, Event.Type.DATA_CHANGED, Configs.path(namespace, name), item));
-      } else if (shown != item && !revision.equals(sent.put(name, revision))) {
-        events.add(new Event(after, Event.Type.DATA_CHANGED, Rollouts.of(namespace, name), shown));
+      } else if (selected != item && !revision.equals(sent.put(name, revision))) {
+        events.add(
+            new Event(after, Event.Type.DATA_CHANGED, Rollouts.path(namespace, name), selected));
       }
     }
     return events;

@@ -1,11 +1,11 @@
 package dev.muster.config.rollout;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Counts;
+import dev.muster.config.NodeCache;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience.Recipient;
-import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.store.core.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record Rollout(String item, RolloutPlan plan, Node node, Node content) {
   /** Caches parsed plans, because many clients evaluate the same one after a change. */
-  private static final Counts<RolloutPlan> PLANS =
-      new Counts<>(ConfigLimits.PLANS_KEPT_MAX, node -> RolloutPlan.of(node.attributes()));
+  private static final NodeCache<RolloutPlan> PLANS =
+      new NodeCache<>(ConfigLimits.CACHED_PLANS_MAX, node -> RolloutPlan.of(node.attributes()));
 
   static Rollout of(String item, Node node, Node content) {
-    return new Rollout(item, PLANS.of(node), node, content);
+    return new Rollout(item, PLANS.get(node), node, content);
   }
 
   /** Decides whether a client receives the canary. */
-  public Audience.Verdict judge(Recipient recipient) {
-    return plan.pace() == Pace.HALTED
-        ? new Audience.Verdict(false, "the rollout is halted")
-        : plan.audience().judge(recipient, node.stat().createdRevision());
+  public Audience.Targeting evaluate(Recipient recipient) {
+    return plan.status() == RolloutStatus.HALTED
+        ? new Audience.Targeting(false, "the rollout is halted")
+        : plan.audience().evaluate(recipient, node.stat().createdRevision());
   }
 
   /** Returns the canary's author and message. */
@@ -42,9 +42,11 @@ public record Rollout(String item, RolloutPlan plan, Node node, Node content) {
   }
 
   /** Returns the next automatic percentage, or null. A rollout set to 0 percent stays there. */
-  public @Nullable Integer next() {
+  public @Nullable Integer nextPercent() {
     int percent = plan.audience().percent();
-    return plan.pace() == Pace.RUNNING && percent > 0 ? plan.steps().after(percent) : null;
+    return plan.status() == RolloutStatus.RUNNING && percent > 0
+        ? plan.steps().after(percent)
+        : null;
   }
 
   /** Returns when the next step is due, if there is one. */

@@ -15,7 +15,7 @@ import org.pcollections.PSortedMap;
  *
  * @param failuresMax how many clients may report a failure; one more halts the rollout
  * @param service the service that the health gate watches; empty for none
- * @param why the human-readable reason for a pause or halt; may be empty
+ * @param reason the human-readable reason for a pause or halt; may be empty
  * @param approvals those of the {@code ChangeRequest} that started it, valid for all its steps
  */
 public record RolloutPlan(
@@ -23,8 +23,8 @@ public record RolloutPlan(
     RolloutSteps steps,
     int failuresMax,
     String service,
-    Pace pace,
-    String why,
+    RolloutStatus status,
+    String reason,
     int approvals) {
   private static final String STEPS = "steps";
   private static final String FAILURES = "failures";
@@ -33,7 +33,7 @@ public record RolloutPlan(
   private static final String WHY = "why";
   private static final String APPROVALS = "approvals";
 
-  public enum Pace {
+  public enum RolloutStatus {
     RUNNING,
     /** Targeted clients still receive the canary, but the rollout does not advance. */
     PAUSED,
@@ -52,7 +52,7 @@ public record RolloutPlan(
 
   /** Creates a running plan. */
   public static RolloutPlan of(Audience audience, RolloutSteps steps, int failuresMax) {
-    return new RolloutPlan(audience, steps, failuresMax, "", Pace.RUNNING, "", 0);
+    return new RolloutPlan(audience, steps, failuresMax, "", RolloutStatus.RUNNING, "", 0);
   }
 
   /** Creates a running plan at its first step. */
@@ -63,34 +63,34 @@ public record RolloutPlan(
     return of(audience, steps, failuresMax);
   }
 
-  public RolloutPlan with(Audience other) {
-    return new RolloutPlan(other, steps, failuresMax, service, pace, why, approvals);
+  public RolloutPlan withAudience(Audience other) {
+    return new RolloutPlan(other, steps, failuresMax, service, status, reason, approvals);
   }
 
   /** Returns a copy with another status. A long reason is truncated. */
-  public RolloutPlan at(Pace other, String reason) {
-    String shortened = DisplayText.oneLine(reason, ConfigLimits.ROLLOUT_WHY_CHARS_MAX);
+  public RolloutPlan withStatus(RolloutStatus other, String newReason) {
+    String shortened = DisplayText.oneLine(newReason, ConfigLimits.ROLLOUT_REASON_CHARS_MAX);
     return new RolloutPlan(audience, steps, failuresMax, service, other, shortened, approvals);
   }
 
   public RolloutPlan gatedBy(String otherService) {
-    return new RolloutPlan(audience, steps, failuresMax, otherService, pace, why, approvals);
+    return new RolloutPlan(audience, steps, failuresMax, otherService, status, reason, approvals);
   }
 
   public RolloutPlan approvedBy(int count) {
-    return new RolloutPlan(audience, steps, failuresMax, service, pace, why, count);
+    return new RolloutPlan(audience, steps, failuresMax, service, status, reason, count);
   }
 
   /** Carries over approvals only if the audience, steps and safeguards are unchanged. */
-  RolloutPlan insteadOf(RolloutPlan before) {
+  public RolloutPlan replacing(RolloutPlan before) {
 
     return approvedBy(hasSameSettings(before) ? before.approvals : 0);
   }
 
   /** Returns whether this plan only pauses the previous one. */
   public boolean isPauseOf(RolloutPlan before) {
-    return pace == Pace.PAUSED
-        && before.pace != Pace.HALTED
+    return status == RolloutStatus.PAUSED
+        && before.status != RolloutStatus.HALTED
         && hasSameSettings(before)
         && approvals <= before.approvals;
   }
@@ -113,19 +113,19 @@ public record RolloutPlan(
         RolloutSteps.parse(attributes.getOrDefault(STEPS, "")),
         Integer.parseInt(attributes.getOrDefault(FAILURES, "0")),
         attributes.getOrDefault(SERVICE, ""),
-        Pace.valueOf(attributes.getOrDefault(PACE, Pace.RUNNING.name())),
+        RolloutStatus.valueOf(attributes.getOrDefault(PACE, RolloutStatus.RUNNING.name())),
         attributes.getOrDefault(WHY, ""),
         Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")));
   }
 
-  public PSortedMap<String, String> in(PSortedMap<String, String> attributes) {
+  public PSortedMap<String, String> addTo(PSortedMap<String, String> attributes) {
     PSortedMap<String, String> all =
         audience
-            .in(attributes)
+            .addTo(attributes)
             .plus(STEPS, steps.toString())
             .plus(FAILURES, Integer.toString(failuresMax))
-            .plus(PACE, pace.name())
-            .plus(WHY, why);
+            .plus(PACE, status.name())
+            .plus(WHY, reason);
     all = service.isEmpty() ? all.minus(SERVICE) : all.plus(SERVICE, service);
     return approvals == 0 ? all : all.plus(APPROVALS, Integer.toString(approvals));
   }

@@ -15,7 +15,7 @@ public record RolloutSteps(List<Step> steps) {
   public static final RolloutSteps NONE = new RolloutSteps(List.of());
 
   /** The percentage at which the rollout is promoted. */
-  static final int PUBLISHED = 100;
+  public static final int PROMOTION_PERCENT = 100;
 
   private static final Pattern STEP = Pattern.compile("(\\d{1,3})(?::(\\d{1,9})([smhd]))?");
 
@@ -63,7 +63,7 @@ public record RolloutSteps(List<Step> steps) {
         int before = steps.isEmpty() ? 0 : steps.get(i - 1).percent;
         steps.add(step(parts[i], before, i == parts.length - 1));
       }
-      if (steps.get(0).percent == PUBLISHED) {
+      if (steps.get(0).percent == PROMOTION_PERCENT) {
         throw new IllegalArgumentException(
             "The first step of \""
                 + text
@@ -83,7 +83,7 @@ public record RolloutSteps(List<Step> steps) {
               + "\" is malformed. Use percentages with durations, for example `5:10m,25:1h,100`.");
     }
     int percent = Integer.parseInt(parts.group(1));
-    if (percent <= before || percent > PUBLISHED) {
+    if (percent <= before || percent > PROMOTION_PERCENT) {
       throw new IllegalArgumentException(
           "Step \""
               + text
@@ -108,8 +108,8 @@ public record RolloutSteps(List<Step> steps) {
   }
 
   /** Returns whether the last step promotes the rollout. */
-  public boolean endsWithAll() {
-    return !steps.isEmpty() && steps.get(steps.size() - 1).percent == PUBLISHED;
+  public boolean endsWithPromotion() {
+    return !steps.isEmpty() && steps.get(steps.size() - 1).percent == PROMOTION_PERCENT;
   }
 
   /** Returns the next higher percentage, or null if there is none. */

@@ -1,20 +1,20 @@
 package dev.muster.config.rollout;
 
 import dev.muster.config.ListPage;
-import dev.muster.config.Outcome.Refused;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience.Recipient;
-import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
@@ -43,20 +43,22 @@ public final class Rollouts {
   /** Returns the revision of an item's canary, or 0 if there is none or it is halted. */
   public static long revision(State state, Path item) {
     Rollout rollout = find(state, item.segment(1), Configs.name(item));
-    return rollout == null || rollout.plan().pace() == Pace.HALTED ? 0 : rollout.revision();
+    return rollout == null || rollout.plan().status() == RolloutStatus.HALTED
+        ? 0
+        : rollout.revision();
   }
 
-  public static Path of(String namespace) {
+  public static Path path(String namespace) {
     return ALL.child(namespace);
   }
 
-  public static Path of(String namespace, String item) {
-    return of(namespace).child(Segments.of(item));
+  public static Path path(String namespace, String item) {
+    return path(namespace).child(Segments.of(item));
   }
 
   /** Returns the last revision that changed a rollout of the namespace; 0 if it never had one. */
   public static long lastChanged(State state, String namespace) {
-    Node all = state.tree().find(of(namespace));
+    Node all = state.tree().find(path(namespace));
     return all == null ? 0 : all.stat().subtreeRevision();
   }
 
@@ -67,15 +69,15 @@ public final class Rollouts {
   }
 
   /** Returns whether the path is at or below {@link #ALL}. */
-  public static boolean isAt(Path path) {
+  public static boolean isRolloutPath(Path path) {
     return path.isAtOrUnder(ALL);
   }
 
   public static @Nullable Rollout find(State state, String namespace, String item) {
-    return find(state.tree().find(of(namespace)), item);
+    return find(state.tree().find(path(namespace)), item);
   }
 
-  static @Nullable Rollout find(@Nullable Node all, String item) {
+  public static @Nullable Rollout find(@Nullable Node all, String item) {
     String name = Segments.of(item);
     Node node = all == null ? null : all.child(name);
     return node == null ? null : read(name, node);
@@ -93,7 +95,7 @@ public final class Rollouts {
    */
   public static ListPage<Rollout> page(State state, String namespace, String afterItem, int limit) {
     return ListPage.of(
-        ListPage.childrenAfter(state.tree().find(of(namespace)), Segments.of(afterItem))
+        ListPage.childrenAfter(state.tree().find(path(namespace)), Segments.of(afterItem))
             .map(entry -> read(entry.getKey(), entry.getValue()))
             .filter(Objects::nonNull),
         limit);
@@ -102,17 +104,17 @@ public final class Rollouts {
   /** Returns the node to serve to a client: the canary if it is targeted, or else the item. */
   public static Node select(
       State state, String namespace, String name, Node item, Recipient recipient) {
-    return select(state.tree().find(of(namespace)), name, item, recipient);
+    return select(state.tree().find(path(namespace)), name, item, recipient);
   }
 
   /**
    * Selects the canary or the item without looking up the namespace again.
    *
-   * @param all the node at {@link #of(String)}, or null if it does not exist
+   * @param all the node at {@link #path(String)}, or null if it does not exist
    */
   public static Node select(@Nullable Node all, String name, Node item, Recipient recipient) {
     Rollout rollout = find(all, name);
-    return rollout != null && rollout.judge(recipient).isIn() ? rollout.content() : item;
+    return rollout != null && rollout.evaluate(recipient).isTargeted() ? rollout.content() : item;
   }
 
   /**
@@ -128,14 +130,14 @@ public final class Rollouts {
       List<Change> changes) {
     PSortedMap<String, String> attributes =
         Releases.with(TreePMap.singleton(Configs.CONTENT_TYPE, content.type()), publication);
-    Path path = of(namespace, item);
-    changes.add(new Change.Ensure(of(namespace), Life.persistent()));
-    changes.add(new Change.Put(path, Bytes.EMPTY, plan.in(TreePMap.empty())));
+    Path path = path(namespace, item);
+    changes.add(new Change.Ensure(path(namespace), NodeLifetime.persistent()));
+    changes.add(new Change.Put(path, Bytes.EMPTY, plan.addTo(TreePMap.empty())));
     changes.add(
         new Change.Put(
             path.child(CONTENT),
             content.data(),
-            ItemMetadata.with(attributes, content.isSealed())));
+            ItemMetadata.withSecretFlag(attributes, content.isEncrypted())));
   }
 
   /**
@@ -147,12 +149,12 @@ public final class Rollouts {
     if (rollout != null) {
       return rollout.node().stat().subtreeRevision();
     }
-    Node history = state.tree().find(Releases.of(namespace, item));
+    Node history = state.tree().find(Releases.path(namespace, item));
     return history == null ? 0 : history.stat().modifiedRevision();
   }
 
-  public static Refused none(String item) {
-    return new Refused(
+  public static Rejected notFound(String item) {
+    return new Rejected(
         ErrorCode.UNKNOWN_ROLLOUT, "Item '" + item + "' has no rollout in progress.");
   }
 
@@ -160,32 +162,32 @@ public final class Rollouts {
    * Returns a rejection if a rollout blocks writes to the item, or else null. A halted rollout does
    * not block: the write ends it.
    */
-  public static @Nullable Refused inTheWay(State state, String namespace, String item) {
+  public static @Nullable Rejected findBlocker(State state, String namespace, String item) {
     Rollout rollout = find(state, namespace, item);
     return rollout == null
-            || rollout.plan().pace() == Pace.HALTED
+            || rollout.plan().status() == RolloutStatus.HALTED
             || Configs.find(state, namespace, item) == null // An older member deleted the item.
         ? null
-        : new Refused(
+        : new Rejected(
             ErrorCode.ROLLOUT_UNDER_WAY,
             "A rollout of '" + item + "' is in progress. Promote or abort it first.");
   }
 
-  /** Like {@link #inTheWay}, but returns only the message. */
-  public static @Nullable String why(State state, String namespace, String item) {
-    Refused underWay = inTheWay(state, namespace, item);
-    return underWay == null ? null : underWay.detail();
+  /** Like {@link #findBlocker}, but returns only the message. */
+  public static @Nullable String blockerMessage(State state, String namespace, String item) {
+    Rejected blocker = findBlocker(state, namespace, item);
+    return blocker == null ? null : blocker.detail();
   }
 
   /** Returns a guard that the rollout has not changed since it was read. */
   public static Guard unchanged(String namespace, String item, Rollout rollout) {
-    return new Guard.Unchanged(of(namespace, item), rollout.node().stat().subtreeRevision());
+    return new Guard.Unchanged(path(namespace, item), rollout.node().stat().subtreeRevision());
   }
 
   /** Appends the deletion of a halted rollout, if any, and a guard that none starts or resumes. */
   public static void addEnd(
       State state, String namespace, String item, List<Guard> guards, List<Change> changes) {
-    Path path = of(namespace, item);
+    Path path = path(namespace, item);
     Rollout halted = find(state, namespace, item);
     if (halted == null) {
       guards.add(new Guard.Absent(path));

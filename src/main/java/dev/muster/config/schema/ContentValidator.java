@@ -3,7 +3,7 @@ package dev.muster.config.schema;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Outcome.Refused;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.item.Content;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.schema.Schemas.Scope;
@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 /** Validates content against its format's syntax and the schemas that cover it. */
 public final class ContentValidator {
   /** Parses the content once for all schemas. */
-  private static final class Reading {
+  private static final class ParsedContent {
     private final String item;
     private final Content content;
     private final Format format;
     private @Nullable Documents documents;
 
-    private Reading(String item, Content content) {
+    private ParsedContent(String item, Content content) {
       this.item = item;
       this.content = content;
       this.format = content.format(item);
@@ -67,36 +67,36 @@ public final class ContentValidator {
    * Checks imported or restored content. Unlike an empty request body, which is usually a mistake,
    * an empty JSON or XML item is legitimate here: Apollo and Consul have them.
    */
-  public static @Nullable Refused syntaxUnlessBlank(String item, Content content) {
-    return content.isBlank() ? null : syntax(item, content);
+  public static @Nullable Rejected checkSyntaxUnlessBlank(String item, Content content) {
+    return content.isBlank() ? null : checkSyntax(item, content);
   }
 
   /** Returns the syntax errors as a rejection, or null if there are none. */
-  public static @Nullable Refused syntax(String item, Content content) {
+  public static @Nullable Rejected checkSyntax(String item, Content content) {
     Format format = content.requiredFormat(item);
     List<Problem> problems = Syntax.check(format, content.type(), content.data().array());
     if (problems.isEmpty()) {
       return null;
     }
 
-    return new Refused(
+    return new Rejected(
         ErrorCode.INVALID_CONTENT,
         "Invalid %s. %s".formatted(format, problems.get(0)),
         Map.of("format", format.contentType(), "problems", problems));
   }
 
   /** Returns the schema violations as a rejection, or null if there are none. */
-  public @Nullable Refused schemas(String item, List<Schema> covering, Content content) {
+  public @Nullable Rejected checkSchemas(String item, List<Schema> covering, Content content) {
     List<Violation> violations = new ArrayList<>();
-    Reading reading = new Reading(item, content);
+    ParsedContent parsed = new ParsedContent(item, content);
     for (Schema schema : covering) {
-      violations.addAll(violations(schema, compiled.get(schema.node().data()), reading));
+      violations.addAll(violations(schema, compiled.get(schema.node().data()), parsed));
     }
     if (violations.isEmpty()) {
       return null;
     }
     Violation first = violations.get(0);
-    return new Refused(
+    return new Rejected(
         ErrorCode.SCHEMA_VIOLATION,
         "The content violates the schema of '%s': %s%s"
             .formatted(
@@ -109,19 +109,20 @@ public final class ContentValidator {
   }
 
   /** Returns the violations of one schema, in line order. */
-  static List<Violation> violations(
+  public static List<Violation> violations(
       String item, Schema schema, SchemaCheck check, Content content) {
-    return violations(schema, check, new Reading(item, content));
+    return violations(schema, check, new ParsedContent(item, content));
   }
 
-  private static List<Violation> violations(Schema schema, SchemaCheck check, Reading reading) {
-    Content content = reading.content;
-    Format format = reading.format;
-    if (!format.isStructured() || format == Format.XML || reading.isPlainText()) {
+  private static List<Violation> violations(
+      Schema schema, SchemaCheck check, ParsedContent parsed) {
+    Content content = parsed.content;
+    Format format = parsed.format;
+    if (!format.isStructured() || format == Format.XML || parsed.isPlainText()) {
       // Spring clients load an opaque item by its name, so it must not escape the schema.
       boolean mayBeLayer =
           content.isOpaque()
-              && Format.ofName(reading.item)
+              && Format.ofName(parsed.item)
                   .filter(named -> named == Format.YAML || named == Format.PROPERTIES)
                   .isPresent();
       return schema.scope() == Scope.PREFIX && !mayBeLayer
@@ -136,7 +137,7 @@ public final class ContentValidator {
                       + "."));
     }
     try {
-      return check.check(reading.documents()).stream().map(found -> of(schema, found)).toList();
+      return check.check(parsed.documents()).stream().map(found -> of(schema, found)).toList();
     } catch (FormatException uncheckable) {
       return uncheckable.problems().stream()
           .map(problem -> new Violation(schema.target(), "", problem.line(), problem.message()))

@@ -1,7 +1,7 @@
 package dev.muster.config.schema;
 
 import dev.muster.config.ListPage;
-import dev.muster.config.Outcome.Refused;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
@@ -44,16 +44,16 @@ public final class Schemas {
 
   private Schemas() {}
 
-  public static Path of(String namespace) {
+  public static Path path(String namespace) {
     return ALL.child(namespace);
   }
 
-  public static Path of(String namespace, String target) {
-    return of(namespace).child(Segments.of(target));
+  public static Path path(String namespace, String target) {
+    return path(namespace).child(Segments.of(target));
   }
 
   public static @Nullable Schema find(State state, String namespace, String target) {
-    Node node = state.tree().find(of(namespace, target));
+    Node node = state.tree().find(path(namespace, target));
     return node == null ? null : schema(target, node);
   }
 
@@ -69,14 +69,14 @@ public final class Schemas {
   public static ListPage<Schema> page(
       State state, String namespace, String afterTarget, int limit) {
     return ListPage.of(
-        ListPage.childrenAfter(state.tree().find(of(namespace)), Segments.of(afterTarget))
+        ListPage.childrenAfter(state.tree().find(path(namespace)), Segments.of(afterTarget))
             .map(entry -> schema(Segments.name(entry.getKey()), entry.getValue())),
         limit);
   }
 
   /** Returns the schemas of an item's prefixes, shortest first, followed by its own. */
   public static List<Schema> covering(State state, String namespace, String item) {
-    Node all = state.tree().find(of(namespace));
+    Node all = state.tree().find(path(namespace));
     if (all == null || all.children().isEmpty()) {
       return List.of();
     }
@@ -100,14 +100,14 @@ public final class Schemas {
 
   /** Returns a guard that the namespace's schemas are unchanged since this state. */
   public static Guard unchanged(State state, String namespace) {
-    Path path = of(namespace);
+    Path path = path(namespace);
     Node all = state.tree().find(path);
     return all == null
         ? new Guard.Absent(path) // For a missing node, Unchanged would check an ancestor.
         : new Guard.Unchanged(path, all.stat().subtreeRevision());
   }
 
-  public static Refused notFound(String target) {
-    return new Refused(ErrorCode.UNKNOWN_SCHEMA, "No schema is set for '" + target + "'.");
+  public static Rejected notFound(String target) {
+    return new Rejected(ErrorCode.UNKNOWN_SCHEMA, "No schema is set for '" + target + "'.");
   }
 }

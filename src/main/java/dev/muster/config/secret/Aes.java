@@ -36,29 +36,32 @@ final class Aes {
     return bytes;
   }
 
-  static byte[] seal(byte[] key, byte[] clear, byte[] context) {
+  static byte[] encrypt(byte[] key, byte[] plaintext, byte[] context) {
     byte[] nonce = random(NONCE_BYTES);
     try {
-      byte[] sealed = cipher(Cipher.ENCRYPT_MODE, key, nonce, context).doFinal(clear);
-      return ByteBuffer.allocate(NONCE_BYTES + sealed.length).put(nonce).put(sealed).array();
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException(impossible); // Every Java platform supports AES-GCM.
+      byte[] ciphertext = cipher(Cipher.ENCRYPT_MODE, key, nonce, context).doFinal(plaintext);
+      return ByteBuffer.allocate(NONCE_BYTES + ciphertext.length)
+          .put(nonce)
+          .put(ciphertext)
+          .array();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e); // Every Java platform supports AES-GCM.
     }
   }
 
   /** Returns the plaintext, or null if the key or context is wrong or the data is corrupt. */
-  static byte @Nullable [] open(byte[] key, byte[] sealed, byte[] context) {
-    if (sealed.length < OVERHEAD_BYTES) {
+  static byte @Nullable [] decrypt(byte[] key, byte[] ciphertext, byte[] context) {
+    if (ciphertext.length < OVERHEAD_BYTES) {
       return null;
     }
-    byte[] nonce = Arrays.copyOf(sealed, NONCE_BYTES);
+    byte[] nonce = Arrays.copyOf(ciphertext, NONCE_BYTES);
     try {
       return cipher(Cipher.DECRYPT_MODE, key, nonce, context)
-          .doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES);
-    } catch (AEADBadTagException other) {
+          .doFinal(ciphertext, NONCE_BYTES, ciphertext.length - NONCE_BYTES);
+    } catch (AEADBadTagException e) {
       return null;
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException(impossible);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
     }
   }
 

@@ -4,8 +4,8 @@ import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.LinkedHashMap;
@@ -41,22 +41,22 @@ public final class DataKeys {
   static final long AGE_REVISIONS_MAX = 1L << 28;
 
   /** The number of unwrapped keys to cache. */
-  static final int KNOWN_MAX = 1_000;
+  static final int CACHED_MAX = 1_000;
 
   private static final String MASTER = "master";
 
-  private final MasterKeys masters;
+  private final MasterKeys masterKeys;
 
   /** Unwrapped keys by the path of their node. */
-  private final Map<Path, Known> known = new ConcurrentHashMap<>();
+  private final Map<Path, CachedKey> cache = new ConcurrentHashMap<>();
 
-  DataKeys(MasterKeys masters) {
-    this.masters = masters;
+  DataKeys(MasterKeys masterKeys) {
+    this.masterKeys = masterKeys;
   }
 
   /** A completed or in-flight unwrap, shared by all callers. */
-  private record Known(Bytes wrapped, CompletableFuture<Bytes> key, AtomicBoolean isRetried) {
-    Known(Bytes wrapped) {
+  private record CachedKey(Bytes wrapped, CompletableFuture<Bytes> key, AtomicBoolean isRetried) {
+    CachedKey(Bytes wrapped) {
       this(wrapped, new CompletableFuture<>(), new AtomicBoolean());
     }
 
@@ -86,9 +86,9 @@ public final class DataKeys {
   /** Returns the nodes of all namespaces' data keys by path. */
   static Map<Path, Node> findAll(State state) {
     Map<Path, Node> keys = new LinkedHashMap<>();
-    Node all = state.tree().find(ALL);
-    if (all != null) {
-      for (var namespace : all.children().entrySet()) {
+    Node parent = state.tree().find(ALL);
+    if (parent != null) {
+      for (var namespace : parent.children().entrySet()) {
         Path folder = of(namespace.getKey());
         namespace.getValue().children().forEach((name, key) -> keys.put(folder.child(name), key));
       }
@@ -97,14 +97,14 @@ public final class DataKeys {
   }
 
   /** Returns the id of the master key that wraps a data key. */
-  static String master(Node dataKey) {
+  static String masterKeyId(Node dataKey) {
     return dataKey.attributes().getOrDefault(MASTER, "");
   }
 
   /**
    * Returns a guard that the key has not been deleted or re-created, or null if it does not exist.
    */
-  static @Nullable Guard unchanged(State state, String namespace, int number) {
+  static @Nullable Guard unchangedGuard(State state, String namespace, int number) {
     Path path = of(namespace, number);
     Node node = state.tree().find(path);
     return node == null ? null : new Guard.Created(path, node.stat().createdRevision());
@@ -114,7 +114,7 @@ public final class DataKeys {
   @Nullable Bytes find(State state, String namespace, int number) {
     Path path = of(namespace, number);
     Node node = state.tree().find(path);
-    return node == null ? null : unwrapped(path, node);
+    return node == null ? null : unwrapCached(path, node);
   }
 
   /**
@@ -122,37 +122,42 @@ public final class DataKeys {
    * the others fail immediately with the previous error, so that a hanging key service cannot
    * occupy all workers.
    */
-  private Bytes unwrapped(Path path, Node node) {
-    Known mine = new Known(node.data());
-    Known last =
-        known.compute(
-            path, (same, kept) -> kept != null && kept.wrapped.equals(node.data()) ? kept : mine);
-    if (last != mine && !last.claimRetry()) {
-      return await(last.key);
+  private Bytes unwrapCached(Path path, Node node) {
+    CachedKey created = new CachedKey(node.data());
+    CachedKey existing =
+        cache.compute(
+            path,
+            (ignored, cached) ->
+                cached != null && cached.wrapped.equals(node.data()) ? cached : created);
+    if (existing != created && !existing.claimRetry()) {
+      return await(existing.key);
     }
-    CompletableFuture<Bytes> done =
-        mine.key.completeAsync( // Runs on this thread, and completes the future whatever is thrown.
-            () -> Bytes.wrap(masters.unwrap(master(node), node.data().array(), context(path))),
-            Runnable::run);
-    known.replace(path, last, mine);
-    if (!done.isCompletedExceptionally() && known.size() > KNOWN_MAX) {
-      dropOneBeside(path);
+    CompletableFuture<Bytes> result =
+        created.key
+            .completeAsync( // Runs on this thread, and completes the future whatever is thrown.
+                () ->
+                    Bytes.wrap(
+                        masterKeys.unwrap(masterKeyId(node), node.data().array(), context(path))),
+                Runnable::run);
+    cache.replace(path, existing, created);
+    if (!result.isCompletedExceptionally() && cache.size() > CACHED_MAX) {
+      evictOneExcept(path);
     }
-    return await(done);
+    return await(result);
   }
 
-  private void dropOneBeside(Path path) {
-    known.entrySet().stream()
-        .filter(each -> each.getValue().key.isDone() && !each.getKey().equals(path))
+  private void evictOneExcept(Path path) {
+    cache.entrySet().stream()
+        .filter(entry -> entry.getValue().key.isDone() && !entry.getKey().equals(path))
         .findFirst()
-        .ifPresent(each -> known.remove(each.getKey(), each.getValue()));
+        .ifPresent(entry -> cache.remove(entry.getKey(), entry.getValue()));
   }
 
   private static Bytes await(CompletableFuture<Bytes> key) {
     try {
       return key.join();
-    } catch (CompletionException failed) {
-      throw failed.getCause() instanceof SecretException secret ? secret : failed;
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof SecretException secret ? secret : e;
     }
   }
 
@@ -173,33 +178,35 @@ public final class DataKeys {
     for (Change change : pending) {
       if (change instanceof Change.Create create && create.path().parent().equals(of(namespace))) {
         String master = create.attributes().getOrDefault(MASTER, "");
-        byte[] key = masters.unwrap(master, create.data().array(), context(create.path()));
+        byte[] key = masterKeys.unwrap(master, create.data().array(), context(create.path()));
         return new DataKey(
             Integer.parseInt(create.path().name()), Bytes.wrap(key), List.of(), List.of());
       }
     }
-    Node all = state.tree().find(of(namespace));
+    Node parent = state.tree().find(of(namespace));
     int newest =
-        all == null || all.children().isEmpty() ? 0 : Integer.parseInt(all.children().lastKey());
+        parent == null || parent.children().isEmpty()
+            ? 0
+            : Integer.parseInt(parent.children().lastKey());
     if (newest == 0) {
-      return made(namespace, 1, all);
+      return createKey(namespace, 1, parent);
     }
     Path path = of(namespace, newest);
     Node node = Objects.requireNonNull(state.tree().find(path));
     if (state.timeMillis() - node.stat().createdMillis() > AGE_MILLIS_MAX
         || state.revision() - node.stat().createdRevision() > AGE_REVISIONS_MAX) {
       try {
-        return made(namespace, newest + 1, all);
-      } catch (SecretException away) {
+        return createKey(namespace, newest + 1, parent);
+      } catch (SecretException e) {
         // Keeps using the old key until the master key is available again.
       }
     }
     List<Guard> guards = List.of(new Guard.Created(path, node.stat().createdRevision()));
-    return new DataKey(newest, unwrapped(path, node), guards, List.of());
+    return new DataKey(newest, unwrapCached(path, node), guards, List.of());
   }
 
-  private DataKey made(String namespace, int number, @Nullable Node all) {
-    String master = masters.current();
+  private DataKey createKey(String namespace, int number, @Nullable Node parent) {
+    String master = masterKeys.currentId();
     if (master == null) {
       throw new SecretException(
           ErrorCode.NO_MASTER_KEY,
@@ -213,25 +220,25 @@ public final class DataKeys {
         number,
         Bytes.wrap(key),
         List.of(
-            all == null
+            parent == null
                 ? new Guard.Absent(folder)
-                : new Guard.Unchanged(folder, all.stat().subtreeRevision())),
+                : new Guard.Unchanged(folder, parent.stat().subtreeRevision())),
         List.of(
-            new Change.Ensure(folder, Life.persistent()),
+            new Change.Ensure(folder, NodeLifetime.persistent()),
             new Change.Create(
                 path,
-                Bytes.wrap(masters.wrap(master, key, context(path))),
+                Bytes.wrap(masterKeys.wrap(master, key, context(path))),
                 TreePMap.singleton(MASTER, master),
-                Life.persistent(),
+                NodeLifetime.persistent(),
                 false)));
   }
 
   /** Returns the change that wraps a data key with another master key. */
-  Change rewrapped(Path path, Node dataKey, String master) {
-    byte[] key = masters.unwrap(master(dataKey), dataKey.data().array(), context(path));
+  Change rewrap(Path path, Node dataKey, String master) {
+    byte[] key = masterKeys.unwrap(masterKeyId(dataKey), dataKey.data().array(), context(path));
     return new Change.Put(
         path,
-        Bytes.wrap(masters.wrap(master, key, context(path))),
+        Bytes.wrap(masterKeys.wrap(master, key, context(path))),
         TreePMap.singleton(MASTER, master));
   }
 }

@@ -25,15 +25,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyCommand {
   /** Allows for a remote key service. */
-  private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** A run that takes longer than this to fail counts as hanging. */
-  private static final Duration FAILS_WITHIN = Duration.ofSeconds(1);
+  private static final Duration SLOW_FAILURE = Duration.ofSeconds(1);
 
-  private static final Duration WARNS_EVERY = Duration.ofMinutes(1);
+  private static final Duration WARN_INTERVAL = Duration.ofMinutes(1);
 
   /** The maximum number of concurrent runs. Further callers wait. */
-  private static final int AT_ONCE_MAX = 8;
+  private static final int CONCURRENT_RUNS_MAX = 8;
 
   private static final int HASH_BYTES = 32;
   private static final Logger LOG = Logger.getLogger("muster");
@@ -45,21 +45,21 @@ public final class KeyCommand {
   private final String file;
 
   private final LineProgram program;
-  private final Semaphore turns = new Semaphore(AT_ONCE_MAX);
+  private final Semaphore permits = new Semaphore(CONCURRENT_RUNS_MAX);
 
   /**
    * True if the last run failed slowly. In that state only one caller at a time runs the program
    * and the others fail immediately, so that they do not occupy the shared workers.
    */
-  private volatile boolean hangs;
+  private volatile boolean isHanging;
 
-  private final AtomicBoolean isTried = new AtomicBoolean();
+  private final AtomicBoolean isProbing = new AtomicBoolean();
 
-  private long warnedNanos = System.nanoTime() - 2 * WARNS_EVERY.toNanos();
+  private long lastWarningNanos = System.nanoTime() - 2 * WARN_INTERVAL.toNanos();
 
-  KeyCommand(List<String> command, Duration limit) {
+  KeyCommand(List<String> command, Duration timeout) {
     this.file = command.get(0);
-    this.program = new LineProgram(command, limit);
+    this.program = new LineProgram(command, timeout);
   }
 
   /**
@@ -81,7 +81,7 @@ public final class KeyCommand {
       throw new IllegalArgumentException(
           "The server's user cannot execute " + file + ". Check its permissions ('chmod +x').");
     }
-    return new KeyCommand(parts, ANSWERS_WITHIN);
+    return new KeyCommand(parts, TIMEOUT);
   }
 
   /** Returns the master key that the program manages under this id. */
@@ -89,12 +89,12 @@ public final class KeyCommand {
     return new MasterKey() {
       @Override
       public byte[] wrap(byte[] dataKey, byte[] context) {
-        byte[] clear =
+        byte[] plaintext =
             ByteBuffer.allocate(dataKey.length + HASH_BYTES)
                 .put(dataKey)
                 .put(hash(dataKey, context))
                 .array();
-        String line = ask("wrap", id, Base64.getEncoder().encodeToString(clear));
+        String line = invoke("wrap", id, Base64.getEncoder().encodeToString(plaintext));
         byte[] wrapped = line.getBytes(StandardCharsets.US_ASCII);
         if (!Arrays.equals(
             dataKey,
@@ -108,7 +108,9 @@ public final class KeyCommand {
       @Override
       public byte @Nullable [] unwrap(byte[] wrapped, byte[] context) {
         String line = new String(wrapped, StandardCharsets.ISO_8859_1);
-        return LineProgram.isLine(line) ? dataKey(id, ask("unwrap", id, line), context) : null;
+        return LineProgram.isLine(line)
+            ? parseDataKey(id, invoke("unwrap", id, line), context)
+            : null;
       }
     };
   }
@@ -117,18 +119,18 @@ public final class KeyCommand {
    * Extracts the data key from the program's output, or returns null if its hash does not match.
    * The hash binds the key to its context, because not every key service authenticates its data.
    */
-  private byte @Nullable [] dataKey(String id, String answer, byte[] context) {
-    byte[] clear;
+  private byte @Nullable [] parseDataKey(String id, String output, byte[] context) {
+    byte[] plaintext;
     try {
-      clear = Base64.getDecoder().decode(answer);
+      plaintext = Base64.getDecoder().decode(output);
     } catch (IllegalArgumentException malformed) {
       throw failure(id, "returned invalid base64 for 'unwrap'");
     }
-    if (clear.length != Aes.KEY_BYTES + HASH_BYTES) {
+    if (plaintext.length != Aes.KEY_BYTES + HASH_BYTES) {
       return null;
     }
-    byte[] dataKey = Arrays.copyOf(clear, Aes.KEY_BYTES);
-    byte[] hash = Arrays.copyOfRange(clear, Aes.KEY_BYTES, clear.length);
+    byte[] dataKey = Arrays.copyOf(plaintext, Aes.KEY_BYTES);
+    byte[] hash = Arrays.copyOfRange(plaintext, Aes.KEY_BYTES, plaintext.length);
     return MessageDigest.isEqual(hash, hash(dataKey, context)) ? dataKey : null;
   }
 
@@ -137,39 +139,39 @@ public final class KeyCommand {
       MessageDigest hash = MessageDigest.getInstance("SHA-256");
       hash.update(dataKey);
       return hash.digest(context);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("SHA-256 is not available.", impossible);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-256 is not available.", e);
     }
   }
 
-  private String ask(String verb, String id, String line) {
-    turns.acquireUninterruptibly();
+  private String invoke(String verb, String id, String line) {
+    permits.acquireUninterruptibly();
     try {
-      if (!hangs) {
+      if (!isHanging) {
         return run(verb, id, line);
       }
-      if (!isTried.compareAndSet(false, true)) {
+      if (!isProbing.compareAndSet(false, true)) {
         throw unusable(id);
       }
       try {
         return run(verb, id, line);
       } finally {
-        isTried.set(false);
+        isProbing.set(false);
       }
     } finally {
-      turns.release();
+      permits.release();
     }
   }
 
   private String run(String verb, String id, String line) {
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     try {
-      String answer = program.answer(List.of(verb, id), line);
-      hangs = false;
-      return answer;
-    } catch (IOException | TimeoutException failed) {
-      hangs = System.nanoTime() - begun > FAILS_WITHIN.toNanos();
-      throw failure(id, "failed to " + verb + ": " + failed.getMessage());
+      String output = program.run(List.of(verb, id), line);
+      isHanging = false;
+      return output;
+    } catch (IOException | TimeoutException e) {
+      isHanging = System.nanoTime() - startNanos > SLOW_FAILURE.toNanos();
+      throw failure(id, "failed to " + verb + ": " + e.getMessage());
     }
   }
 
@@ -177,11 +179,11 @@ public final class KeyCommand {
    * Logs the cause for operators, at a limited rate, and returns an error that hides it from
    * clients.
    */
-  private synchronized SecretException failure(String id, String what) {
+  private synchronized SecretException failure(String id, String cause) {
     long now = System.nanoTime();
-    if (now - warnedNanos > WARNS_EVERY.toNanos()) {
-      warnedNanos = now;
-      LOG.warnf("Secrets: %s %s (master key '%s')", file, what, id);
+    if (now - lastWarningNanos > WARN_INTERVAL.toNanos()) {
+      lastWarningNanos = now;
+      LOG.warnf("Secrets: %s %s (master key '%s')", file, cause, id);
     }
     return unusable(id);
   }

@@ -26,7 +26,7 @@ public final class KeyRing implements MasterKeys {
 
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
-  private static final String HOW = "Set muster.secrets.key-file or muster.secrets.keys";
+  private static final String CONFIG_HINT = "Set muster.secrets.key-file or muster.secrets.keys";
 
   /** Replaces the key material of a key that the key command manages. */
   private static final String COMMAND = "command";
@@ -47,7 +47,7 @@ public final class KeyRing implements MasterKeys {
    *     quotes key material
    */
   public static KeyRing of(String text, @Nullable KeyCommand command) {
-    return checked(new KeyRing(() -> text, command));
+    return validate(new KeyRing(() -> text, command));
   }
 
   /**
@@ -57,7 +57,7 @@ public final class KeyRing implements MasterKeys {
    * @throws IllegalArgumentException if the file is unreadable, malformed or has no keys
    */
   public static KeyRing of(Path file, @Nullable KeyCommand command) {
-    return checked(
+    return validate(
         new KeyRing(
             () -> {
               try {
@@ -69,7 +69,7 @@ public final class KeyRing implements MasterKeys {
             command));
   }
 
-  private static KeyRing checked(KeyRing ring) {
+  private static KeyRing validate(KeyRing ring) {
     try {
       if (ring.read().isEmpty()) {
         throw new IllegalArgumentException(
@@ -107,8 +107,8 @@ public final class KeyRing implements MasterKeys {
     return keys;
   }
 
-  private MasterKey key(String id, String said) {
-    if (said.equals(COMMAND)) {
+  private MasterKey key(String id, String value) {
+    if (value.equals(COMMAND)) {
       if (command == null) {
         throw new IllegalArgumentException(
             "Key '" + id + "' is managed by a command, but muster.secrets.key-command is not set.");
@@ -117,7 +117,7 @@ public final class KeyRing implements MasterKeys {
     }
     byte[] key;
     try {
-      key = Base64.getDecoder().decode(said);
+      key = Base64.getDecoder().decode(value);
     } catch (IllegalArgumentException malformed) {
       throw new IllegalArgumentException(
           "Key '"
@@ -131,12 +131,12 @@ public final class KeyRing implements MasterKeys {
     return new MasterKey() {
       @Override
       public byte[] wrap(byte[] dataKey, byte[] context) {
-        return Aes.seal(key, dataKey, context);
+        return Aes.encrypt(key, dataKey, context);
       }
 
       @Override
       public byte @Nullable [] unwrap(byte[] wrapped, byte[] context) {
-        return Aes.open(key, wrapped, context);
+        return Aes.decrypt(key, wrapped, context);
       }
     };
   }
@@ -157,27 +157,27 @@ public final class KeyRing implements MasterKeys {
     if (key == null) {
       throw new SecretException(
           ErrorCode.NO_MASTER_KEY,
-          "This node does not have the master key '" + id + "'. " + HOW + ".");
+          "This node does not have the master key '" + id + "'. " + CONFIG_HINT + ".");
     }
     return key;
   }
 
   @Override
-  public @Nullable String current() {
+  public @Nullable String currentId() {
     return keys().keySet().stream().findFirst().orElse(null);
   }
 
   /** Tests every key and returns the ids of those that fail. May block on the key command. */
-  public List<String> broken() {
-    List<String> broken = new ArrayList<>();
+  public List<String> findUnusable() {
+    List<String> unusable = new ArrayList<>();
     for (Map.Entry<String, MasterKey> key : keys().entrySet()) {
       try {
         key.getValue().wrap(Aes.newKey(), new byte[0]);
-      } catch (SecretException failed) {
-        broken.add(key.getKey());
+      } catch (SecretException e) {
+        unusable.add(key.getKey());
       }
     }
-    return broken;
+    return unusable;
   }
 
   @Override
@@ -194,7 +194,7 @@ public final class KeyRing implements MasterKeys {
           "This node's master key '"
               + id
               + "' is not the key that wrapped the data keys. "
-              + HOW
+              + CONFIG_HINT
               + " to match the other nodes.");
     }
     return dataKey;

@@ -17,21 +17,21 @@ import java.util.concurrent.TimeoutException;
 final class LineProgram {
   static final int LINE_BYTES_MAX = 16 << 10;
 
-  private static final int COMPLAINT_BYTES_MAX = 1_000;
+  private static final int STDERR_BYTES_MAX = 1_000;
   private static final long POLL_MILLIS = 20;
 
   private final List<String> command;
-  private final Duration limit;
+  private final Duration timeout;
 
   /** Creates a runner that kills the program after the timeout. */
-  LineProgram(List<String> command, Duration limit) {
+  LineProgram(List<String> command, Duration timeout) {
     this.command = command;
-    this.limit = limit;
+    this.timeout = timeout;
   }
 
   /** Returns whether the text is one non-empty line of printable ASCII. */
   static boolean isLine(String text) {
-    return !text.isEmpty() && text.chars().allMatch(each -> each >= ' ' && each <= '~');
+    return !text.isEmpty() && text.chars().allMatch(c -> c >= ' ' && c <= '~');
   }
 
   /**
@@ -52,16 +52,16 @@ final class LineProgram {
    * @throws IOException for any other failure; a non-zero exit code is reported with the program's
    *     stderr
    */
-  String answer(List<String> arguments, String line) throws IOException, TimeoutException {
+  String run(List<String> arguments, String line) throws IOException, TimeoutException {
     List<String> all = new ArrayList<>(command);
     all.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(all);
     builder.environment().keySet().removeIf(LineProgram::hasMasterKeys);
     Process process = builder.start();
     try {
-      tell(process, line);
-      return answer(process);
-    } catch (InterruptedException stopped) {
+      writeInput(process, line);
+      return run(process);
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("this node is shutting down");
     } finally {
@@ -69,36 +69,36 @@ final class LineProgram {
     }
   }
 
-  private static void tell(Process process, String line) {
+  private static void writeInput(Process process, String line) {
     try (OutputStream input = process.getOutputStream()) {
       input.write((line + '\n').getBytes(StandardCharsets.US_ASCII));
-    } catch (IOException unread) {
+    } catch (IOException e) {
       // The program has already exited, and its exit code is the better error.
     }
   }
 
-  private String answer(Process process)
-      throws IOException, InterruptedException, TimeoutException {
-    ByteArrayOutputStream answer = new ByteArrayOutputStream();
-    ByteArrayOutputStream complaint = new ByteArrayOutputStream();
-    long begun = System.nanoTime();
-    boolean ended;
+  private String run(Process process) throws IOException, InterruptedException, TimeoutException {
+    ByteArrayOutputStream stdout = new ByteArrayOutputStream();
+    ByteArrayOutputStream stderr = new ByteArrayOutputStream();
+    long startNanos = System.nanoTime();
+    boolean exited;
     do { // Polls instead of blocking on a stream, which an orphaned child process may keep open.
-      ended = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
-      read(process.getInputStream(), answer, LINE_BYTES_MAX + 1);
-      read(process.getErrorStream(), complaint, COMPLAINT_BYTES_MAX);
-      if (!ended && System.nanoTime() - begun > limit.toNanos()) {
-        throw new TimeoutException("the program timed out after " + limit.toMillis() + " ms");
+      exited = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+      drain(process.getInputStream(), stdout, LINE_BYTES_MAX + 1);
+      drain(process.getErrorStream(), stderr, STDERR_BYTES_MAX);
+      if (!exited && System.nanoTime() - startNanos > timeout.toNanos()) {
+        throw new TimeoutException("the program timed out after " + timeout.toMillis() + " ms");
       }
-    } while (!ended && answer.size() <= LINE_BYTES_MAX);
-    if (answer.size() > LINE_BYTES_MAX) {
+    } while (!exited && stdout.size() <= LINE_BYTES_MAX);
+    if (stdout.size() > LINE_BYTES_MAX) {
       throw new IOException("the output exceeds " + LINE_BYTES_MAX + " bytes");
     }
     if (process.exitValue() != 0) {
-      String why = complaint.toString(StandardCharsets.UTF_8).strip().replaceAll("\\s+", " ");
-      throw new IOException("exit code " + process.exitValue() + (why.isEmpty() ? "" : ": " + why));
+      String errorText = stderr.toString(StandardCharsets.UTF_8).strip().replaceAll("\\s+", " ");
+      throw new IOException(
+          "exit code " + process.exitValue() + (errorText.isEmpty() ? "" : ": " + errorText));
     }
-    String line = answer.toString(StandardCharsets.UTF_8).strip();
+    String line = stdout.toString(StandardCharsets.UTF_8).strip();
     if (!isLine(line)) {
       throw new IOException("the output is not a single line of ASCII");
     }
@@ -106,16 +106,16 @@ final class LineProgram {
   }
 
   /** Drains the available bytes and retains them up to a limit. */
-  private static void read(InputStream from, ByteArrayOutputStream kept, int bytesMax)
+  private static void drain(InputStream from, ByteArrayOutputStream buffer, int bytesMax)
       throws IOException {
-    byte[] some = from.readNBytes(from.available());
-    kept.write(some, 0, Math.min(some.length, bytesMax - kept.size()));
+    byte[] chunk = from.readNBytes(from.available());
+    buffer.write(chunk, 0, Math.min(chunk.length, bytesMax - buffer.size()));
   }
 
   /** Kills the process and its descendants, any of which may be the one that hangs. */
   private static void kill(Process process) {
-    List<ProcessHandle> started = process.descendants().toList();
+    List<ProcessHandle> descendants = process.descendants().toList();
     process.destroyForcibly();
-    started.forEach(ProcessHandle::destroyForcibly);
+    descendants.forEach(ProcessHandle::destroyForcibly);
   }
 }

@@ -15,12 +15,12 @@ public final class MasterKeyCheck {
   /** Each failure can take as long as the key command's timeout. */
   private static final int FAILURES_MAX = 2;
 
-  private final MasterKeys masters;
+  private final MasterKeys masterKeys;
   private final Executor workers;
   private @Nullable CompletableFuture<List<String>> latest;
 
-  public MasterKeyCheck(MasterKeys masters, Executor workers) {
-    this.masters = masters;
+  public MasterKeyCheck(MasterKeys masterKeys, Executor workers) {
+    this.masterKeys = masterKeys;
     this.workers = workers;
   }
 
@@ -39,18 +39,18 @@ public final class MasterKeyCheck {
     // One data key per master key is enough.
     Map<String, Map.Entry<Path, Node>> samples = new TreeMap<>();
     for (Map.Entry<Path, Node> key : DataKeys.findAll(state).entrySet()) {
-      samples.putIfAbsent(DataKeys.master(key.getValue()), key);
+      samples.putIfAbsent(DataKeys.masterKeyId(key.getValue()), key);
     }
     return samples.values().stream()
         .filter(key -> !unwraps(key.getKey(), key.getValue()))
-        .map(key -> DataKeys.master(key.getValue()))
+        .map(key -> DataKeys.masterKeyId(key.getValue()))
         .limit(FAILURES_MAX)
         .toList();
   }
 
   private boolean unwraps(Path path, Node key) {
     try {
-      masters.unwrap(DataKeys.master(key), key.data().array(), DataKeys.context(path));
+      masterKeys.unwrap(DataKeys.masterKeyId(key), key.data().array(), DataKeys.context(path));
       return true;
     } catch (SecretException e) {
       return false;

@@ -15,7 +15,7 @@ public interface MasterKeys {
    * Returns the id of the key that wraps new data keys, or null if there is none. Ids are not
    * secret.
    */
-  @Nullable String current();
+  @Nullable String currentId();
 
   /**
    * Wraps a data key with the master key of the given id.

@@ -89,10 +89,10 @@ final class RsaCipher implements TextCipher.Key {
         "ssh-rsa " + Base64.getEncoder().encodeToString(encoded.array()) + " application");
   }
 
-  private Cipher rsa(int mode, Key with) throws GeneralSecurityException {
+  private Cipher rsa(int mode, Key rsaKey) throws GeneralSecurityException {
     Cipher cipher =
         Cipher.getInstance(options.oaep() ? "RSA/ECB/OAEPPadding" : "RSA/ECB/PKCS1Padding");
-    cipher.init(mode, with);
+    cipher.init(mode, rsaKey);
     return cipher;
   }
 

@@ -22,15 +22,15 @@ public final class Secrets {
   public static final int BYTES_MAX = 256 << 10;
 
   /** The plaintext is padded to a multiple of this. */
-  private static final int FILLED_TO_BYTES = 256;
+  private static final int PADDING_BYTES = 256;
 
   private static final byte FORMAT = 1;
-  private static final int HEAD_BYTES = 1 + Integer.BYTES;
+  private static final int HEADER_BYTES = 1 + Integer.BYTES;
 
   private final DataKeys keys;
 
-  public Secrets(MasterKeys masters) {
-    this.keys = new DataKeys(masters);
+  public Secrets(MasterKeys masterKeys) {
+    this.keys = new DataKeys(masterKeys);
   }
 
   /**
@@ -40,26 +40,28 @@ public final class Secrets {
    * @param changes receives the changes that the write must include, such as creating a data key
    * @throws SecretException if the master key is unavailable
    */
-  public Bytes seal(
+  public Bytes encrypt(
       State state,
       String namespace,
       String item,
-      Bytes clear,
+      Bytes plaintext,
       List<Guard> guards,
       List<Change> changes) {
-    Limits.atMost("secret.bytes", clear.length(), BYTES_MAX, "bytes");
+    Limits.atMost("secret.bytes", plaintext.length(), BYTES_MAX, "bytes");
     DataKeys.DataKey key = keys.current(state, namespace, changes);
     guards.addAll(key.guards());
     changes.addAll(key.changes());
-    int length = Integer.BYTES + clear.length();
-    int filled = (length + FILLED_TO_BYTES - 1) / FILLED_TO_BYTES * FILLED_TO_BYTES;
-    byte[] content = ByteBuffer.allocate(filled).putInt(clear.length()).put(clear.array()).array();
-    byte[] sealed = Aes.seal(key.key().array(), content, context(namespace, item, key.number()));
+    int length = Integer.BYTES + plaintext.length();
+    int paddedLength = (length + PADDING_BYTES - 1) / PADDING_BYTES * PADDING_BYTES;
+    byte[] content =
+        ByteBuffer.allocate(paddedLength).putInt(plaintext.length()).put(plaintext.array()).array();
+    byte[] ciphertext =
+        Aes.encrypt(key.key().array(), content, context(namespace, item, key.number()));
     return Bytes.wrap(
-        ByteBuffer.allocate(HEAD_BYTES + sealed.length)
+        ByteBuffer.allocate(HEADER_BYTES + ciphertext.length)
             .put(FORMAT)
             .putInt(key.number())
-            .put(sealed)
+            .put(ciphertext)
             .array());
   }
 
@@ -68,9 +70,10 @@ public final class Secrets {
    *
    * @throws SecretException if its data key no longer exists
    */
-  public Guard openable(State state, String namespace, String item, Bytes sealed) {
-    int number = sealed.length() < HEAD_BYTES ? 0 : ByteBuffer.wrap(sealed.array()).getInt(1);
-    Guard unchanged = DataKeys.unchanged(state, namespace, number);
+  public Guard decryptableGuard(State state, String namespace, String item, Bytes ciphertext) {
+    int number =
+        ciphertext.length() < HEADER_BYTES ? 0 : ByteBuffer.wrap(ciphertext.array()).getInt(1);
+    Guard unchanged = DataKeys.unchangedGuard(state, namespace, number);
     if (unchanged == null) {
       throw damaged(item);
     }
@@ -83,19 +86,19 @@ public final class Secrets {
    * @throws SecretException if the master key is unavailable, or the ciphertext is corrupt or
    *     belongs to another item
    */
-  public Bytes open(State state, String namespace, String item, Bytes sealed) {
-    if (sealed.length() < HEAD_BYTES || sealed.array()[0] != FORMAT) {
+  public Bytes decrypt(State state, String namespace, String item, Bytes ciphertext) {
+    if (ciphertext.length() < HEADER_BYTES || ciphertext.array()[0] != FORMAT) {
       throw damaged(item);
     }
-    ByteBuffer all = ByteBuffer.wrap(sealed.array());
-    int number = all.getInt(1);
+    ByteBuffer buffer = ByteBuffer.wrap(ciphertext.array());
+    int number = buffer.getInt(1);
     Bytes key = keys.find(state, namespace, number);
     if (key == null) {
       throw damaged(item);
     }
-    byte[] rest = new byte[sealed.length() - HEAD_BYTES];
-    all.position(HEAD_BYTES).get(rest);
-    byte[] content = Aes.open(key.array(), rest, context(namespace, item, number));
+    byte[] body = new byte[ciphertext.length() - HEADER_BYTES];
+    buffer.position(HEADER_BYTES).get(body);
+    byte[] content = Aes.decrypt(key.array(), body, context(namespace, item, number));
     if (content == null) {
       throw damaged(item);
     }

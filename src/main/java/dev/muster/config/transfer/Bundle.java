@@ -27,25 +27,25 @@ import java.util.function.UnaryOperator;
  */
 public record Bundle(
     SortedMap<String, Item> items,
-    List<Skipped> skipped,
+    List<SkippedFile> skipped,
     List<String> warnings,
-    List<TransferException.Problem> problems,
+    List<TransferException.FileError> problems,
     String origin) {
   /** An item with its complete metadata. */
   public record Item(String name, Content content, ItemMetadata metadata) {}
 
   /** A file that is not imported, and the reason. The names are part of the REST API. */
-  public record Skipped(String file, String why) {}
+  public record SkippedFile(String file, String why) {}
 
   /** Collects the items of a namespace that have a prefix. Secrets are skipped. */
   public static Bundle of(State state, String namespace, String prefix) {
     SortedMap<String, Item> items = new TreeMap<>();
-    List<Skipped> secrets = new ArrayList<>();
+    List<SkippedFile> secrets = new ArrayList<>();
     for (ConfigPages.Item item :
         ConfigPages.page(state, namespace, prefix, "", Integer.MAX_VALUE).items()) {
       Content content = Content.of(item.node());
-      if (content.isSealed()) {
-        secrets.add(new Skipped(item.name(), "is a secret"));
+      if (content.isEncrypted()) {
+        secrets.add(new SkippedFile(item.name(), "is a secret"));
       } else {
         ItemMetadata metadata = ItemMetadata.of(item.node().attributes());
         items.put(item.name(), new Item(item.name(), content, metadata));
@@ -63,7 +63,7 @@ public record Bundle(
   }
 
   /** Declares a charset for the text items that have none and are not valid UTF-8. */
-  Bundle withFallbackCharset(Charset charset) {
+  public Bundle withFallbackCharset(Charset charset) {
     if (charset.equals(StandardCharsets.UTF_8)) {
       return this;
     }
@@ -90,39 +90,39 @@ public record Bundle(
   }
 
   /** Collects the items of an archive. A duplicate name is recorded as a problem. */
-  static final class Builder {
+  public static final class Builder {
     private final SortedMap<String, Item> items = new TreeMap<>();
     private final Map<String, String> files = new TreeMap<>();
-    private final List<Skipped> skipped = new ArrayList<>();
+    private final List<SkippedFile> skipped = new ArrayList<>();
     private final Set<String> warnings = new LinkedHashSet<>();
-    private final List<TransferException.Problem> problems = new ArrayList<>();
+    private final List<TransferException.FileError> problems = new ArrayList<>();
 
-    void add(String file, String name, String contentType, byte[] content) {
+    public void add(String file, String name, String contentType, byte[] content) {
       add(file, new Item(name, new Content(contentType, Bytes.wrap(content)), ItemMetadata.NONE));
     }
 
-    void add(String file, Item item) {
+    public void add(String file, Item item) {
       String other = files.putIfAbsent(item.name, file);
       if (other != null) {
-        refuse(file, "Item '" + item.name + "' is already defined by " + other + ".");
+        reject(file, "Item '" + item.name + "' is already defined by " + other + ".");
       } else {
         items.put(item.name, item);
       }
     }
 
-    void skip(String file, String why) {
-      skipped.add(new Skipped(file, why));
+    public void skip(String file, String reason) {
+      skipped.add(new SkippedFile(file, reason));
     }
 
-    void warn(String message) {
+    public void warn(String message) {
       warnings.add(message);
     }
 
-    void refuse(String file, String message) {
-      problems.add(new TransferException.Problem(file, message));
+    public void reject(String file, String message) {
+      problems.add(new TransferException.FileError(file, message));
     }
 
-    Bundle build(String origin) {
+    public Bundle build(String origin) {
       return new Bundle(
           items, List.copyOf(skipped), List.copyOf(warnings), List.copyOf(problems), origin);
     }

@@ -1,6 +1,6 @@
 package dev.muster.config.transfer;
 
-import dev.muster.config.Outcome;
+import dev.muster.config.WriteResult;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -25,9 +25,9 @@ public final class InvalidFiles {
   private final State state;
   private final String namespace;
   private final SortedMap<String, Bundle.Item> items = new TreeMap<>();
-  private final List<Bundle.Skipped> skipped;
+  private final List<Bundle.SkippedFile> skipped;
   private final List<String> warnings;
-  private final List<TransferException.Problem> problems;
+  private final List<TransferException.FileError> problems;
 
   private InvalidFiles(State state, String namespace, Bundle bundle) {
     this.state = state;
@@ -61,7 +61,7 @@ public final class InvalidFiles {
     Node existing;
     try {
       existing = Configs.find(state, namespace, name);
-      Releases.of(namespace, name);
+      Releases.path(namespace, name);
     } catch (IllegalArgumentException invalidName) {
       skip(name, "has a name that an item cannot have");
       return;
@@ -70,8 +70,8 @@ public final class InvalidFiles {
       skip(name, "is larger than " + Limits.NODE_DATA_BYTES_MAX + " bytes");
       return;
     }
-    Outcome.Refused malformed =
-        isOversized(item) ? null : ContentValidator.syntaxUnlessBlank(name, item.content());
+    WriteResult.Rejected malformed =
+        isOversized(item) ? null : ContentValidator.checkSyntaxUnlessBlank(name, item.content());
     if (malformed == null) {
       items.put(name, item);
     } else if (mayReplace(existing)) {
@@ -80,15 +80,15 @@ public final class InvalidFiles {
       warnings.add("'%s' is stored as an opaque item. %s".formatted(name, malformed.detail()));
     } else {
       problems.add(
-          new TransferException.Problem(
+          new TransferException.FileError(
               name,
               malformed.detail()
                   + " An invalid file never replaces a valid item. Fix the file, or delete the item first."));
     }
   }
 
-  private void skip(String name, String why) {
-    skipped.add(new Bundle.Skipped(name, why));
-    warnings.add("'%s' is skipped: it %s.".formatted(name, why));
+  private void skip(String name, String reason) {
+    skipped.add(new Bundle.SkippedFile(name, reason));
+    warnings.add("'%s' is skipped: it %s.".formatted(name, reason));
   }
 }

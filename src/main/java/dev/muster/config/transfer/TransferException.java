@@ -13,16 +13,16 @@ public final class TransferException extends MusterException {
    *
    * @param file a file in the archive or an item name; empty for the whole archive
    */
-  public record Problem(String file, String message) {
+  public record FileError(String file, String message) {
     @Override
     public String toString() {
       return file.isEmpty() ? message : file + ": " + message;
     }
   }
 
-  private final transient List<Problem> problems;
+  private final transient List<FileError> problems;
 
-  public TransferException(List<Problem> problems) {
+  public TransferException(List<FileError> problems) {
     super(
         ErrorCode.INVALID_ARCHIVE,
         problems.get(0)
@@ -32,16 +32,16 @@ public final class TransferException extends MusterException {
   }
 
   /** Creates an error about the whole archive. */
-  TransferException(String message) {
-    this(List.of(new Problem("", message)));
+  public TransferException(String message) {
+    this(List.of(new FileError("", message)));
   }
 
-  TransferException(String file, String message) {
-    this(List.of(new Problem(file, message)));
+  public TransferException(String file, String message) {
+    this(List.of(new FileError(file, message)));
   }
 
   /** Returns one problem for each invalid entry. */
-  public List<Problem> problems() {
+  public List<FileError> problems() {
     return problems;
   }
 }

@@ -22,7 +22,7 @@ public final class TransferLimits {
 
   private TransferLimits() {}
 
-  static void checkManifestSize(String file, byte[] content) {
+  public static void checkManifestSize(String file, byte[] content) {
     if (content.length > MANIFEST_BYTES_MAX) {
       throw new TransferException(
           file,

@@ -1,7 +1,7 @@
 package dev.muster.coordination.recipe;
 
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -11,15 +11,15 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.replicated.Precondition;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.Step;
-import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.Precondition;
+import dev.muster.store.replicated.write.WriteDecision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,25 +36,25 @@ public final class Counters {
 
   private static final String VALUE = "value";
 
-  private final Steps steps;
+  private final OptimisticWriter steps;
 
-  public Counters(Steps steps) {
+  public Counters(OptimisticWriter steps) {
     this.steps = steps;
   }
 
   /** Returns a copy that writes through another store, such as a fenced one. */
   public Counters over(ReplicatedStore store) {
-    return new Counters(steps.over(store));
+    return new Counters(steps.withStore(store));
   }
 
   /** Returns a counter's key, or fails if the name is invalid. */
-  public static Place place(String namespace, String name) {
-    return new Place(namespace, COLLECTION, CoordinationLimits.checkName("counter", name));
+  public static PrimitiveKey key(String namespace, String name) {
+    return new PrimitiveKey(namespace, COLLECTION, CoordinationLimits.checkName("counter", name));
   }
 
   /** Returns the path of the node that stores the value. */
-  public static Path value(Place place) {
-    return place.path().child(VALUE);
+  public static Path valuePath(PrimitiveKey key) {
+    return key.path().child(VALUE);
   }
 
   /** A counter's value. The revision is 0 if the counter is not set. */
@@ -71,11 +71,11 @@ public final class Counters {
    *
    * @param created whether {@link #set} created the counter; always false for {@link #add}
    */
-  public record Changed(long before, Counter after, boolean created, long revision) {}
+  public record Update(long before, Counter after, boolean created, long revision) {}
 
   /** Reads a counter, or fails if the namespace does not exist. */
-  public static Counter of(State state, Place place) {
-    return of(place.find(state));
+  public static Counter of(State state, PrimitiveKey key) {
+    return of(key.find(state));
   }
 
   /** Reads a counter from its node, which is null if the counter is unused. */
@@ -90,83 +90,85 @@ public final class Counters {
    * Adds to a counter, or fails with {@link ErrorCode#COUNTER_OVERFLOW}. The state machine computes
    * the sum, so concurrent additions never conflict or queue.
    */
-  public CompletableFuture<Changed> add(Place place, long delta) {
-    List<Change> changes = new ArrayList<>(place.prepare());
-    changes.add(new Change.Add(value(place), delta));
+  public CompletableFuture<Update> add(PrimitiveKey key, long delta) {
+    List<Change> changes = new ArrayList<>(key.ensureNode());
+    changes.add(new Change.Add(valuePath(key), delta));
     return steps
         .store()
-        .submit(new Command.Transact(List.of(inNamespace(place)), changes))
+        .submit(new Command.Transact(List.of(namespaceExists(key)), changes))
         .thenApply(
             reply -> {
-              if (reply instanceof Reply.Refused refused) {
-                throw notAdded(place, delta, refused);
+              if (reply instanceof Reply.Rejected rejection) {
+                throw additionError(key, delta, rejection);
               }
               Reply.Done done = (Reply.Done) reply;
               long sum = sum(done, changes.size() - 1);
-              return new Changed(sum - delta, counter(sum, done), false, done.revision());
+              return new Update(sum - delta, counter(sum, done), false, done.revision());
             });
   }
 
-  private static RuntimeException notAdded(Place place, long delta, Reply.Refused refused) {
-    if (refused.index() == 0) {
-      return place.unknownNamespace();
+  private static RuntimeException additionError(
+      PrimitiveKey key, long delta, Reply.Rejected rejection) {
+    if (rejection.index() == 0) {
+      return key.unknownNamespace();
     }
-    if (refused.why() != Refusal.NUMBER_OVERFLOW) {
-      return new RejectedException(refused);
+    if (rejection.reason() != RejectionReason.NUMBER_OVERFLOW) {
+      return new RejectedException(rejection);
     }
     return new MusterException(
             ErrorCode.COUNTER_OVERFLOW,
             "Counter '"
-                + place.name()
+                + key.name()
                 + "' is "
-                + refused.actual()
+                + rejection.actual()
                 + ". Adding "
                 + delta
                 + " would overflow a 64-bit integer.")
-        .with(Map.of("value", refused.actual(), "add", delta));
+        .with(Map.of("value", rejection.actual(), "add", delta));
   }
 
   /** Sets a counter if the precondition holds. */
-  public CompletableFuture<Changed> set(Place place, long value, Precondition precondition) {
+  public CompletableFuture<Update> set(PrimitiveKey key, long value, Precondition precondition) {
     return steps.run(
-        place.path(),
+        key.path(),
         state -> {
-          Counter before = of(state, place);
-          demand(place, before, precondition);
+          Counter before = of(state, key);
+          checkPrecondition(key, before, precondition);
           if (!before.isSet()) {
-            return create(place, value);
+            return create(key, value);
           }
           return before.value() == value
-              ? new Step.Tell<>(new Changed(value, before, false, state.revision()))
-              : replace(place, value, precondition);
+              ? new WriteDecision.Return<>(new Update(value, before, false, state.revision()))
+              : replace(key, value, precondition);
         });
   }
 
-  private static Step<Changed> create(Place place, long value) {
-    List<Change> changes = new ArrayList<>(place.prepare());
-    changes.add(Change.Create.persistent(value(place), number(value)));
-    return new Step.Submit<>(
-        new Command.Transact(List.of(inNamespace(place)), changes),
-        done -> new Changed(0, counter(value, done), true, done.revision()));
+  private static WriteDecision<Update> create(PrimitiveKey key, long value) {
+    List<Change> changes = new ArrayList<>(key.ensureNode());
+    changes.add(Change.Create.persistent(valuePath(key), encode(value)));
+    return new WriteDecision.Submit<>(
+        new Command.Transact(List.of(namespaceExists(key)), changes),
+        done -> new Update(0, counter(value, done), true, done.revision()));
   }
 
-  private static Step<Changed> replace(Place place, long value, Precondition precondition) {
+  private static WriteDecision<Update> replace(
+      PrimitiveKey key, long value, Precondition precondition) {
     // Adding 0 returns the value at commit, which concurrent additions may have changed.
     List<Change> changes =
-        List.of(new Change.Add(value(place), 0), new Change.SetData(value(place), number(value)));
-    return new Step.Submit<>(
-        new Command.Transact(List.of(asDemanded(place, precondition)), changes),
-        done -> new Changed(sum(done, 0), counter(value, done), false, done.revision()));
+        List.of(
+            new Change.Add(valuePath(key), 0), new Change.SetData(valuePath(key), encode(value)));
+    return new WriteDecision.Submit<>(
+        new Command.Transact(List.of(guardFor(key, precondition)), changes),
+        done -> new Update(sum(done, 0), counter(value, done), false, done.revision()));
   }
 
-  private static Bytes number(long value) {
+  private static Bytes encode(long value) {
     return Bytes.utf8(Long.toString(value));
   }
 
   /** Returns the sum that the transaction's change at this index produced. */
-  private static long sum(Reply.Done done, int change) {
-    return Objects.requireNonNull(
-        done.outcomes().get(change).sum(), "The addition returned no sum.");
+  private static long sum(Reply.Done done, int index) {
+    return Objects.requireNonNull(done.results().get(index).sum(), "The addition returned no sum.");
   }
 
   private static Counter counter(long value, Reply.Done done) {
@@ -174,41 +176,42 @@ public final class Counters {
   }
 
   /** Deletes a counter if the precondition holds, and returns the revision. Idempotent. */
-  public CompletableFuture<Long> delete(Place place, Precondition precondition) {
+  public CompletableFuture<Long> delete(PrimitiveKey key, Precondition precondition) {
     return steps.run(
-        place.path(),
+        key.path(),
         state -> {
-          Counter before = of(state, place);
-          demand(place, before, precondition);
+          Counter before = of(state, key);
+          checkPrecondition(key, before, precondition);
           return before.isSet()
-              ? new Step.Submit<>(
+              ? new WriteDecision.Submit<>(
                   new Command.Transact(
-                      List.of(asDemanded(place, precondition)),
-                      List.of(new Change.Delete(value(place)))),
+                      List.of(guardFor(key, precondition)),
+                      List.of(new Change.Delete(valuePath(key)))),
                   Reply.Done::revision)
-              : new Step.Tell<>(state.revision());
+              : new WriteDecision.Return<>(state.revision());
         });
   }
 
-  private static Guard inNamespace(Place place) {
-    return new Guard.Exists(NamespaceNodes.path(place.namespace()));
+  private static Guard namespaceExists(PrimitiveKey key) {
+    return new Guard.Exists(NamespaceNodes.path(key.namespace()));
   }
 
   /**
    * Requires that the counter still exists. Checks its revision only if the client asked for that,
    * because a stream of additions would otherwise starve the write.
    */
-  private static Guard asDemanded(Place place, Precondition precondition) {
+  private static Guard guardFor(PrimitiveKey key, Precondition precondition) {
     return precondition instanceof Precondition.Modified modified
-        ? new Guard.Modified(value(place), modified.revision())
-        : new Guard.Exists(value(place));
+        ? new Guard.Modified(valuePath(key), modified.revision())
+        : new Guard.Exists(valuePath(key));
   }
 
-  private static void demand(Place place, Counter counter, Precondition precondition) {
+  private static void checkPrecondition(
+      PrimitiveKey key, Counter counter, Precondition precondition) {
     long actual = counter.modifiedRevision();
     if (precondition instanceof Precondition.Absent && counter.isSet()) {
       throw new MusterException(
-              ErrorCode.ALREADY_EXISTS, "Counter '" + place.name() + "' already exists.")
+              ErrorCode.ALREADY_EXISTS, "Counter '" + key.name() + "' already exists.")
           .withActual(actual);
     }
     boolean differs =
@@ -219,7 +222,7 @@ public final class Counters {
       throw new MusterException(
               ErrorCode.REVISION_CONFLICT,
               "Counter '"
-                  + place.name()
+                  + key.name()
                   + (counter.isSet()
                       ? "' was last modified by revision " + actual + ". Read it again and retry."
                       : "' does not exist."))

@@ -1,6 +1,6 @@
 package dev.muster.coordination.recipe;
 
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
@@ -41,13 +41,13 @@ public final class DoubleBarrier {
   private DoubleBarrier(@Nullable Node node) {
     this.node = node;
     long openTo = openTo(node);
-    int said = 0;
+    int roundSize = 0;
     for (Node child : Primitives.children(node, MEMBER).values()) {
       Member member = Member.of(child);
       (member.revision() <= openTo ? inside : waiting).add(member);
-      said = Integer.parseInt(child.attributes().getOrDefault(NEEDED, "0"));
+      roundSize = Integer.parseInt(child.attributes().getOrDefault(NEEDED, "0"));
     }
-    this.needed = said;
+    this.needed = roundSize;
     inside.sort(BY_AGE);
     waiting.sort(BY_AGE);
   }
@@ -69,8 +69,8 @@ public final class DoubleBarrier {
   }
 
   /** Reads a double barrier, or fails if the namespace does not exist. */
-  public static DoubleBarrier of(State state, Place place) {
-    return of(place.find(state));
+  public static DoubleBarrier of(State state, PrimitiveKey key) {
+    return of(key.find(state));
   }
 
   /** Reads a double barrier from its node, which is null if the barrier is unused. */
@@ -127,8 +127,8 @@ public final class DoubleBarrier {
     return !isOpen() && needed > 0 && waiting.size() >= needed;
   }
 
-  public static Path member(Place place, long session) {
-    return place.path().child(MEMBER + SessionId.format(session));
+  public static Path memberPath(PrimitiveKey key, long session) {
+    return key.path().child(MEMBER + SessionId.format(session));
   }
 
   static PSortedMap<String, String> attributes(int needed) {
@@ -136,16 +136,16 @@ public final class DoubleBarrier {
   }
 
   /** Returns the change that opens a round for the members that have waited longest. */
-  Change open(Place place) {
+  Change open(PrimitiveKey key) {
     long last = waiting.get(needed - 1).revision();
-    return new Change.SetAttributes(place.path(), TreePMap.singleton(OPEN_TO, Long.toString(last)));
+    return new Change.SetAttributes(key.path(), TreePMap.singleton(OPEN_TO, Long.toString(last)));
   }
 
   /**
    * Returns the change that opens a round for all members, including one created in the same
    * transaction.
    */
-  static Change openToAll(Place place) {
-    return new Change.SetAttributes(place.path(), TreePMap.singleton(OPEN_TO, ALL));
+  static Change openToAll(PrimitiveKey key) {
+    return new Change.SetAttributes(key.path(), TreePMap.singleton(OPEN_TO, ALL));
   }
 }

@@ -1,16 +1,16 @@
 package dev.muster.coordination.recipe;
 
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Step;
-import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.store.session.SessionId;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,15 +25,16 @@ import java.util.concurrent.CompletableFuture;
 public final class DoubleBarriers {
   public static final String COLLECTION = "double-barriers";
 
-  private final Steps steps;
+  private final OptimisticWriter steps;
 
-  public DoubleBarriers(Steps steps) {
+  public DoubleBarriers(OptimisticWriter steps) {
     this.steps = steps;
   }
 
   /** Returns a double barrier's key, or fails if the name is invalid. */
-  public static Place place(String namespace, String name) {
-    return new Place(namespace, COLLECTION, CoordinationLimits.checkName("double barrier", name));
+  public static PrimitiveKey key(String namespace, String name) {
+    return new PrimitiveKey(
+        namespace, COLLECTION, CoordinationLimits.checkName("double barrier", name));
   }
 
   /**
@@ -43,7 +44,7 @@ public final class DoubleBarriers {
    * @param members the number of members in that round or, if this member waits, the number waiting
    * @param round the revision that opened the member's round, or 0
    */
-  public record Standing(boolean open, int members, int needed, long round, long revision) {}
+  public record MemberStatus(boolean open, int members, int needed, long round, long revision) {}
 
   /**
    * The result of leaving.
@@ -51,14 +52,14 @@ public final class DoubleBarriers {
    * @param round the member's round, or 0 if it was still waiting
    * @param remaining the number of members that have not left that round
    */
-  public record Left(long round, int remaining, long revision) {}
+  public record LeaveResult(long round, int remaining, long revision) {}
 
   /**
    * Enters the barrier and returns the member's status. Idempotent.
    *
    * @param needed the size of a round, including this member
    */
-  public CompletableFuture<Standing> enter(Place place, long session, long needed) {
+  public CompletableFuture<MemberStatus> enter(PrimitiveKey key, long session, long needed) {
     if (needed < 1 || needed > CoordinationLimits.BARRIER_MEMBERS_MAX) {
       throw new MusterException(
               ErrorCode.INVALID_MEMBERS,
@@ -69,17 +70,18 @@ public final class DoubleBarriers {
                   + ".")
           .with(Map.of("value", needed, "max", CoordinationLimits.BARRIER_MEMBERS_MAX));
     }
-    return steps.run(place.path(), state -> enter(state, place, session, (int) needed));
+    return steps.run(key.path(), state -> enter(state, key, session, (int) needed));
   }
 
-  private static Step<Standing> enter(State state, Place place, long session, int needed) {
-    DoubleBarrier barrier = DoubleBarrier.of(state, place);
-    Primitives.demandSession(state, session);
+  private static WriteDecision<MemberStatus> enter(
+      State state, PrimitiveKey key, long session, int needed) {
+    DoubleBarrier barrier = DoubleBarrier.of(state, key);
+    Primitives.requireSession(state, session);
     if (barrier.needed() > 0 && barrier.needed() != needed) {
       throw new MusterException(
               ErrorCode.MEMBERS_DIFFER,
               "Double barrier '"
-                  + place.name()
+                  + key.name()
                   + "' is already in use with "
                   + barrier.needed()
                   + " members, not "
@@ -89,55 +91,55 @@ public final class DoubleBarriers {
     }
     if (barrier.isInside(session) || barrier.isWaiting(session)) {
       return barrier.canOpen()
-          ? open(state, place, barrier, session)
-          : new Step.Tell<>(standing(state, place, session));
+          ? open(state, key, barrier, session)
+          : new WriteDecision.Return<>(status(state, key, session));
     }
-    Primitives.demandRoom(
+    Primitives.checkCapacity(
         ErrorCode.TOO_MANY_MEMBERS,
-        "Double barrier '" + place.name() + "'",
+        "Double barrier '" + key.name() + "'",
         barrier.members(),
         CoordinationLimits.BARRIER_MEMBERS_MAX);
     boolean completes = !barrier.isOpen() && barrier.waiting().size() + 1 == needed;
     List<Change> changes = new ArrayList<>();
     changes.add(
         new Change.Create(
-            DoubleBarrier.member(place, session),
+            DoubleBarrier.memberPath(key, session),
             Bytes.EMPTY,
             DoubleBarrier.attributes(needed),
-            new Life.Ephemeral(session),
+            new NodeLifetime.Ephemeral(session),
             false));
     if (barrier.canOpen()) {
-      changes.add(barrier.open(place)); // The round is for earlier waiters only.
+      changes.add(barrier.open(key)); // The round is for earlier waiters only.
     } else if (completes) {
-      changes.add(DoubleBarrier.openToAll(place));
+      changes.add(DoubleBarrier.openToAll(key));
     }
     int waiting =
         barrier.canOpen() ? barrier.waiting().size() - needed + 1 : barrier.waiting().size() + 1;
     return Primitives.submit(
         state,
-        place,
+        key,
         changes,
         done ->
-            new Standing(
+            new MemberStatus(
                 completes, waiting, needed, completes ? done.revision() : 0, done.revision()));
   }
 
-  private static Step<Standing> open(
-      State state, Place place, DoubleBarrier barrier, long session) {
+  private static WriteDecision<MemberStatus> open(
+      State state, PrimitiveKey key, DoubleBarrier barrier, long session) {
     List<DoubleBarrier.Member> waiting = barrier.waiting();
     int needed = barrier.needed();
-    boolean mine =
+    boolean admitted =
         waiting.subList(0, needed).stream().anyMatch(member -> member.session() == session);
     return Primitives.submit(
         state,
-        place,
-        List.of(barrier.open(place)),
+        key,
+        List.of(barrier.open(key)),
         done ->
-            new Standing(
-                mine,
-                mine ? needed : waiting.size() - needed,
+            new MemberStatus(
+                admitted,
+                admitted ? needed : waiting.size() - needed,
                 needed,
-                mine ? done.revision() : 0,
+                admitted ? done.revision() : 0,
                 done.revision()));
   }
 
@@ -145,34 +147,35 @@ public final class DoubleBarriers {
    * Opens a round if the last one ended by session expiry and enough members wait. Any waiting
    * request that notices this calls the method.
    */
-  public CompletableFuture<Boolean> open(Place place) {
+  public CompletableFuture<Boolean> open(PrimitiveKey key) {
     return steps.run(
-        place.path(),
+        key.path(),
         state -> {
-          DoubleBarrier barrier = DoubleBarrier.of(state, place);
+          DoubleBarrier barrier = DoubleBarrier.of(state, key);
           return barrier.canOpen()
-              ? Primitives.submit(state, place, List.of(barrier.open(place)), done -> true)
-              : new Step.Tell<>(false);
+              ? Primitives.submit(state, key, List.of(barrier.open(key)), done -> true)
+              : new WriteDecision.Return<>(false);
         });
   }
 
   /** Returns a member's status, or fails if the session has ended or is not a member. */
-  public static Standing standing(State state, Place place, long session) {
-    DoubleBarrier barrier = DoubleBarrier.of(state, place);
-    Primitives.demandSession(state, session);
+  public static MemberStatus status(State state, PrimitiveKey key, long session) {
+    DoubleBarrier barrier = DoubleBarrier.of(state, key);
+    Primitives.requireSession(state, session);
     if (barrier.isInside(session)) {
-      return new Standing(
+      return new MemberStatus(
           true, barrier.inside().size(), barrier.needed(), barrier.round(), state.revision());
     }
     if (barrier.isWaiting(session)) {
-      return new Standing(false, barrier.waiting().size(), barrier.needed(), 0, state.revision());
+      return new MemberStatus(
+          false, barrier.waiting().size(), barrier.needed(), 0, state.revision());
     }
     throw new MusterException(
         ErrorCode.NOT_HELD,
         "Session "
             + SessionId.format(session)
             + " is not in double barrier '"
-            + place.name()
+            + key.name()
             + "'. It may have already left.");
   }
 
@@ -181,31 +184,32 @@ public final class DoubleBarriers {
    *
    * @param round the round to report on in that case, or 0 for the open round
    */
-  public CompletableFuture<Left> leave(Place place, long session, long round) {
+  public CompletableFuture<LeaveResult> leave(PrimitiveKey key, long session, long round) {
     return steps.run(
-        place.path(),
+        key.path(),
         state -> {
-          DoubleBarrier barrier = DoubleBarrier.of(state, place);
-          Primitives.demandSession(state, session);
+          DoubleBarrier barrier = DoubleBarrier.of(state, key);
+          Primitives.requireSession(state, session);
           boolean inside = barrier.isInside(session);
           if (!inside && !barrier.isWaiting(session)) {
-            long asked = round == 0 ? barrier.round() : round;
-            return new Step.Tell<>(new Left(asked, barrier.remaining(asked), state.revision()));
+            long reported = round == 0 ? barrier.round() : round;
+            return new WriteDecision.Return<>(
+                new LeaveResult(reported, barrier.remaining(reported), state.revision()));
           }
           List<Change> changes = new ArrayList<>();
-          changes.add(new Change.Delete(DoubleBarrier.member(place, session)));
+          changes.add(new Change.Delete(DoubleBarrier.memberPath(key, session)));
           int remaining = barrier.inside().size() - 1;
           if (inside && remaining == 0 && barrier.waiting().size() >= barrier.needed()) {
-            changes.add(barrier.open(place));
+            changes.add(barrier.open(key));
           }
           return Primitives.submit(
               state,
-              place,
+              key,
               changes,
               done ->
                   inside
-                      ? new Left(barrier.round(), remaining, done.revision())
-                      : new Left(0, 0, done.revision()));
+                      ? new LeaveResult(barrier.round(), remaining, done.revision())
+                      : new LeaveResult(0, 0, done.revision()));
         });
   }
 }

@@ -1,20 +1,20 @@
 package dev.muster.coordination.recipe;
 
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Step;
-import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.store.session.SessionId;
 import java.util.List;
 import java.util.Map;
@@ -30,20 +30,20 @@ import org.pcollections.TreePMap;
 public final class Groups {
   public static final String COLLECTION = "groups";
 
-  private final Steps steps;
+  private final OptimisticWriter steps;
 
-  public Groups(Steps steps) {
+  public Groups(OptimisticWriter steps) {
     this.steps = steps;
   }
 
   /** Returns a group's key, or fails if the name is invalid. */
-  public static Place place(String namespace, String name) {
-    return new Place(namespace, COLLECTION, CoordinationLimits.checkName("group", name));
+  public static PrimitiveKey key(String namespace, String name) {
+    return new PrimitiveKey(namespace, COLLECTION, CoordinationLimits.checkName("group", name));
   }
 
   /** Returns a member's path, or fails if the id is invalid. */
-  public static Path member(Place place, String id) {
-    return place.path().child(CoordinationLimits.checkName("member", id));
+  public static Path memberPath(PrimitiveKey key, String id) {
+    return key.path().child(CoordinationLimits.checkName("member", id));
   }
 
   /** A member. Its data is JSON. */
@@ -66,19 +66,19 @@ public final class Groups {
   }
 
   /** The result of joining. {@code modifiedRevision} is the revision that last set the data. */
-  public record Joined(boolean created, long modifiedRevision, long revision) {}
+  public record JoinResult(boolean created, long modifiedRevision, long revision) {}
 
   /** Returns a member, or null. Fails if the namespace does not exist or the id is invalid. */
-  public static @Nullable Member find(State state, Place place, String id) {
+  public static @Nullable Member find(State state, PrimitiveKey key, String id) {
     CoordinationLimits.checkName("member", id);
-    Node group = place.find(state);
+    Node group = key.find(state);
     Node node = group == null ? null : group.child(id);
     return node == null ? null : Member.of(id, node);
   }
 
-  public static MusterException unknown(Place place, String id) {
+  public static MusterException unknownMember(PrimitiveKey key, String id) {
     return new MusterException(
-        ErrorCode.UNKNOWN_MEMBER, "Group '" + place.name() + "' has no member '" + id + "'.");
+        ErrorCode.UNKNOWN_MEMBER, "Group '" + key.name() + "' has no member '" + id + "'.");
   }
 
   /**
@@ -86,61 +86,65 @@ public final class Groups {
    *
    * @throws dev.muster.store.core.LimitExceededException if the data is too large
    */
-  public CompletableFuture<Joined> join(Place place, String id, long session, Bytes data) {
-    Path path = member(place, id);
+  public CompletableFuture<JoinResult> join(PrimitiveKey key, String id, long session, Bytes data) {
+    Path path = memberPath(key, id);
     Limits.atMost("member.data", data.length(), CoordinationLimits.MEMBER_DATA_BYTES_MAX, "bytes");
     return steps.run(
-        place.path(),
+        key.path(),
         state -> {
-          Member member = find(state, place, id);
-          Primitives.demandSession(state, session);
+          Member member = find(state, key, id);
+          Primitives.requireSession(state, session);
           if (member == null) {
-            demandRoom(state, place);
+            checkCapacity(state, key);
             Change create =
-                new Change.Create(path, data, TreePMap.empty(), new Life.Ephemeral(session), false);
-            return joined(state, place, create, true);
+                new Change.Create(
+                    path, data, TreePMap.empty(), new NodeLifetime.Ephemeral(session), false);
+            return submitJoin(state, key, create, true);
           }
-          demandOwn(place, member, session);
+          requireOwner(key, member, session);
           return member.data().equals(data)
-              ? new Step.Tell<>(new Joined(false, member.modifiedRevision(), state.revision()))
-              : joined(state, place, new Change.SetData(path, data), false);
+              ? new WriteDecision.Return<>(
+                  new JoinResult(false, member.modifiedRevision(), state.revision()))
+              : submitJoin(state, key, new Change.SetData(path, data), false);
         });
   }
 
   /** Returns a member, or fails with {@link ErrorCode#UNKNOWN_MEMBER}. */
-  public static Member get(State state, Place place, String id) {
-    Member member = find(state, place, id);
+  public static Member get(State state, PrimitiveKey key, String id) {
+    Member member = find(state, key, id);
     if (member == null) {
-      throw unknown(place, id);
+      throw unknownMember(key, id);
     }
     return member;
   }
 
-  private static Step<Joined> joined(State state, Place place, Change change, boolean created) {
+  private static WriteDecision<JoinResult> submitJoin(
+      State state, PrimitiveKey key, Change change, boolean created) {
     return Primitives.submit(
         state,
-        place,
+        key,
         List.of(change),
-        done -> new Joined(created, Primitives.lastStat(done).modifiedRevision(), done.revision()));
+        done ->
+            new JoinResult(created, Primitives.lastStat(done).modifiedRevision(), done.revision()));
   }
 
-  private static void demandRoom(State state, Place place) {
-    Node group = place.find(state);
-    Primitives.demandRoom(
+  private static void checkCapacity(State state, PrimitiveKey key) {
+    Node group = key.find(state);
+    Primitives.checkCapacity(
         ErrorCode.TOO_MANY_MEMBERS,
-        "Group '" + place.name() + "'",
+        "Group '" + key.name() + "'",
         group == null ? 0 : group.children().size(),
         CoordinationLimits.GROUP_MEMBERS_MAX);
   }
 
-  private static void demandOwn(Place place, Member member, long session) {
+  private static void requireOwner(PrimitiveKey key, Member member, long session) {
     if (member.session() != session) {
       throw new MusterException(
               ErrorCode.MEMBER_TAKEN,
               "Member '"
                   + member.id()
                   + "' of group '"
-                  + place.name()
+                  + key.name()
                   + "' belongs to session "
                   + SessionId.format(member.session())
                   + ", which is still active.")
@@ -149,14 +153,14 @@ public final class Groups {
   }
 
   /** Removes a member and returns the revision. Fails if the session does not own such a member. */
-  public CompletableFuture<Long> leave(Place place, String id, long session) {
-    Path path = member(place, id);
+  public CompletableFuture<Long> leave(PrimitiveKey key, String id, long session) {
+    Path path = memberPath(key, id);
     return steps.run(
-        place.path(),
+        key.path(),
         state -> {
-          demandOwn(place, get(state, place, id), session);
+          requireOwner(key, get(state, key, id), session);
           return Primitives.submit(
-              state, place, List.of(new Change.Delete(path)), Reply.Done::revision);
+              state, key, List.of(new Change.Delete(path)), Reply.Done::revision);
         });
   }
 }

@@ -1,6 +1,6 @@
 package dev.muster.coordination.recipe;
 
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
@@ -26,7 +26,7 @@ public final class ItemQueue {
   private static final String ITEM = "item-";
   private static final String CONSUMER = "consumer-";
   private static final String CONTENT_TYPE = "content-type";
-  private static final String HELD = "item";
+  private static final String CLAIMED_ITEM = "item";
   private static final HexFormat HEX = HexFormat.of();
 
   private final SortedMap<String, Node> items;
@@ -61,15 +61,15 @@ public final class ItemQueue {
     static Claim of(Node node) {
       return new Claim(
           Primitives.owner(node),
-          node.attributes().getOrDefault(HELD, ""),
+          node.attributes().getOrDefault(CLAIMED_ITEM, ""),
           node.stat().createdRevision(),
           node.stat().createdMillis());
     }
   }
 
   /** Reads a queue, or fails if the namespace does not exist. */
-  public static ItemQueue of(State state, Place place) {
-    return of(place.find(state));
+  public static ItemQueue of(State state, PrimitiveKey queue) {
+    return of(queue.find(state));
   }
 
   /** Reads a queue from its node, which is null if the queue is unused. */
@@ -100,8 +100,8 @@ public final class ItemQueue {
   public Map<String, Claim> claims() {
     Map<String, Claim> byKey = new HashMap<>();
     for (Node claim : claims.values()) {
-      Claim read = Claim.of(claim);
-      byKey.put(read.key(), read);
+      Claim decoded = Claim.of(claim);
+      byKey.put(decoded.key(), decoded);
     }
     return byKey;
   }
@@ -138,16 +138,16 @@ public final class ItemQueue {
    * Returns the key for a new item. Keys increase, because each earlier item took its key from an
    * older state.
    */
-  static String key(State state) {
+  static String nextKey(State state) {
     return HEX.toHexDigits(state.revision());
   }
 
-  static Path item(Place place, String key) {
-    return place.path().child(ITEM + key);
+  static Path item(PrimitiveKey queue, String key) {
+    return queue.path().child(ITEM + key);
   }
 
-  static Path claim(Place place, long session) {
-    return place.path().child(CONSUMER + SessionId.format(session));
+  static Path claim(PrimitiveKey queue, long session) {
+    return queue.path().child(CONSUMER + SessionId.format(session));
   }
 
   static PSortedMap<String, String> itemAttributes(String contentType) {
@@ -155,6 +155,6 @@ public final class ItemQueue {
   }
 
   static PSortedMap<String, String> claimAttributes(String key) {
-    return TreePMap.singleton(HELD, key);
+    return TreePMap.singleton(CLAIMED_ITEM, key);
   }
 }

@@ -1,19 +1,19 @@
 package dev.muster.coordination.recipe;
 
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.Step;
-import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.store.session.SessionId;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,49 +30,49 @@ import java.util.concurrent.CompletableFuture;
 public final class Queues {
   public static final String COLLECTION = "queues";
 
-  private final Steps steps;
+  private final OptimisticWriter steps;
 
-  public Queues(Steps steps) {
+  public Queues(OptimisticWriter steps) {
     this.steps = steps;
   }
 
   /** Returns a copy that writes through another store, such as a fenced one. */
   public Queues over(ReplicatedStore store) {
-    return new Queues(steps.over(store));
+    return new Queues(steps.withStore(store));
   }
 
   /** Returns a queue's key, or fails if the name is invalid. */
-  public static Place place(String namespace, String name) {
-    return new Place(namespace, COLLECTION, CoordinationLimits.checkName("queue", name));
+  public static PrimitiveKey key(String namespace, String name) {
+    return new PrimitiveKey(namespace, COLLECTION, CoordinationLimits.checkName("queue", name));
   }
 
   /** A claimed item, with the token that acknowledges it. */
-  public record Taken(ItemQueue.Item item, long token, long revision) {}
+  public record ClaimedItem(ItemQueue.Item item, long token, long revision) {}
 
   /**
    * Appends an item and returns its id, which is the revision that created it.
    *
    * @throws dev.muster.store.core.LimitExceededException if the content is too large
    */
-  public CompletableFuture<Long> add(Place place, Bytes content, String contentType) {
+  public CompletableFuture<Long> add(PrimitiveKey key, Bytes content, String contentType) {
     Limits.atMost("queue.item", content.length(), CoordinationLimits.QUEUE_ITEM_BYTES_MAX, "bytes");
     return steps.run(
-        place.path(),
+        key.path(),
         state -> {
-          ItemQueue queue = ItemQueue.of(state, place);
-          Primitives.demandRoom(
+          ItemQueue queue = ItemQueue.of(state, key);
+          Primitives.checkCapacity(
               ErrorCode.QUEUE_FULL,
-              "Queue '" + place.name() + "'",
+              "Queue '" + key.name() + "'",
               queue.length(),
               CoordinationLimits.QUEUE_ITEMS_MAX);
           Change create =
               new Change.Create(
-                  ItemQueue.item(place, ItemQueue.key(state)),
+                  ItemQueue.item(key, ItemQueue.nextKey(state)),
                   content,
                   ItemQueue.itemAttributes(contentType),
-                  Life.persistent(),
+                  NodeLifetime.persistent(),
                   false);
-          return Primitives.submit(state, place, List.of(create), Reply.Done::revision);
+          return Primitives.submit(state, key, List.of(create), Reply.Done::revision);
         });
   }
 
@@ -80,36 +80,37 @@ public final class Queues {
    * Claims the oldest free item, or fails with {@link ErrorCode#QUEUE_EMPTY}. A session that
    * already holds an item gets it again, so a lost response is safe to retry.
    */
-  public CompletableFuture<Taken> take(Place place, long session) {
+  public CompletableFuture<ClaimedItem> take(PrimitiveKey key, long session) {
     return steps.run(
-        place.path(),
+        key.path(),
         state -> {
-          ItemQueue queue = ItemQueue.of(state, place);
-          Primitives.demandSession(state, session);
+          ItemQueue queue = ItemQueue.of(state, key);
+          Primitives.requireSession(state, session);
           ItemQueue.Claim claim = queue.claim(session);
           if (claim != null) {
-            return new Step.Tell<>(
-                new Taken(queue.item(claim.key()), claim.token(), state.revision()));
+            return new WriteDecision.Return<>(
+                new ClaimedItem(queue.item(claim.key()), claim.token(), state.revision()));
           }
           ItemQueue.Item item = queue.firstFree();
           if (item == null) {
             throw new MusterException(
-                    ErrorCode.QUEUE_EMPTY, "Queue '" + place.name() + "' has no unclaimed items.")
+                    ErrorCode.QUEUE_EMPTY, "Queue '" + key.name() + "' has no unclaimed items.")
                 .with(Map.of("length", queue.length()));
           }
           Change create =
               new Change.Create(
-                  ItemQueue.claim(place, session),
+                  ItemQueue.claim(key, session),
                   Bytes.EMPTY,
                   ItemQueue.claimAttributes(item.key()),
-                  new Life.Ephemeral(session),
+                  new NodeLifetime.Ephemeral(session),
                   false);
           return Primitives.submit(
               state,
-              place,
+              key,
               List.of(create),
               done ->
-                  new Taken(item, Primitives.lastStat(done).createdRevision(), done.revision()));
+                  new ClaimedItem(
+                      item, Primitives.lastStat(done).createdRevision(), done.revision()));
         });
   }
 
@@ -117,8 +118,8 @@ public final class Queues {
    * Returns whether {@link #take} would succeed in this state. Cheap enough to call on every
    * change.
    */
-  public static boolean mayTake(State state, Place place, long session) {
-    ItemQueue queue = ItemQueue.of(state, place);
+  public static boolean canTake(State state, PrimitiveKey key, long session) {
+    ItemQueue queue = ItemQueue.of(state, key);
     return queue.length() > queue.held() || queue.claim(session) != null;
   }
 
@@ -126,41 +127,43 @@ public final class Queues {
    * Removes the item that the session holds, and returns the revision. Fails with {@link
    * ErrorCode#STALE_TOKEN} if the token is not that of the session's claim.
    */
-  public CompletableFuture<Long> acknowledge(Place place, long session, long token) {
-    return end(place, session, token, false);
+  public CompletableFuture<Long> acknowledge(PrimitiveKey key, long session, long token) {
+    return releaseClaim(key, session, token, false);
   }
 
   /** Like {@link #acknowledge}, but returns the item to its original position. */
-  public CompletableFuture<Long> requeue(Place place, long session, long token) {
-    return end(place, session, token, true);
+  public CompletableFuture<Long> requeue(PrimitiveKey key, long session, long token) {
+    return releaseClaim(key, session, token, true);
   }
 
-  private CompletableFuture<Long> end(Place place, long session, long token, boolean stays) {
+  private CompletableFuture<Long> releaseClaim(
+      PrimitiveKey key, long session, long token, boolean keepItem) {
     return steps.run(
-        place.path(),
+        key.path(),
         state -> {
-          ItemQueue queue = ItemQueue.of(state, place);
-          Primitives.demandSession(state, session);
+          ItemQueue queue = ItemQueue.of(state, key);
+          Primitives.requireSession(state, session);
           ItemQueue.Claim claim = queue.claim(session);
           if (claim == null || claim.token() != token) {
-            throw stale(place, session, token, claim == null ? -1 : claim.token());
+            throw staleToken(key, session, token, claim == null ? -1 : claim.token());
           }
           List<Change> changes = new ArrayList<>();
-          changes.add(new Change.Delete(ItemQueue.claim(place, session)));
-          if (!stays) {
-            changes.add(new Change.Delete(ItemQueue.item(place, claim.key())));
+          changes.add(new Change.Delete(ItemQueue.claim(key, session)));
+          if (!keepItem) {
+            changes.add(new Change.Delete(ItemQueue.item(key, claim.key())));
           }
-          return Primitives.submit(state, place, changes, Reply.Done::revision);
+          return Primitives.submit(state, key, changes, Reply.Done::revision);
         });
   }
 
-  private static MusterException stale(Place place, long session, long token, long actual) {
+  private static MusterException staleToken(
+      PrimitiveKey key, long session, long token, long actual) {
     return new MusterException(
             ErrorCode.STALE_TOKEN,
             "Token "
                 + token
                 + " of queue '"
-                + place.name()
+                + key.name()
                 + "' is stale: session "
                 + SessionId.format(session)
                 + (actual > 0

@@ -32,7 +32,7 @@ public record Claim(int permits, String note, Bytes data, long request) {
           "A claim must request at least one permit, not " + permits + ".");
     }
     String text = note;
-    PlainText.firstFault(note)
+    PlainText.firstInvalidIndex(note)
         .ifPresent(
             fault -> {
               throw new MusterException(
@@ -53,7 +53,7 @@ public record Claim(int permits, String note, Bytes data, long request) {
   }
 
   /** Returns a copy that belongs to another request. */
-  public Claim by(long newRequest) {
+  public Claim withRequest(long newRequest) {
     return new Claim(permits, note, data, newRequest);
   }
 

@@ -5,12 +5,12 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.RejectedException;
-import dev.muster.store.replicated.Step;
-import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -34,15 +34,15 @@ import org.jspecify.annotations.Nullable;
  * MusterException} if a write is rejected.
  *
  * <p>A write that frees permits grants them to the next waiter in the same revision. When a
- * holder's session expires there is no such write, so {@link Successions} makes the grant on the
+ * holder's session expires there is no such write, so {@link HandoverTask} makes the grant on the
  * leader.
  */
 public final class Claims {
   private static final Logger LOG = Logger.getLogger(Claims.class);
 
-  private final Steps steps;
+  private final OptimisticWriter steps;
 
-  public Claims(Steps steps) {
+  public Claims(OptimisticWriter steps) {
     this.steps = steps;
   }
 
@@ -53,87 +53,89 @@ public final class Claims {
    * @param wait whether to join the queue if the permits are not free, instead of failing with
    *     {@link ErrorCode#NOT_ACQUIRED}
    */
-  public CompletableFuture<Standing> claim(
+  public CompletableFuture<ClaimStatus> claim(
       SortedMap<SyncKey, Claim> claims, long session, boolean wait) {
     return step(claims.keySet(), state -> claim(state, claims, session, wait));
   }
 
-  private Step<Standing> claim(
+  private WriteDecision<ClaimStatus> claim(
       State state, SortedMap<SyncKey, Claim> claims, long session, boolean wait) {
-    Primitives.demandSession(state, session);
-    Plan plan = new Plan(state);
+    Primitives.requireSession(state, session);
+    SyncPlan plan = new SyncPlan(state);
     int held = 0;
     int waiting = 0;
     boolean free = true;
-    for (Map.Entry<SyncKey, Claim> each : claims.entrySet()) {
-      Synchronizer sync = plan.see(each.getKey());
+    for (Map.Entry<SyncKey, Claim> entry : claims.entrySet()) {
+      Synchronizer sync = plan.read(entry.getKey());
       Contender holder = sync.holder(session);
       Contender waiter = sync.waiter(session);
       if (holder != null) { // The holder may exceed the capacity if the semaphore has shrunk.
-        Refusals.demandCovered(each.getKey(), holder, each.getValue());
+        ClaimChecks.requireCovered(entry.getKey(), holder, entry.getValue());
         held++;
         continue;
       }
-      Refusals.demandPossible(sync, each.getValue());
+      ClaimChecks.requireSatisfiable(sync, entry.getValue());
       if (waiter != null) {
-        Refusals.demandSame(each.getKey(), waiter, claims);
+        ClaimChecks.requireSame(entry.getKey(), waiter, claims);
         waiting++;
       } else {
-        free &= plan.admits(each.getKey(), session, each.getValue().permits());
+        free &= plan.canGrantNow(entry.getKey(), session, entry.getValue().permits());
       }
     }
     if (held + waiting == claims.size() && (held == 0 || waiting == 0)) {
-      claims.forEach((key, claim) -> plan.keep(key, session, claim.request()));
-      claims.forEach((key, claim) -> plan.restate(key, session, claim.data()));
+      claims.forEach((key, claim) -> plan.detachHolder(key, session, claim.request()));
+      claims.forEach((key, claim) -> plan.updateWaiterData(key, session, claim.data()));
       if (wait) {
-        claims.forEach((key, claim) -> plan.passOn(key, session, claim.request()));
+        claims.forEach((key, claim) -> plan.reassignWaiter(key, session, claim.request()));
       }
       if (plan.isEmpty()) {
         // Otherwise the grant follows in a separate write, which sees these changes.
-        plan.settleAll();
+        plan.grantNextInAll();
       }
-      return tellOrSubmit(state, plan, now -> standing(now, claims.keySet(), session));
+      return submitIfChanged(state, plan, current -> status(current, claims.keySet(), session));
     }
     if (held + waiting > 0) {
-      throw Refusals.mixed(plan, claims.keySet(), session);
+      throw ClaimChecks.partialClaim(plan, claims.keySet(), session);
     }
     if (!free && !wait) {
-      throw Refusals.notAcquired(state, claims.keySet(), plan);
+      throw ClaimChecks.notAcquired(state, claims.keySet(), plan);
     }
-    SortedMap<String, Integer> together = together(claims);
+    SortedMap<String, Integer> lockSet = lockSet(claims);
     if (free) {
-      claims.keySet().forEach(key -> Refusals.demandRoom(key, plan.see(key).holdersCount()));
-      claims.forEach((key, claim) -> plan.admit(key, session, claim, together));
+      claims
+          .keySet()
+          .forEach(key -> ClaimChecks.checkContenderLimit(key, plan.read(key).holdersCount()));
+      claims.forEach((key, claim) -> plan.grantNow(key, session, claim, lockSet));
       return submit(plan, done -> granted(claims.keySet(), done));
     }
     int position = 0;
-    for (Map.Entry<SyncKey, Claim> each : claims.entrySet()) {
-      Synchronizer sync = plan.see(each.getKey());
-      Refusals.demandRoom(each.getKey(), sync.waitersCount());
-      plan.enqueue(each.getKey(), session, each.getValue(), together);
+    for (Map.Entry<SyncKey, Claim> entry : claims.entrySet()) {
+      Synchronizer sync = plan.read(entry.getKey());
+      ClaimChecks.checkContenderLimit(entry.getKey(), sync.waitersCount());
+      plan.enqueue(entry.getKey(), session, entry.getValue(), lockSet);
       position = Math.max(position, sync.waitersCount() + 1);
     }
     int last = position;
-    return submit(plan, done -> Standing.waiting(last, done.revision()));
+    return submit(plan, done -> ClaimStatus.waiting(last, done.revision()));
   }
 
-  static SortedMap<String, Integer> together(SortedMap<SyncKey, Claim> claims) {
-    SortedMap<String, Integer> together = new TreeMap<>();
+  static SortedMap<String, Integer> lockSet(SortedMap<SyncKey, Claim> claims) {
+    SortedMap<String, Integer> lockSet = new TreeMap<>();
     if (claims.size() > 1) {
-      claims.forEach((key, claim) -> together.put(key.name(), claim.permits()));
+      claims.forEach((key, claim) -> lockSet.put(key.name(), claim.permits()));
     }
-    return together;
+    return lockSet;
   }
 
-  private static Standing granted(Collection<SyncKey> keys, Reply.Done done) {
+  private static ClaimStatus granted(Collection<SyncKey> keys, Reply.Done done) {
     Map<SyncKey, Long> tokens = new HashMap<>();
     keys.forEach(key -> tokens.put(key, done.revision()));
-    return Standing.held(tokens, done.revision());
+    return ClaimStatus.held(tokens, done.revision());
   }
 
   /** Returns the status of a session's claim, or fails if it neither holds nor waits for a key. */
-  public static Standing standing(State state, Collection<SyncKey> keys, long session) {
-    Primitives.demandSession(state, session);
+  public static ClaimStatus status(State state, Collection<SyncKey> keys, long session) {
+    Primitives.requireSession(state, session);
     Map<SyncKey, Long> tokens = new HashMap<>();
     int position = 0;
     for (SyncKey key : keys) {
@@ -143,27 +145,28 @@ public final class Claims {
       if (holder != null) {
         tokens.put(key, holder.revision());
       } else if (waiter != null) {
-        int before = 0;
+        int ahead = 0;
         for (Contender other : sync.waiters()) {
-          before += other.revision() < waiter.revision() ? 1 : 0;
+          ahead += other.revision() < waiter.revision() ? 1 : 0;
         }
-        position = Math.max(position, before + 1);
+        position = Math.max(position, ahead + 1);
       } else {
-        throw Refusals.notHeld(key, session);
+        throw ClaimChecks.notHeld(key, session);
       }
     }
     return position == 0
-        ? Standing.held(tokens, state.revision())
-        : Standing.waiting(position, state.revision());
+        ? ClaimStatus.held(tokens, state.revision())
+        : ClaimStatus.waiting(position, state.revision());
   }
 
   /**
    * Returns whether the session holds all keys, and no other request can still cancel its claim.
    */
-  public static boolean isKept(State state, Collection<SyncKey> keys, long session, long request) {
+  public static boolean isHeldFor(
+      State state, Collection<SyncKey> keys, long session, long request) {
     return keys.stream()
         .map(key -> Synchronizer.of(state, key).holder(session))
-        .allMatch(holder -> holder != null && !holder.isOfAnother(request));
+        .allMatch(holder -> holder != null && !holder.belongsToOtherThan(request));
   }
 
   /**
@@ -172,7 +175,7 @@ public final class Claims {
    *
    * @param token releases only what was granted with this fencing token; null for everything
    */
-  public CompletableFuture<Released> release(
+  public CompletableFuture<ReleasedKeys> release(
       Collection<SyncKey> keys, long session, @Nullable Long token) {
     return release(keys, session, token, state -> List.of());
   }
@@ -180,41 +183,41 @@ public final class Claims {
   /**
    * Like {@link #release(Collection, long, Long)}, for a forced release.
    *
-   * @param record returns the changes that write the audit event in the same transaction
+   * @param auditChanges returns the changes that write the audit event in the same transaction
    */
-  public CompletableFuture<Released> release(
+  public CompletableFuture<ReleasedKeys> release(
       Collection<SyncKey> keys,
       long session,
       @Nullable Long token,
-      Function<State, List<Change>> record) {
+      Function<State, List<Change>> auditChanges) {
     return stepWithHandover(
         keys,
-        (state, handsOver) -> {
-          Primitives.demandSession(state, session);
-          Plan plan = new Plan(state);
+        (state, handOver) -> {
+          Primitives.requireSession(state, session);
+          SyncPlan plan = new SyncPlan(state);
           List<SyncKey> released = new ArrayList<>();
           for (SyncKey key : keys) {
-            Contender holder = plan.see(key).holder(session);
-            Contender waiter = plan.see(key).waiter(session);
+            Contender holder = plan.read(key).holder(session);
+            Contender waiter = plan.read(key).waiter(session);
             if (holder != null && (token == null || token == holder.revision())) {
               plan.release(key, holder);
               released.add(key);
             } else if (waiter != null && token == null) {
-              plan.leave(key, waiter);
+              plan.dequeue(key, waiter);
               released.add(key);
             }
           }
           if (released.isEmpty()) {
             SyncKey first = keys.iterator().next();
             throw token == null
-                ? Refusals.notHeld(first, session)
-                : new Fence(first, token).stale();
+                ? ClaimChecks.notHeld(first, session)
+                : new Fence(first, token).staleError();
           }
-          record.apply(state).forEach(plan::add);
-          if (handsOver) {
-            plan.settleAll();
+          auditChanges.apply(state).forEach(plan::add);
+          if (handOver) {
+            plan.grantNextInAll();
           }
-          return submit(plan, done -> new Released(released, done.revision()));
+          return submit(plan, done -> new ReleasedKeys(released, done.revision()));
         });
   }
 
@@ -223,47 +226,47 @@ public final class Claims {
    * ErrorCode#NOT_ACQUIRED}. Returns the status instead if the claim was just granted, or if a
    * later request has taken it over.
    */
-  public CompletableFuture<Standing> withdraw(
+  public CompletableFuture<ClaimStatus> withdraw(
       Collection<SyncKey> keys, long session, long request) {
-    CompletableFuture<Supplier<Standing>> withdrawn =
+    CompletableFuture<Supplier<ClaimStatus>> withdrawn =
         stepWithHandover(
             keys,
-            (state, handsOver) -> {
-              Primitives.demandSession(state, session);
-              Plan plan = new Plan(state);
-              boolean holds = true;
-              boolean waitsOn = true;
+            (state, handOver) -> {
+              Primitives.requireSession(state, session);
+              SyncPlan plan = new SyncPlan(state);
+              boolean holdsAll = true;
+              boolean stillWaits = true;
               for (SyncKey key : keys) {
-                Contender waiter = plan.see(key).waiter(session);
-                if (waiter != null && waiter.isOf(request)) {
-                  plan.leave(key, waiter);
+                Contender waiter = plan.read(key).waiter(session);
+                if (waiter != null && waiter.belongsTo(request)) {
+                  plan.dequeue(key, waiter);
                 }
-                waitsOn &= waiter != null && !waiter.isOf(request);
-                holds &= plan.see(key).holder(session) != null;
+                stillWaits &= waiter != null && !waiter.belongsTo(request);
+                holdsAll &= plan.read(key).holder(session) != null;
               }
-              if (holds || waitsOn) {
-                keys.forEach(key -> plan.keep(key, session, request));
-                return tellOrSubmit(
+              if (holdsAll || stillWaits) {
+                keys.forEach(key -> plan.detachHolder(key, session, request));
+                return submitIfChanged(
                     state,
                     plan,
-                    now -> {
-                      Standing status = standing(now, keys, session);
+                    current -> {
+                      ClaimStatus status = status(current, keys, session);
                       return () -> status;
                     });
               }
-              MusterException refusal = Refusals.notAcquired(state, keys, plan);
+              MusterException error = ClaimChecks.notAcquired(state, keys, plan);
               if (plan.isEmpty()) {
-                throw refusal;
+                throw error;
               }
-              if (handsOver) {
-                plan.settleAll();
+              if (handOver) {
+                plan.grantNextInAll();
               }
               // The error is thrown only after the waiter has been removed.
               return submit(
                   plan,
                   done ->
                       () -> {
-                        throw refusal;
+                        throw error;
                       });
             });
     return withdrawn.thenApply(Supplier::get);
@@ -276,22 +279,22 @@ public final class Claims {
   public CompletableFuture<Boolean> abandon(Collection<SyncKey> keys, long session, long request) {
     return stepWithHandover(
         keys,
-        (state, handsOver) -> {
-          Plan plan = new Plan(state);
+        (state, handOver) -> {
+          SyncPlan plan = new SyncPlan(state);
           for (SyncKey key : keys) {
-            Contender holder = plan.see(key).holder(session);
-            Contender waiter = plan.see(key).waiter(session);
-            if (holder != null && holder.isOf(request)) {
+            Contender holder = plan.read(key).holder(session);
+            Contender waiter = plan.read(key).waiter(session);
+            if (holder != null && holder.belongsTo(request)) {
               plan.release(key, holder);
-            } else if (waiter != null && waiter.isOf(request)) {
-              plan.leave(key, waiter);
+            } else if (waiter != null && waiter.belongsTo(request)) {
+              plan.dequeue(key, waiter);
             }
           }
           if (plan.isEmpty()) {
-            return new Step.Tell<>(false);
+            return new WriteDecision.Return<>(false);
           }
-          if (handsOver) {
-            plan.settleAll();
+          if (handOver) {
+            plan.grantNextInAll();
           }
           return submit(plan, done -> true);
         });
@@ -307,23 +310,23 @@ public final class Claims {
     return step(
         List.of(key),
         state -> {
-          Primitives.demandSession(state, session);
-          Plan plan = new Plan(state);
-          Contender holder = plan.see(key).holder(session);
+          Primitives.requireSession(state, session);
+          SyncPlan plan = new SyncPlan(state);
+          Contender holder = plan.read(key).holder(session);
           if (holder == null) {
             throw token != null
-                ? new Fence(key, token).stale()
-                : plan.see(key).waiter(session) != null
-                    ? Refusals.onlyWaits(key, session)
-                    : Refusals.notHeld(key, session);
+                ? new Fence(key, token).staleError()
+                : plan.read(key).waiter(session) != null
+                    ? ClaimChecks.stillWaiting(key, session)
+                    : ClaimChecks.notHeld(key, session);
           }
           if (token != null && holder.revision() != token) {
-            throw new Fence(key, token).stale();
+            throw new Fence(key, token).staleError();
           }
           if (holder.data().equals(claim.data())) {
-            return new Step.Tell<>(state.revision());
+            return new WriteDecision.Return<>(state.revision());
           }
-          plan.add(new Change.SetData(key.holder(session), claim.data()));
+          plan.add(new Change.SetData(key.holderPath(session), claim.data()));
           return submit(plan, Reply.Done::revision);
         });
   }
@@ -332,13 +335,13 @@ public final class Claims {
     return step(
         List.of(key),
         state -> {
-          Plan plan = new Plan(state);
-          Synchronizer sync = plan.see(key);
+          SyncPlan plan = new SyncPlan(state);
+          Synchronizer sync = plan.read(key);
           if (sync.isConfigured() && sync.settings().equals(settings)) {
-            return new Step.Tell<>(state.revision());
+            return new WriteDecision.Return<>(state.revision());
           }
-          plan.prepare(key);
-          plan.add(new Change.Put(key.settings(), Bytes.EMPTY, settings.attributes()));
+          plan.ensureNode(key);
+          plan.add(new Change.Put(key.settingsPath(), Bytes.EMPTY, settings.attributes()));
           return submit(plan, Reply.Done::revision);
         });
   }
@@ -348,24 +351,25 @@ public final class Claims {
     return step(
         List.of(key),
         state -> {
-          Plan plan = new Plan(state);
-          Synchronizer sync = plan.see(key);
+          SyncPlan plan = new SyncPlan(state);
+          Synchronizer sync = plan.read(key);
           if (sync.node() == null) {
-            return new Step.Tell<>(state.revision());
+            return new WriteDecision.Return<>(state.revision());
           }
-          if (sync.holdersCount() + sync.waitersCount() + sync.embargoes().size() > 0) {
+          if (sync.holdersCount() + sync.waitersCount() + sync.lockDelays().size() > 0) {
             throw new MusterException(
                     ErrorCode.IN_USE,
-                    Refusals.inTheWay(state, sync, sync.waitersCount())
+                    ClaimChecks.describeContention(state, sync, sync.waitersCount())
                         + " It can be deleted only when it has no holders or waiters.")
-                .with(Refusals.members(state, List.of(key), plan));
+                .with(ClaimChecks.errorDetails(state, List.of(key), plan));
           }
           plan.add(new Change.DeleteSubtree(key.path()));
           return submit(plan, Reply.Done::revision);
         });
   }
 
-  private <T> CompletableFuture<T> step(Collection<SyncKey> keys, Function<State, Step<T>> decide) {
+  private <T> CompletableFuture<T> step(
+      Collection<SyncKey> keys, Function<State, WriteDecision<T>> decide) {
     return steps.run(keys.iterator().next().path(), decide);
   }
 
@@ -376,7 +380,7 @@ public final class Claims {
    * @param decide takes the state and whether to include the grants
    */
   private <T> CompletableFuture<T> stepWithHandover(
-      Collection<SyncKey> keys, BiFunction<State, Boolean, Step<T>> decide) {
+      Collection<SyncKey> keys, BiFunction<State, Boolean, WriteDecision<T>> decide) {
     return step(keys, state -> decide.apply(state, true))
         .exceptionallyCompose(
             failure -> {
@@ -385,8 +389,8 @@ public final class Claims {
                       ? failure.getCause()
                       : failure;
               boolean full =
-                  cause instanceof RejectedException refused
-                      && refused.refused().why() == Refusal.DATA_BUDGET;
+                  cause instanceof RejectedException rejected
+                      && rejected.rejection().reason() == RejectionReason.DATA_BUDGET;
               return full
                   ? step(keys, state -> decide.apply(state, false))
                   : CompletableFuture.failedFuture(cause);
@@ -394,28 +398,30 @@ public final class Claims {
   }
 
   /** Submits the plan unless it is empty, and computes the result from the resulting state. */
-  private <T> Step<T> tellOrSubmit(State state, Plan plan, Function<State, T> answer) {
+  private <T> WriteDecision<T> submitIfChanged(
+      State state, SyncPlan plan, Function<State, T> toResult) {
     return plan.isEmpty()
-        ? new Step.Tell<>(answer.apply(state))
-        : submit(plan, done -> answer.apply(steps.store().local()));
+        ? new WriteDecision.Return<>(toResult.apply(state))
+        : submit(plan, done -> toResult.apply(steps.store().local()));
   }
 
   /** Submits a plan, and then starts the further grants that it has made possible. */
-  private <T> Step<T> submit(Plan plan, Function<Reply.Done, T> answer) {
-    return new Step.Submit<>(
+  private <T> WriteDecision<T> submit(SyncPlan plan, Function<Reply.Done, T> toResult) {
+    return new WriteDecision.Submit<>(
         plan.command(),
         done -> {
-          Set<SyncKey> places = new TreeSet<>(plan.seen());
-          State now = steps.store().local();
-          plan.moved().forEach(session -> places.addAll(Blockers.affectedKeys(now, session)));
-          places.forEach(this::settle);
-          return answer.apply(done);
+          Set<SyncKey> affected = new TreeSet<>(plan.readKeys());
+          State current = steps.store().local();
+          plan.addedSessions()
+              .forEach(session -> affected.addAll(WaitForGraph.affectedKeys(current, session)));
+          affected.forEach(this::grantNext);
+          return toResult.apply(done);
         });
   }
 
-  private void settle(SyncKey key) {
-    State now = steps.store().local();
-    if (!canSettle(now, key)) {
+  private void grantNext(SyncKey key) {
+    State current = steps.store().local();
+    if (!canGrantNext(current, key)) {
       return;
     }
     var unused =
@@ -423,9 +429,9 @@ public final class Claims {
             .run(
                 key.path(),
                 state -> {
-                  Plan plan = new Plan(state);
-                  if (!plan.settle(key)) {
-                    return new Step.Tell<>(false);
+                  SyncPlan plan = new SyncPlan(state);
+                  if (!plan.grantNext(key)) {
+                    return new WriteDecision.Return<>(false);
                   }
                   return submit(plan, done -> true);
                 })
@@ -438,7 +444,7 @@ public final class Claims {
   }
 
   /** Returns whether a waiter can be granted its permits, or has to be removed from the queue. */
-  static boolean canSettle(State state, SyncKey key) {
-    return state.tree().find(key.path()) != null && new Plan(state).settle(key);
+  static boolean canGrantNext(State state, SyncKey key) {
+    return state.tree().find(key.path()) != null && new SyncPlan(state).grantNext(key);
   }
 }

@@ -39,9 +39,9 @@ public record Contender(
   }
 
   /** Decodes a holder or waiter node, given its name. */
-  public static Contender of(String child, Node node) {
+  public static Contender of(String nodeName, Node node) {
     return new Contender(
-        session(child),
+        session(nodeName),
         permits(node),
         node.attributes().getOrDefault(NOTE, ""),
         node.data(),
@@ -52,10 +52,11 @@ public record Contender(
   }
 
   /** Parses the session id from the name of a synchronizer's child node. */
-  static long session(String child) {
-    OptionalLong session = SessionId.parse(child.substring(child.indexOf('-') + 1));
+  static long session(String nodeName) {
+    OptionalLong session = SessionId.parse(nodeName.substring(nodeName.indexOf('-') + 1));
     if (session.isEmpty()) {
-      throw new IllegalStateException("Node name '" + child + "' does not end with a session id.");
+      throw new IllegalStateException(
+          "Node name '" + nodeName + "' does not end with a session id.");
     }
     return session.getAsLong();
   }
@@ -64,21 +65,21 @@ public record Contender(
     return Integer.parseInt(node.attributes().getOrDefault(PERMITS, "1"));
   }
 
-  boolean isTogether() {
+  boolean isMultiLock() {
     return !together.isEmpty();
   }
 
   /** Returns whether the end of this request cancels the claim. */
-  boolean isOf(long ended) {
-    return request == ended && request != Claim.NO_REQUEST;
+  boolean belongsTo(long requestId) {
+    return request == requestId && request != Claim.NO_REQUEST;
   }
 
   /** Returns whether the end of a different request would cancel the claim. */
-  boolean isOfAnother(long asking) {
-    return request != asking && request != Claim.NO_REQUEST;
+  boolean belongsToOtherThan(long requestId) {
+    return request != requestId && request != Claim.NO_REQUEST;
   }
 
-  Contender by(long newRequest) {
+  Contender withRequest(long newRequest) {
     return new Contender(session, permits, note, data, together, newRequest, revision, sinceMillis);
   }
 
@@ -105,9 +106,9 @@ public record Contender(
   private static SortedMap<String, Integer> together(String text) {
     SortedMap<String, Integer> together = new TreeMap<>();
     if (!text.isEmpty()) {
-      for (String each : text.split(",", -1)) {
-        int at = each.indexOf('=');
-        together.put(each.substring(0, at), Integer.valueOf(each.substring(at + 1)));
+      for (String pair : text.split(",", -1)) {
+        int separator = pair.indexOf('=');
+        together.put(pair.substring(0, separator), Integer.valueOf(pair.substring(separator + 1)));
       }
     }
     return together;

@@ -17,15 +17,15 @@ public record Fence(SyncKey key, long token) {
   /** Returns a guard that holds while the token is current. Fails if the token is already stale. */
   Guard guard(State state) {
     Synchronizer sync = Synchronizer.of(state, key);
-    Contender holder = sync.holderOf(token);
+    Contender holder = sync.holderWithToken(token);
     if (holder == null) {
-      throw stale()
+      throw staleError()
           .with("actual", sync.holders().stream().map(Contender::revision).limit(16).toList());
     }
-    return new Guard.Created(key.holder(holder.session()), token);
+    return new Guard.Created(key.holderPath(holder.session()), token);
   }
 
-  MusterException stale() {
+  MusterException staleError() {
     return new MusterException(
             ErrorCode.STALE_TOKEN,
             "Token "

@@ -7,7 +7,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterStatus;
-import dev.muster.store.replicated.Disk;
+import dev.muster.store.replicated.DiskUsage;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.Scope;
@@ -42,22 +42,24 @@ public final class FencedStore implements ReplicatedStore {
       guards = fenceGuards(store.local());
     } catch (RuntimeException stale) {
       // The token may have been granted at a revision that this node has not applied yet.
-      return store.linearizable().thenCompose(fresh -> carryOut(command, fenceGuards(fresh)));
+      return store
+          .linearizable()
+          .thenCompose(latest -> proposeGuarded(command, fenceGuards(latest)));
     }
-    return carryOut(command, guards);
+    return proposeGuarded(command, guards);
   }
 
   private List<Guard> fenceGuards(State state) {
     return fences.stream().map(fence -> fence.guard(state)).toList();
   }
 
-  private CompletableFuture<Applied> carryOut(Command command, List<Guard> guards) {
+  private CompletableFuture<Applied> proposeGuarded(Command command, List<Guard> guards) {
     return store
-        .propose(behind(guards, command))
-        .thenApply(outcome -> new Applied(unfenced(outcome.reply()), outcome.state()));
+        .propose(withGuards(guards, command))
+        .thenApply(applied -> new Applied(checkReply(applied.reply()), applied.state()));
   }
 
-  private static Command behind(List<Guard> fences, Command command) {
+  private static Command withGuards(List<Guard> fences, Command command) {
     List<Guard> guards = new ArrayList<>(fences);
     if (command instanceof Command.Transact transact) {
       guards.addAll(transact.guards());
@@ -74,19 +76,19 @@ public final class FencedStore implements ReplicatedStore {
   /**
    * Throws if a fence guard failed. Otherwise adjusts a rejection's index to the original command.
    */
-  private Reply unfenced(Reply reply) {
-    if (!(reply instanceof Reply.Refused refused)) {
+  private Reply checkReply(Reply reply) {
+    if (!(reply instanceof Reply.Rejected rejection)) {
       return reply;
     }
-    if (refused.index() < fences.size()) {
-      throw fences.get(refused.index()).stale();
+    if (rejection.index() < fences.size()) {
+      throw fences.get(rejection.index()).staleError();
     }
-    return new Reply.Refused(
-        refused.why(),
-        refused.index() - fences.size(),
-        refused.detail(),
-        refused.actual(),
-        refused.revision());
+    return new Reply.Rejected(
+        rejection.reason(),
+        rejection.index() - fences.size(),
+        rejection.detail(),
+        rejection.actual(),
+        rejection.revision());
   }
 
   @Override
@@ -102,9 +104,9 @@ public final class FencedStore implements ReplicatedStore {
     return store
         .linearizable()
         .thenApply(
-            fresh -> {
-              var unused = fenceGuards(fresh); // Throws if a token is stale.
-              return fresh;
+            latest -> {
+              var unused = fenceGuards(latest); // Throws if a token is stale.
+              return latest;
             });
   }
 
@@ -124,8 +126,8 @@ public final class FencedStore implements ReplicatedStore {
   }
 
   @Override
-  public int parked() {
-    return store.parked();
+  public int waitingWatches() {
+    return store.waitingWatches();
   }
 
   @Override
@@ -134,7 +136,7 @@ public final class FencedStore implements ReplicatedStore {
   }
 
   @Override
-  public @Nullable Disk disk() {
+  public @Nullable DiskUsage disk() {
     return store.disk();
   }
 }

@@ -1,17 +1,17 @@
 package dev.muster.coordination.sync;
 
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.store.core.Path;
 import dev.muster.store.session.SessionId;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies a lock, an election or a semaphore. The constructor rejects invalid names. */
-public record SyncKey(String namespace, Kind kind, String name) implements Comparable<SyncKey> {
+public record SyncKey(String namespace, SyncKind kind, String name) implements Comparable<SyncKey> {
   static final String HOLDER = "holder-";
   static final String WAITER = "waiter-";
-  static final String EMBARGO = "embargo-"; // The stored prefix of a lock delay marker.
+  static final String LOCK_DELAY = "embargo-"; // The stored prefix of a lock delay marker.
   static final String SETTINGS = "settings";
 
   private static final int PART_DEPTH = 6;
@@ -25,14 +25,14 @@ public record SyncKey(String namespace, Kind kind, String name) implements Compa
   public enum Part {
     HOLDER,
     WAITER,
-    EMBARGO,
+    LOCK_DELAY,
     SETTINGS
   }
 
   /** Returns the kind of node at the path, or null if it is not a synchronizer's child. */
   public static @Nullable Part part(Path path) {
     String name = path.name();
-    if (path.depth() != PART_DEPTH || at(path) == null) {
+    if (path.depth() != PART_DEPTH || containing(path) == null) {
       return null;
     }
     if (name.startsWith(HOLDER)) {
@@ -41,7 +41,7 @@ public record SyncKey(String namespace, Kind kind, String name) implements Compa
     if (name.startsWith(WAITER)) {
       return Part.WAITER;
     }
-    return name.startsWith(EMBARGO) ? Part.EMBARGO : Part.SETTINGS;
+    return name.startsWith(LOCK_DELAY) ? Part.LOCK_DELAY : Part.SETTINGS;
   }
 
   public SyncKey {
@@ -49,20 +49,20 @@ public record SyncKey(String namespace, Kind kind, String name) implements Compa
   }
 
   /** Returns the key of the synchronizer that contains the path, or null. */
-  public static @Nullable SyncKey at(Path path) {
-    Place place = Place.at(path);
-    Kind kind = place == null ? null : Kind.of(place.collection());
-    return place == null || kind == null
+  public static @Nullable SyncKey containing(Path path) {
+    PrimitiveKey primitiveKey = PrimitiveKey.containing(path);
+    SyncKind kind = primitiveKey == null ? null : SyncKind.of(primitiveKey.collection());
+    return primitiveKey == null || kind == null
         ? null
-        : new SyncKey(place.namespace(), kind, place.name());
+        : new SyncKey(primitiveKey.namespace(), kind, primitiveKey.name());
   }
 
-  public Place place() {
-    return new Place(namespace, kind.collection(), name);
+  public PrimitiveKey primitiveKey() {
+    return new PrimitiveKey(namespace, kind.collection(), name);
   }
 
   public Path path() {
-    return place().path();
+    return primitiveKey().path();
   }
 
   /** Returns a key with the same namespace and kind. */
@@ -71,19 +71,19 @@ public record SyncKey(String namespace, Kind kind, String name) implements Compa
   }
 
   /** Returns the path of the node that exists from a session's grant until its release. */
-  public Path holder(long session) {
+  public Path holderPath(long session) {
     return path().child(HOLDER + SessionId.format(session));
   }
 
-  public Path waiter(long session) {
+  public Path waiterPath(long session) {
     return path().child(WAITER + SessionId.format(session));
   }
 
-  Path embargo(long session) {
-    return path().child(EMBARGO + SessionId.format(session));
+  Path lockDelayPath(long session) {
+    return path().child(LOCK_DELAY + SessionId.format(session));
   }
 
-  Path settings() {
+  Path settingsPath() {
     return path().child(SETTINGS);
   }
 

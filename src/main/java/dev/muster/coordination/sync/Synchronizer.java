@@ -24,7 +24,7 @@ public final class Synchronizer {
       Comparator.comparingLong(Contender::revision).thenComparingLong(Contender::session);
 
   /** The number of holders that are reported as blocking a waiter. */
-  private static final int IN_THE_WAY_MAX = 100;
+  private static final int BLOCKERS_MAX = 100;
 
   private final SyncKey key;
   private final @Nullable Node node;
@@ -36,7 +36,7 @@ public final class Synchronizer {
 
   /** Reads a synchronizer, or fails if the namespace does not exist. An unused one is free. */
   public static Synchronizer of(State state, SyncKey key) {
-    return new Synchronizer(key, key.place().find(state));
+    return new Synchronizer(key, key.primitiveKey().find(state));
   }
 
   public SyncKey key() {
@@ -58,7 +58,7 @@ public final class Synchronizer {
 
   /** Fails for a semaphore whose number of permits has not been set. */
   public void requireDefined() {
-    if (key.kind() == Kind.SEMAPHORE && settings().permits() == null) {
+    if (key.kind() == SyncKind.SEMAPHORE && settings().permits() == null) {
       throw new MusterException(
           ErrorCode.UNKNOWN_SEMAPHORE,
           "The " + key + " does not exist. Create it by setting its number of permits.");
@@ -68,7 +68,7 @@ public final class Synchronizer {
   /** Returns the total number of permits. */
   public int capacity() {
     Integer permits = settings().permits();
-    return key.kind() == Kind.SEMAPHORE ? permits == null ? 0 : permits : key.kind().capacity();
+    return key.kind() == SyncKind.SEMAPHORE ? permits == null ? 0 : permits : key.kind().capacity();
   }
 
   /**
@@ -80,32 +80,32 @@ public final class Synchronizer {
     for (Node holder : Primitives.children(node, SyncKey.HOLDER).values()) {
       taken += Contender.permits(holder);
     }
-    for (Embargo embargo : embargoes()) {
-      taken += embargo.permits();
+    for (LockDelayMarker marker : lockDelays()) {
+      taken += marker.permits();
     }
     return capacity() - taken;
   }
 
   /** Returns the holders in the order of their grants. */
   public List<Contender> holders() {
-    return all(SyncKey.HOLDER);
+    return contenders(SyncKey.HOLDER);
   }
 
   /** Returns the waiters in order of arrival. */
   public List<Contender> waiters() {
-    return all(SyncKey.WAITER);
+    return contenders(SyncKey.WAITER);
   }
 
   public @Nullable Contender holder(long session) {
-    return one(key.holder(session).name());
+    return contender(key.holderPath(session).name());
   }
 
   public @Nullable Contender waiter(long session) {
-    return one(key.waiter(session).name());
+    return contender(key.waiterPath(session).name());
   }
 
   /** Returns the holder with this fencing token, or null if the token is stale. */
-  public @Nullable Contender holderOf(long token) {
+  public @Nullable Contender holderWithToken(long token) {
     for (Map.Entry<String, Node> child : Primitives.children(node, SyncKey.HOLDER).entrySet()) {
       if (child.getValue().stat().createdRevision() == token) {
         return Contender.of(child.getKey(), child.getValue());
@@ -141,23 +141,23 @@ public final class Synchronizer {
    * if too few permits are free. If nothing blocks it here, returns the blockers at the other locks
    * of its claim.
    */
-  public List<Long> inTheWayOf(State state, Contender waiter) {
-    List<Long> here = inTheWayOf(waiter);
+  public List<Long> blockersOf(State state, Contender waiter) {
+    List<Long> here = blockersOf(waiter);
     if (!here.isEmpty()) {
       return here;
     }
     Set<Long> elsewhere = new LinkedHashSet<>();
     for (String name : waiter.together().keySet()) {
       Synchronizer other = of(state, key.sibling(name));
-      Contender there = other.waiter(waiter.session());
-      if (there != null) {
-        elsewhere.addAll(other.inTheWayOf(there));
+      Contender otherWaiter = other.waiter(waiter.session());
+      if (otherWaiter != null) {
+        elsewhere.addAll(other.blockersOf(otherWaiter));
       }
     }
     return List.copyOf(elsewhere);
   }
 
-  private List<Long> inTheWayOf(Contender waiter) {
+  private List<Long> blockersOf(Contender waiter) {
     Contender ahead = null;
     for (Contender other : waiters()) {
       if (BY_AGE.compare(other, waiter) < 0) {
@@ -169,22 +169,22 @@ public final class Synchronizer {
     }
     return waiter.permits() <= free()
         ? List.of()
-        : holders().stream().map(Contender::session).limit(IN_THE_WAY_MAX).toList();
+        : holders().stream().map(Contender::session).limit(BLOCKERS_MAX).toList();
   }
 
   /** Returns the active lock delays, which are the markers whose holders no longer exist. */
-  public List<Embargo> embargoes() {
-    List<Embargo> inForce = new ArrayList<>();
-    for (Map.Entry<String, Node> child : Primitives.children(node, SyncKey.EMBARGO).entrySet()) {
-      Embargo embargo = Embargo.of(child.getKey(), child.getValue());
-      if (holder(embargo.session()) == null) {
-        inForce.add(embargo);
+  public List<LockDelayMarker> lockDelays() {
+    List<LockDelayMarker> active = new ArrayList<>();
+    for (Map.Entry<String, Node> child : Primitives.children(node, SyncKey.LOCK_DELAY).entrySet()) {
+      LockDelayMarker marker = LockDelayMarker.of(child.getKey(), child.getValue());
+      if (holder(marker.session()) == null) {
+        active.add(marker);
       }
     }
-    return inForce;
+    return active;
   }
 
-  private List<Contender> all(String prefix) {
+  private List<Contender> contenders(String prefix) {
     List<Contender> found = new ArrayList<>();
     Primitives.children(node, prefix)
         .forEach((name, child) -> found.add(Contender.of(name, child)));
@@ -192,7 +192,7 @@ public final class Synchronizer {
     return found;
   }
 
-  private @Nullable Contender one(String name) {
+  private @Nullable Contender contender(String name) {
     Node child = node == null ? null : node.child(name);
     return child == null ? null : Contender.of(name, child);
   }

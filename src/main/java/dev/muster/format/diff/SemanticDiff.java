@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares two files property by property, ignoring format, comments and order. */
 public final class SemanticDiff {
-  public enum Kind {
+  public enum KeyChangeKind {
     ADDED,
     REMOVED,
     CHANGED
@@ -25,7 +25,7 @@ public final class SemanticDiff {
    * @param after null if the key was removed
    */
   public record KeyChange(
-      String key, Kind kind, @Nullable Property before, @Nullable Property after) {}
+      String key, KeyChangeKind kind, @Nullable Property before, @Nullable Property after) {}
 
   /**
    * Returns removed and changed keys in the old file's order, then added keys in the new file's
@@ -38,22 +38,22 @@ public final class SemanticDiff {
   public static List<KeyChange> between(Documents before, Documents after) {
     boolean typed = isTyped(before.format()) && isTyped(after.format());
     boolean byCondition = before.all().size() > 1 || after.all().size() > 1;
-    Map<DocumentKey, Property> olds = properties(before, byCondition);
-    Map<DocumentKey, Property> news = properties(after, byCondition);
+    Map<DocumentKey, Property> oldProperties = properties(before, byCondition);
+    Map<DocumentKey, Property> newProperties = properties(after, byCondition);
     List<KeyChange> changes = new ArrayList<>();
-    olds.forEach(
+    oldProperties.forEach(
         (key, old) -> {
-          Property now = news.get(key);
-          if (now == null) {
-            changes.add(new KeyChange(key.name(), Kind.REMOVED, old, null));
-          } else if (typed ? !old.saysSame(now) : !old.value().equals(now.value())) {
-            changes.add(new KeyChange(key.name(), Kind.CHANGED, old, now));
+          Property current = newProperties.get(key);
+          if (current == null) {
+            changes.add(new KeyChange(key.name(), KeyChangeKind.REMOVED, old, null));
+          } else if (typed ? !old.hasSameValue(current) : !old.value().equals(current.value())) {
+            changes.add(new KeyChange(key.name(), KeyChangeKind.CHANGED, old, current));
           }
         });
-    news.forEach(
-        (key, now) -> {
-          if (!olds.containsKey(key)) {
-            changes.add(new KeyChange(key.name(), Kind.ADDED, null, now));
+    newProperties.forEach(
+        (key, current) -> {
+          if (!oldProperties.containsKey(key)) {
+            changes.add(new KeyChange(key.name(), KeyChangeKind.ADDED, null, current));
           }
         });
     return List.copyOf(changes);

@@ -33,14 +33,14 @@ public final class TextDiff {
   /** Lines [oldStart, oldEnd) were replaced by lines [newStart, newEnd). Indexes are 0-based. */
   private record Block(int oldStart, int oldEnd, int newStart, int newEnd) {}
 
-  private final List<String> olds;
-  private final List<String> news;
+  private final List<String> oldLines;
+  private final List<String> newLines;
   private final List<Block> blocks;
 
   private TextDiff(String before, String after) {
-    this.olds = lines(before);
-    this.news = lines(after);
-    this.blocks = blocks(olds, news);
+    this.oldLines = lines(before);
+    this.newLines = lines(after);
+    this.blocks = blocks(oldLines, newLines);
   }
 
   public static TextDiff between(String before, String after) {
@@ -55,33 +55,33 @@ public final class TextDiff {
   /** Returns every line of both texts, side by side. */
   public List<Row> rows() {
     List<Row> rows = new ArrayList<>();
-    int old = 0;
-    int now = 0;
+    int oldIndex = 0;
+    int newIndex = 0;
     for (Block block : blocks) {
-      equalRows(rows, old, now, block.oldStart());
-      old = block.oldStart();
-      now = block.newStart();
-      while (old < block.oldEnd() || now < block.newEnd()) {
-        boolean has = old < block.oldEnd();
-        boolean hasNew = now < block.newEnd();
+      addEqualRows(rows, oldIndex, newIndex, block.oldStart());
+      oldIndex = block.oldStart();
+      newIndex = block.newStart();
+      while (oldIndex < block.oldEnd() || newIndex < block.newEnd()) {
+        boolean hasOld = oldIndex < block.oldEnd();
+        boolean hasNew = newIndex < block.newEnd();
         rows.add(
             new Row(
-                has && hasNew ? RowKind.CHANGED : has ? RowKind.REMOVED : RowKind.ADDED,
-                has ? old + 1 : 0,
-                has ? shown(olds.get(old)) : null,
-                hasNew ? now + 1 : 0,
-                hasNew ? shown(news.get(now)) : null));
-        old += has ? 1 : 0;
-        now += hasNew ? 1 : 0;
+                hasOld && hasNew ? RowKind.CHANGED : hasOld ? RowKind.REMOVED : RowKind.ADDED,
+                hasOld ? oldIndex + 1 : 0,
+                hasOld ? stripLineEnding(oldLines.get(oldIndex)) : null,
+                hasNew ? newIndex + 1 : 0,
+                hasNew ? stripLineEnding(newLines.get(newIndex)) : null));
+        oldIndex += hasOld ? 1 : 0;
+        newIndex += hasNew ? 1 : 0;
       }
     }
-    equalRows(rows, old, now, olds.size());
+    addEqualRows(rows, oldIndex, newIndex, oldLines.size());
     return List.copyOf(rows);
   }
 
-  private void equalRows(List<Row> rows, int oldFrom, int newFrom, int oldTo) {
+  private void addEqualRows(List<Row> rows, int oldFrom, int newFrom, int oldTo) {
     for (int i = 0; oldFrom + i < oldTo; i++) {
-      String text = shown(olds.get(oldFrom + i));
+      String text = stripLineEnding(oldLines.get(oldFrom + i));
       rows.add(new Row(RowKind.EQUAL, oldFrom + i + 1, text, newFrom + i + 1, text));
     }
   }
@@ -104,34 +104,34 @@ public final class TextDiff {
           && blocks.get(last + 1).oldStart() - blocks.get(last).oldEnd() <= 2 * contextLines) {
         last++;
       }
-      hunk(out, blocks.subList(first, last + 1), contextLines);
+      appendHunk(out, blocks.subList(first, last + 1), contextLines);
       first = last + 1;
     }
     return out.toString();
   }
 
-  private void hunk(StringBuilder out, List<Block> hunk, int contextLines) {
+  private void appendHunk(StringBuilder out, List<Block> hunk, int contextLines) {
     Block first = hunk.get(0);
     Block last = hunk.get(hunk.size() - 1);
     int before = Math.min(contextLines, first.oldStart());
-    int after = Math.min(contextLines, olds.size() - last.oldEnd());
+    int after = Math.min(contextLines, oldLines.size() - last.oldEnd());
     out.append("@@ -");
-    range(out, first.oldStart() - before, last.oldEnd() + after);
+    appendRange(out, first.oldStart() - before, last.oldEnd() + after);
     out.append(" +");
-    range(out, first.newStart() - before, last.newEnd() + after);
+    appendRange(out, first.newStart() - before, last.newEnd() + after);
     out.append(" @@\n");
-    int old = first.oldStart() - before;
+    int oldIndex = first.oldStart() - before;
     for (Block block : hunk) {
-      lines(out, ' ', olds.subList(old, block.oldStart()));
-      lines(out, '-', olds.subList(block.oldStart(), block.oldEnd()));
-      lines(out, '+', news.subList(block.newStart(), block.newEnd()));
-      old = block.oldEnd();
+      lines(out, ' ', oldLines.subList(oldIndex, block.oldStart()));
+      lines(out, '-', oldLines.subList(block.oldStart(), block.oldEnd()));
+      lines(out, '+', newLines.subList(block.newStart(), block.newEnd()));
+      oldIndex = block.oldEnd();
     }
-    lines(out, ' ', olds.subList(old, old + after));
+    lines(out, ' ', oldLines.subList(oldIndex, oldIndex + after));
   }
 
   /** Appends a hunk range. By convention, an empty range starts at the preceding line. */
-  private static void range(StringBuilder out, int from, int to) {
+  private static void appendRange(StringBuilder out, int from, int to) {
     int count = to - from;
     out.append(count == 0 ? from : from + 1);
     if (count != 1) {
@@ -148,7 +148,7 @@ public final class TextDiff {
     }
   }
 
-  private static String shown(String line) {
+  private static String stripLineEnding(String line) {
     int end = line.length();
     while (end > 0 && (line.charAt(end - 1) == '\n' || line.charAt(end - 1) == '\r')) {
       end--;
@@ -168,19 +168,21 @@ public final class TextDiff {
     return lines;
   }
 
-  private static List<Block> blocks(List<String> olds, List<String> news) {
-    int shorter = Math.min(olds.size(), news.size());
+  private static List<Block> blocks(List<String> oldLines, List<String> newLines) {
+    int shorter = Math.min(oldLines.size(), newLines.size());
     int head = 0;
-    while (head < shorter && olds.get(head).equals(news.get(head))) {
+    while (head < shorter && oldLines.get(head).equals(newLines.get(head))) {
       head++;
     }
     int tail = 0;
     while (tail < shorter - head
-        && olds.get(olds.size() - 1 - tail).equals(news.get(news.size() - 1 - tail))) {
+        && oldLines
+            .get(oldLines.size() - 1 - tail)
+            .equals(newLines.get(newLines.size() - 1 - tail))) {
       tail++;
     }
-    int oldEnd = olds.size() - tail;
-    int newEnd = news.size() - tail;
+    int oldEnd = oldLines.size() - tail;
+    int newEnd = newLines.size() - tail;
     if (head == oldEnd && head == newEnd) {
       return List.of();
     }
@@ -190,15 +192,19 @@ public final class TextDiff {
     List<Block> blocks = new ArrayList<>();
     for (AbstractDelta<String> delta :
         DiffUtils.diff(
-                olds.subList(head, oldEnd),
-                news.subList(head, newEnd),
+                oldLines.subList(head, oldEnd),
+                newLines.subList(head, newEnd),
                 new MyersDiffWithLinearSpace<String>())
             .getDeltas()) {
-      int old = head + delta.getSource().getPosition();
-      int now = head + delta.getTarget().getPosition();
+      int oldIndex = head + delta.getSource().getPosition();
+      int newIndex = head + delta.getTarget().getPosition();
       add(
           blocks,
-          new Block(old, old + delta.getSource().size(), now, now + delta.getTarget().size()));
+          new Block(
+              oldIndex,
+              oldIndex + delta.getSource().size(),
+              newIndex,
+              newIndex + delta.getTarget().size()));
     }
     return blocks;
   }

@@ -21,7 +21,7 @@ final class Emitter {
       Pattern.compile("[A-Za-z/_][\\w/.@+=-]*(?:(?: |:)[\\w/.@+=-]+)*");
 
   /** YAML 1.1 parsers read these words as booleans. */
-  private static final Set<String> BOOLEANS_OF_OLD = Set.of("y", "n", "yes", "no", "on", "off");
+  private static final Set<String> YAML_1_1_BOOLEANS = Set.of("y", "n", "yes", "no", "on", "off");
 
   /** Writes JSON on a single line. */
   static String json(Value value) {
@@ -36,7 +36,7 @@ final class Emitter {
           .collect(Collectors.joining(", ", "[", "]"));
     }
     Scalar scalar = (Scalar) value;
-    return scalar.type() == ScalarType.STRING ? quoted(scalar.text()) : bare(scalar);
+    return scalar.type() == ScalarType.STRING ? quoted(scalar.text()) : unquoted(scalar);
   }
 
   /**
@@ -103,11 +103,11 @@ final class Emitter {
     boolean plain =
         PLAIN.matcher(text).matches()
             && YamlScalars.plainType(text) == ScalarType.STRING
-            && !BOOLEANS_OF_OLD.contains(text.toLowerCase(Locale.ROOT));
+            && !YAML_1_1_BOOLEANS.contains(text.toLowerCase(Locale.ROOT));
     return plain ? text : quoted(text);
   }
 
-  private static String bare(Scalar scalar) {
+  private static String unquoted(Scalar scalar) {
     return scalar.type() == ScalarType.NULL ? "null" : scalar.text();
   }
 
@@ -123,7 +123,7 @@ final class Emitter {
         case '\r' -> out.append("\\r");
         case '\t' -> out.append("\\t");
         default -> {
-          if (c < ' ' || (c >= 0x7F && c < 0xA0) || isUnseen(c)) {
+          if (c < ' ' || (c >= 0x7F && c < 0xA0) || isNonPrintable(c)) {
             out.append(String.format("\\u%04x", (int) c));
           } else {
             out.append(c);
@@ -135,7 +135,7 @@ final class Emitter {
   }
 
   /** Matches Unicode line separators, the byte order mark and noncharacters. */
-  private static boolean isUnseen(char c) {
+  private static boolean isNonPrintable(char c) {
     return c == '\u2028' || c == '\u2029' || c == '\uFEFF' || c >= '\uFFFE';
   }
 

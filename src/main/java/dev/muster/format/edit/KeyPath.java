@@ -25,7 +25,7 @@ record KeyPath(List<Object> steps, Value last, String rest) {
     return walk(root, key, List.of());
   }
 
-  boolean found() {
+  boolean isFound() {
     return rest.isEmpty();
   }
 
@@ -38,47 +38,51 @@ record KeyPath(List<Object> steps, Value last, String rest) {
       List<Map.Entry<String, Member>> members = new ArrayList<>(mapping.members().entrySet());
       Collections.reverse(members);
       for (Map.Entry<String, Member> member : members) {
-        String after = after(rest, member.getKey());
-        if (after != null) {
-          best = better(best, walk(member.getValue().value(), after, and(steps, member.getKey())));
+        String remainder = stripSegment(rest, member.getKey());
+        if (remainder != null) {
+          best =
+              betterMatch(
+                  best, walk(member.getValue().value(), remainder, append(steps, member.getKey())));
         }
-        if (best.found()) {
+        if (best.isFound()) {
           return best;
         }
       }
     } else if (value instanceof Sequence sequence) {
       String step = rest.substring(0, rest.indexOf(']') + 1);
       int index = PropertyKey.index(step);
-      String after = index < 0 ? null : after(rest, step);
-      if (after != null && index < sequence.items().size()) {
-        best = better(best, walk(sequence.items().get(index), after, and(steps, index)));
+      String remainder = index < 0 ? null : stripSegment(rest, step);
+      if (remainder != null && index < sequence.items().size()) {
+        best =
+            betterMatch(best, walk(sequence.items().get(index), remainder, append(steps, index)));
       }
     }
     return best;
   }
 
   /** Returns the rest of the key after a segment, or null if the key does not start with it. */
-  private static @Nullable String after(String key, String name) {
+  private static @Nullable String stripSegment(String key, String name) {
     if (!key.startsWith(name) || name.isEmpty()) {
       return null;
     }
-    String after = key.substring(name.length());
-    if (after.isEmpty() || after.startsWith("[")) {
-      return after;
+    String remainder = key.substring(name.length());
+    if (remainder.isEmpty() || remainder.startsWith("[")) {
+      return remainder;
     }
-    boolean named = after.length() > 1 && after.charAt(0) == '.' && after.charAt(1) != '[';
-    return named ? after.substring(1) : null;
+    boolean named =
+        remainder.length() > 1 && remainder.charAt(0) == '.' && remainder.charAt(1) != '[';
+    return named ? remainder.substring(1) : null;
   }
 
-  private static KeyPath better(KeyPath one, KeyPath other) {
-    if (other.found()) {
+  private static KeyPath betterMatch(KeyPath one, KeyPath other) {
+    if (other.isFound()) {
       return other;
     }
     boolean container = other.last() instanceof Mapping || other.last() instanceof Sequence;
     return container && other.rest().length() < one.rest().length() ? other : one;
   }
 
-  private static List<Object> and(List<Object> steps, Object step) {
+  private static List<Object> append(List<Object> steps, Object step) {
     return Stream.concat(steps.stream(), Stream.of(step)).toList();
   }
 }

@@ -45,15 +45,15 @@ public final class MergePatch {
     }
     Value change = Document.parse(Format.JSON, patch).root();
     Value expected = Values.merge(document.root(), change);
-    if (Values.same(document.root(), expected)) {
+    if (Values.contentEquals(document.root(), expected)) {
       return new Patched(document.text(), true);
     }
-    Patched patched = written(document, change, expected);
+    Patched patched = render(document, change, expected);
     Document.parseAll(document.format(), patched.text()); // Checks the limits again.
     return patched;
   }
 
-  private static Patched written(Document document, Value change, Value expected) {
+  private static Patched render(Document document, Value change, Value expected) {
     if (document.root() instanceof Mapping root && change instanceof Mapping changes) {
       TreeEditor editor = new TreeEditor(document);
       try {
@@ -77,24 +77,25 @@ public final class MergePatch {
 
   private static void edit(TreeEditor editor, Mapping target, Mapping changes, Span container)
       throws NotInPlaceException {
-    if (!target.span().within(container)) {
+    if (!target.span().isWithin(container)) {
       throw new NotInPlaceException("the value is an alias");
     }
     Map<String, Optional<Value>> members = new LinkedHashMap<>();
     for (Map.Entry<String, Member> change : changes.members().entrySet()) {
       String name = change.getKey();
-      Value wanted = change.getValue().value();
+      Value patchValue = change.getValue().value();
       Member before = target.members().get(name);
       if (before == null) {
-        if (!Values.isNull(wanted)) {
-          members.put(name, Optional.of(Values.merge(null, wanted)));
+        if (!Values.isNull(patchValue)) {
+          members.put(name, Optional.of(Values.merge(null, patchValue)));
         }
-      } else if (Values.isNull(wanted)) {
+      } else if (Values.isNull(patchValue)) {
         members.put(name, Optional.empty());
-      } else if (before.value() instanceof Mapping inner && wanted instanceof Mapping more) {
-        edit(editor, inner, more, target.span());
-      } else if (!Values.same(before.value(), wanted)) {
-        members.put(name, Optional.of(Values.merge(null, wanted)));
+      } else if (before.value() instanceof Mapping inner
+          && patchValue instanceof Mapping innerPatch) {
+        edit(editor, inner, innerPatch, target.span());
+      } else if (!Values.contentEquals(before.value(), patchValue)) {
+        members.put(name, Optional.of(Values.merge(null, patchValue)));
       }
     }
     if (!members.isEmpty()) {

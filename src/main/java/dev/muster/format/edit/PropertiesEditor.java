@@ -20,7 +20,7 @@ final class PropertiesEditor {
       // The end of the file may belong to another document.
       int end = source.nextLineStart(document.root().span().end());
       return text.indexOf("---", end) < 0
-          ? appended(source, line(key, value))
+          ? appendLine(source, line(key, value))
           : text.substring(0, end)
               + line(key, value)
               + source.lineTerminator()
@@ -29,11 +29,11 @@ final class PropertiesEditor {
     if (entry.value().equals(value)) {
       return text;
     }
-    String between = entry.bare() ? "=" : "";
-    boolean bySpace = !entry.separated() && !entry.bare();
+    String separator = entry.bare() ? "=" : "";
+    boolean afterWhitespace = !entry.separated() && !entry.bare();
     return text.substring(0, entry.valueStart())
-        + between
-        + escaped(value, bySpace)
+        + separator
+        + escapeValue(value, afterWhitespace)
         + text.substring(entry.valueEnd());
   }
 
@@ -52,13 +52,13 @@ final class PropertiesEditor {
     int remaining = documents.size() - (removed.size() == all.size() ? 1 : 0);
     // A comment that ends up next to a separator disables it. A blank line may keep them apart.
     for (boolean leavesBlankLine : List.of(false, true)) {
-      StringBuilder kept = new StringBuilder();
+      StringBuilder prefix = new StringBuilder();
       int from = 0;
       for (PropertiesReader.Entry entry : removed) {
-        kept.append(text, from, source.lineStart(entry.place().line()));
+        prefix.append(text, from, source.lineStart(entry.keySpan().line()));
         from = leavesBlankLine ? entry.valueEnd() : source.nextLineStart(entry.valueEnd());
       }
-      String edited = kept + text.substring(from);
+      String edited = prefix + text.substring(from);
       if (PropertiesReader.countDocuments(new SourceText(edited)) == remaining) {
         return Optional.of(edited);
       }
@@ -69,10 +69,10 @@ final class PropertiesEditor {
 
   /** Formats a property as a line without a terminator. */
   static String line(String key, String value) {
-    return escapedKey(key) + "=" + escaped(value, false);
+    return escapeKey(key) + "=" + escapeValue(value, false);
   }
 
-  private static String appended(SourceText source, String line) {
+  private static String appendLine(SourceText source, String line) {
     String text = source.text();
     String terminator = source.lineTerminator();
     String end = text.isEmpty() || text.endsWith("\n") || text.endsWith("\r") ? "" : terminator;
@@ -86,7 +86,7 @@ final class PropertiesEditor {
     return text + end + line + terminator;
   }
 
-  private static String escapedKey(String key) {
+  private static String escapeKey(String key) {
     StringBuilder out = new StringBuilder();
     for (int i = 0; i < key.length(); i++) {
       char c = key.charAt(i);
@@ -103,11 +103,11 @@ final class PropertiesEditor {
    * Escapes a value. If only whitespace separates it from its key, a leading {@code =} or {@code :}
    * must be escaped too.
    */
-  private static String escaped(String value, boolean bySpace) {
+  private static String escapeValue(String value, boolean afterWhitespace) {
     StringBuilder out = new StringBuilder();
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);
-      if (i == 0 && (c == ' ' || (bySpace && (c == '=' || c == ':')))) {
+      if (i == 0 && (c == ' ' || (afterWhitespace && (c == '=' || c == ':')))) {
         out.append('\\').append(c);
       } else {
         escape(out, c, false);

@@ -2,7 +2,7 @@ package dev.muster.format.edit;
 
 import dev.muster.format.FormatLimits;
 import dev.muster.format.Property;
-import dev.muster.format.Property.Kind;
+import dev.muster.format.Property.ValueKind;
 import dev.muster.format.PropertyKey;
 import dev.muster.format.Value;
 import dev.muster.format.Value.Mapping;
@@ -90,28 +90,28 @@ public final class PropertyText {
     Branch root = new Branch();
     properties.forEach(
         (key, property) -> {
-          Branch at = root;
-          for (String step : steps(key)) {
-            at = at.below.computeIfAbsent(step, name -> new Branch());
+          Branch branch = root;
+          for (String segment : splitKey(key)) {
+            branch = branch.children.computeIfAbsent(segment, name -> new Branch());
           }
-          at.value = property;
+          branch.value = property;
         });
     return root.mapping();
   }
 
   /** Splits a key, unless the result would exceed the parser's depth limit. */
-  private static List<String> steps(String key) {
-    List<String> steps = PropertyKey.steps(key);
-    return steps.size() > FormatLimits.DEPTH_MAX ? List.of(key) : steps;
+  private static List<String> splitKey(String key) {
+    List<String> segments = PropertyKey.split(key);
+    return segments.size() > FormatLimits.DEPTH_MAX ? List.of(key) : segments;
   }
 
   private static final class Branch {
-    private final Map<String, Branch> below = new LinkedHashMap<>();
+    private final Map<String, Branch> children = new LinkedHashMap<>();
     private @Nullable Property value;
 
     Mapping mapping() {
       Map<String, Value> members = new LinkedHashMap<>();
-      below.forEach((name, child) -> child.addTo(members, name));
+      children.forEach((name, child) -> child.addTo(members, name));
       return toMapping(members);
     }
 
@@ -119,11 +119,11 @@ public final class PropertyText {
     private void addTo(Map<String, Value> members, String name) {
       if (value != null) {
         members.put(name, scalar(value));
-        below.forEach((step, child) -> child.addTo(members, PropertyKey.join(name, step)));
+        children.forEach((segment, child) -> child.addTo(members, PropertyKey.join(name, segment)));
       } else if (isSequence()) {
         members.put(name, sequence());
-      } else if (below.keySet().stream().anyMatch(PropertyKey::isIndex)) {
-        below.forEach((step, child) -> child.addTo(members, PropertyKey.join(name, step)));
+      } else if (children.keySet().stream().anyMatch(PropertyKey::isIndex)) {
+        children.forEach((segment, child) -> child.addTo(members, PropertyKey.join(name, segment)));
       } else {
         members.put(name, mapping());
       }
@@ -131,27 +131,27 @@ public final class PropertyText {
 
     /** Returns whether the children are exactly the list elements 0 to n-1. */
     private boolean isSequence() {
-      for (int i = 0; i < below.size(); i++) {
-        Branch element = below.get("[" + i + "]");
+      for (int i = 0; i < children.size(); i++) {
+        Branch element = children.get("[" + i + "]");
         if (element == null || !element.isElement()) {
           return false;
         }
       }
-      return !below.isEmpty();
+      return !children.isEmpty();
     }
 
     /** Returns whether this subtree can be written as one value, without dotted names. */
     private boolean isElement() {
       if (value != null) {
-        return below.isEmpty();
+        return children.isEmpty();
       }
-      return isSequence() || below.keySet().stream().noneMatch(PropertyKey::isIndex);
+      return isSequence() || children.keySet().stream().noneMatch(PropertyKey::isIndex);
     }
 
     private Value sequence() {
       List<Value> items = new ArrayList<>();
-      for (int i = 0; i < below.size(); i++) {
-        Branch element = below.get("[" + i + "]");
+      for (int i = 0; i < children.size(); i++) {
+        Branch element = children.get("[" + i + "]");
         items.add(element == null ? Values.scalar(ScalarType.NULL, "") : element.element());
       }
       return Values.sequence(items);
@@ -172,7 +172,7 @@ public final class PropertyText {
   }
 
   private static Value scalar(Property property) {
-    Kind kind = property.kind();
+    ValueKind kind = property.kind();
     String text = property.value();
     return switch (kind) {
       case EMPTY_MAPPING -> Values.mapping(Map.of());

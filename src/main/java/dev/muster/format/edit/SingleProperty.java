@@ -3,11 +3,10 @@ package dev.muster.format.edit;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
+import dev.muster.format.ParseStrings;
 import dev.muster.format.Property;
 import dev.muster.format.PropertyKey;
-import dev.muster.format.PropertyView;
 import dev.muster.format.Span;
-import dev.muster.format.Strings;
 import dev.muster.format.Value;
 import dev.muster.format.Value.Mapping;
 import dev.muster.format.Value.Scalar;
@@ -16,6 +15,7 @@ import dev.muster.format.Value.Sequence;
 import dev.muster.format.Values;
 import dev.muster.format.edit.TreeEditor.NotInPlaceException;
 import dev.muster.format.parse.Document;
+import dev.muster.format.parse.PropertyView;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +46,7 @@ public final class SingleProperty {
    */
   public static String set(Document document, String key, String value) {
     requireEditable(document, key);
-    Strings.requireWhole(value, Span.ofLine(0, 0));
+    ParseStrings.requirePairedSurrogates(value, Span.ofLine(0, 0));
     String text =
         document.format() == Format.PROPERTIES
             ? PropertiesEditor.set(document, key, value)
@@ -79,32 +79,32 @@ public final class SingleProperty {
       throw new FormatException(
           "Single properties of " + document.format().contentType() + " cannot be changed.");
     }
-    Strings.requireWhole(key, Span.ofLine(0, 0));
+    ParseStrings.requirePairedSurrogates(key, Span.ofLine(0, 0));
   }
 
   private static Optional<String> removeFromTree(Document document, String key) {
     KeyPath path = KeyPath.resolve(document.root(), key);
-    if (!path.found()) {
+    if (!path.isFound()) {
       return Optional.empty();
     }
     requireLeaf(path.last(), key);
-    List<Object> above = path.steps().subList(0, path.steps().size() - 1);
+    List<Object> parentSteps = path.steps().subList(0, path.steps().size() - 1);
     Value parent = document.root();
-    for (Object step : above) {
+    for (Object step : parentSteps) {
       parent = child(parent, step);
     }
     if (!(parent instanceof Mapping mapping)) {
       throw new FormatException(
           "'"
-              + Strings.shorten(key)
+              + ParseStrings.shorten(key)
               + "' is a list element and cannot be removed on its own. Patch the whole list.");
     }
-    String name = (String) path.steps().get(above.size());
-    Value expected = with(document.root(), above, Values.without(mapping, name));
-    if (KeyPath.resolve(expected, key).found()) {
+    String name = (String) path.steps().get(parentSteps.size());
+    Value expected = with(document.root(), parentSteps, Values.without(mapping, name));
+    if (KeyPath.resolve(expected, key).isFound()) {
       throw new FormatException(
           "The key '"
-              + Strings.shorten(key)
+              + ParseStrings.shorten(key)
               + "' is defined in both nested and dotted form. Publish the whole file instead.");
     }
     TreeEditor editor = new TreeEditor(document);
@@ -116,14 +116,14 @@ public final class SingleProperty {
     }
   }
 
-  private static FormatException notInPlace(String what, String key, NotInPlaceException why) {
+  private static FormatException notInPlace(String verb, String key, NotInPlaceException cause) {
     return new FormatException(
         "The key '"
-            + Strings.shorten(key)
+            + ParseStrings.shorten(key)
             + "' cannot be "
-            + what
+            + verb
             + " in place: "
-            + why.getMessage()
+            + cause.getMessage()
             + ". Publish the whole file instead.");
   }
 
@@ -131,19 +131,19 @@ public final class SingleProperty {
     KeyPath path = KeyPath.resolve(document.root(), key);
     TreeEditor editor = new TreeEditor(document);
     try {
-      if (path.found()) {
-        Scalar now = replacement(path.last(), key, value);
+      if (path.isFound()) {
+        Scalar newValue = replacement(path.last(), key, value);
         // 007 and 7 are the same integer, but not the same property value.
-        if (Values.same(path.last(), now)
-            && get(document, key).filter(old -> old.value().equals(now.text())).isPresent()) {
+        if (Values.contentEquals(path.last(), newValue)
+            && get(document, key).filter(old -> old.value().equals(newValue.text())).isPresent()) {
           return document.text();
         }
         Span container = container(document.root(), path.steps());
-        editor.replace(path.last(), now, container);
-        return editor.result(with(document.root(), path.steps(), now));
+        editor.replace(path.last(), newValue, container);
+        return editor.result(with(document.root(), path.steps(), newValue));
       }
-      Value grown = grown(path, key, Values.literal(value), editor);
-      return editor.result(with(document.root(), path.steps(), grown));
+      Value updated = insert(path, key, Values.literal(value), editor);
+      return editor.result(with(document.root(), path.steps(), updated));
     } catch (NotInPlaceException e) {
       throw notInPlace("set", key, e);
     }
@@ -159,19 +159,21 @@ public final class SingleProperty {
   private static void requireLeaf(Value old, String key) {
     if (Values.hasChildren(old)) {
       throw new FormatException(
-          "Key '" + Strings.shorten(key) + "' has nested keys. Edit one of them, or use a patch.");
+          "Key '"
+              + ParseStrings.shorten(key)
+              + "' has nested keys. Edit one of them, or use a patch.");
     }
   }
 
   /** Inserts a new key, and returns the updated container at the end of the path. */
-  private static Value grown(KeyPath path, String key, Scalar value, TreeEditor editor)
+  private static Value insert(KeyPath path, String key, Scalar value, TreeEditor editor)
       throws NotInPlaceException {
     if (path.last() instanceof Sequence sequence) {
       int size = sequence.items().size();
       if (PropertyKey.index(path.rest()) != size) {
         throw new FormatException(
             "Cannot add '"
-                + Strings.shorten(key)
+                + ParseStrings.shorten(key)
                 + "': the next index of the list is ["
                 + size
                 + "].");
@@ -182,10 +184,10 @@ public final class SingleProperty {
     if (!(path.last() instanceof Mapping mapping)) {
       throw new FormatException("The document is a single value and has no keys.");
     }
-    List<String> names = PropertyKey.steps(path.rest());
-    if (names.stream().anyMatch(PropertyKey::isIndex) || isNoKey(names)) {
+    List<String> names = PropertyKey.split(path.rest());
+    if (names.stream().anyMatch(PropertyKey::isIndex) || isMalformed(names)) {
       throw new FormatException(
-          "There is no list for '" + Strings.shorten(key) + "'. Add the list with a patch.");
+          "There is no list for '" + ParseStrings.shorten(key) + "'. Add the list with a patch.");
     }
     if (mapping.members().containsKey(names.get(0))) {
       throw new FormatException(
@@ -200,7 +202,7 @@ public final class SingleProperty {
   }
 
   /** Returns whether the key could not be split because its dots or brackets are malformed. */
-  private static boolean isNoKey(List<String> names) {
+  private static boolean isMalformed(List<String> names) {
     String first = names.get(0);
     boolean inBrackets = first.startsWith("[") && first.indexOf(']') == first.length() - 1;
     return names.size() == 1
@@ -212,7 +214,7 @@ public final class SingleProperty {
     Value value = root;
     Span narrowest = root.span();
     for (Object step : steps) {
-      if (value.span().within(narrowest)) {
+      if (value.span().isWithin(narrowest)) {
         narrowest = value.span();
       }
       value = child(value, step);
@@ -220,12 +222,12 @@ public final class SingleProperty {
     return narrowest;
   }
 
-  private static Value with(Value value, List<Object> steps, Value now) {
+  private static Value with(Value value, List<Object> steps, Value newValue) {
     if (steps.isEmpty()) {
-      return now;
+      return newValue;
     }
     Object step = steps.get(0);
-    Value changed = with(child(value, step), steps.subList(1, steps.size()), now);
+    Value changed = with(child(value, step), steps.subList(1, steps.size()), newValue);
     return step instanceof Integer index
         ? Values.with((Sequence) value, index, changed)
         : Values.with((Mapping) value, (String) step, changed);

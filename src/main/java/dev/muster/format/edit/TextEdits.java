@@ -22,14 +22,14 @@ final class TextEdits {
   Optional<String> applyTo(String text) {
     edits.sort(Comparator.comparingInt(Edit::start).thenComparingInt(Edit::end));
     StringBuilder out = new StringBuilder();
-    int at = 0;
+    int offset = 0;
     for (Edit edit : edits) {
-      if (edit.start() < at) {
+      if (edit.start() < offset) {
         return Optional.empty();
       }
-      out.append(text, at, edit.start()).append(edit.text());
-      at = edit.end();
+      out.append(text, offset, edit.start()).append(edit.text());
+      offset = edit.end();
     }
-    return Optional.of(out.append(text, at, text.length()).toString());
+    return Optional.of(out.append(text, offset, text.length()).toString());
   }
 }

@@ -63,7 +63,7 @@ final class TreeEditor {
     try {
       List<Document> edited = Document.parseAll(document.format(), result);
       if (document.index() < edited.size()
-          && Values.same(edited.get(document.index()).root(), expected)) {
+          && Values.contentEquals(edited.get(document.index()).root(), expected)) {
         return result;
       }
     } catch (FormatException e) {
@@ -72,9 +72,9 @@ final class TreeEditor {
     throw new NotInPlaceException("other values would change with it (is it used by an alias?)");
   }
 
-  void replace(Value old, Value now, Span container) throws NotInPlaceException {
+  void replace(Value old, Value newValue, Span container) throws NotInPlaceException {
     Span span = old.span();
-    if (!span.within(container)) {
+    if (!span.isWithin(container)) {
       throw new NotInPlaceException("the value is an alias");
     }
     boolean block = document.format() == Format.YAML && !isFlow(old);
@@ -83,47 +83,47 @@ final class TreeEditor {
     if (block && (first == '&' || first == '!')) {
       throw new NotInPlaceException("it has an anchor or a tag");
     }
-    String written = written(old, now, first);
+    String rendered = render(old, newValue, first);
     // A sequence may have the same indentation as its key, but any other value must be indented
     // further.
     boolean indentless = block && span.start() < end && span.column() <= container.column();
-    String lead = indentless ? "  " : span.start() == end ? " " : "";
-    edits.add(span.start(), end, lead + written);
+    String padding = indentless ? "  " : span.start() == end ? " " : "";
+    edits.add(span.start(), end, padding + rendered);
   }
 
-  private String written(Value old, Value now, char first) {
+  private String render(Value old, Value newValue, char first) {
     if (document.format() == Format.JSON) {
-      return Emitter.json(now, indentOf(old.span().start()), unit(), terminator);
+      return Emitter.json(newValue, indentOf(old.span().start()), indentUnit(), terminator);
     }
-    if (now instanceof Scalar scalar && scalar.type() == ScalarType.STRING) {
+    if (newValue instanceof Scalar scalar && scalar.type() == ScalarType.STRING) {
       boolean printable = scalar.text().chars().allMatch(c -> c >= ' ' && c < 0x7F);
       if (first == '\'' && printable) {
         return "'" + scalar.text().replace("'", "''") + "'";
       }
-      return first == '"' ? Emitter.quoted(scalar.text()) : Emitter.yamlScalar(now);
+      return first == '"' ? Emitter.quoted(scalar.text()) : Emitter.yamlScalar(newValue);
     }
-    return Emitter.json(now);
+    return Emitter.json(newValue);
   }
 
   /** Sets the given members, and removes those that map to an empty optional. */
   void change(Mapping mapping, Map<String, Optional<Value>> changes) throws NotInPlaceException {
     for (Map.Entry<String, Optional<Value>> change : changes.entrySet()) {
       Member member = mapping.members().get(change.getKey());
-      if (member != null && !member.name().within(mapping.span())) {
+      if (member != null && !member.name().isWithin(mapping.span())) {
         throw new NotInPlaceException("'" + change.getKey() + "' comes from a merge key");
       }
       if (member != null && change.getValue().isPresent()) {
         replace(member.value(), change.getValue().get(), mapping.span());
       }
     }
-    Set<String> kept = new LinkedHashSet<>();
+    Set<String> retained = new LinkedHashSet<>();
     mapping
         .members()
         .forEach(
             (name, member) -> {
               boolean removed = changes.containsKey(name) && changes.get(name).isEmpty();
-              if (!removed && member.name().within(mapping.span())) {
-                kept.add(name);
+              if (!removed && member.name().isWithin(mapping.span())) {
+                retained.add(name);
               }
             });
     Map<String, Member> added = new LinkedHashMap<>();
@@ -133,19 +133,19 @@ final class TreeEditor {
                 .filter(set -> !mapping.members().containsKey(name))
                 .ifPresent(set -> added.put(name, new Member(mapping.span(), set))));
     if (isFlow(mapping)) {
-      new FlowEdits(mapping, kept).change(added);
+      new FlowEdits(mapping, retained).change(added);
     } else {
-      changeBlock(mapping, kept, added, changes);
+      changeBlock(mapping, retained, added, changes);
     }
   }
 
   private void changeBlock(
       Mapping mapping,
-      Set<String> kept,
+      Set<String> retained,
       Map<String, Member> added,
       Map<String, Optional<Value>> changes)
       throws NotInPlaceException {
-    if (kept.isEmpty() && !mapping.members().isEmpty()) {
+    if (retained.isEmpty() && !mapping.members().isEmpty()) {
       throw new NotInPlaceException("its parent mapping would be empty");
     }
     for (Map.Entry<String, Optional<Value>> change : changes.entrySet()) {
@@ -156,9 +156,9 @@ final class TreeEditor {
     }
     if (!added.isEmpty()) {
       String indent =
-          kept.isEmpty()
+          retained.isEmpty()
               ? ""
-              : " ".repeat(member(mapping, kept.iterator().next()).name().column() - 1);
+              : " ".repeat(member(mapping, retained.iterator().next()).name().column() - 1);
       int end = mapping.members().isEmpty() ? text.length() : contentEnd(mapping);
       insertLines(end, Emitter.yaml(Values.mapping(added), indent, terminator));
     }
@@ -179,16 +179,16 @@ final class TreeEditor {
   }
 
   /** Inserts lines after the line that contains the offset. */
-  private void insertLines(int offset, String lines) {
+  private void insertLines(int offset, String newLines) {
     if (offset > 0 && text.charAt(offset - 1) == '\n') {
-      edits.add(offset, offset, lines);
+      edits.add(offset, offset, newLines);
       return;
     }
     int end = source.lineEnd(offset);
     boolean terminated = text.startsWith(terminator, end);
-    int at = terminated ? end + terminator.length() : end;
-    boolean needsBreak = !terminated && at > 0;
-    edits.add(at, at, needsBreak ? terminator + lines : lines);
+    int position = terminated ? end + terminator.length() : end;
+    boolean needsBreak = !terminated && position > 0;
+    edits.add(position, position, needsBreak ? terminator + newLines : newLines);
   }
 
   void append(Sequence sequence, Value item) throws NotInPlaceException {
@@ -199,7 +199,7 @@ final class TreeEditor {
         return;
       }
       Value last = sequence.items().get(sequence.items().size() - 1);
-      requireOwn(last, sequence.span());
+      requireNotAlias(last, sequence.span());
       int lastEnd = last.span().end();
       edits.add(lastEnd, lastEnd, separator(sequence.items().get(0)) + Emitter.json(item));
       return;
@@ -219,8 +219,8 @@ final class TreeEditor {
     return before.isBlank() ? "," + terminator + before : ", ";
   }
 
-  private static void requireOwn(Value value, Span container) throws NotInPlaceException {
-    if (!value.span().within(container)) {
+  private static void requireNotAlias(Value value, Span container) throws NotInPlaceException {
+    if (!value.span().isWithin(container)) {
       throw new NotInPlaceException("an adjacent value is an alias");
     }
   }
@@ -233,14 +233,14 @@ final class TreeEditor {
     if (value instanceof Mapping mapping && !mapping.flow()) {
       int end = value.span().start();
       for (Member member : mapping.members().values()) {
-        end = member.name().within(mapping.span()) ? Math.max(end, memberEnd(member)) : end;
+        end = member.name().isWithin(mapping.span()) ? Math.max(end, memberEnd(member)) : end;
       }
       return end;
     }
     if (value instanceof Sequence sequence && !sequence.flow()) {
       int end = value.span().start();
       for (Value item : sequence.items()) {
-        end = item.span().within(sequence.span()) ? Math.max(end, contentEnd(item)) : end;
+        end = item.span().isWithin(sequence.span()) ? Math.max(end, contentEnd(item)) : end;
       }
       return end;
     }
@@ -256,8 +256,8 @@ final class TreeEditor {
    * elsewhere.
    */
   private int memberEnd(Member member) {
-    boolean own = member.value().span().start() >= member.name().end();
-    return own ? contentEnd(member.value()) : source.lineEnd(member.name().end());
+    boolean isInline = member.value().span().start() >= member.name().end();
+    return isInline ? contentEnd(member.value()) : source.lineEnd(member.name().end());
   }
 
   private static boolean isFlow(Value value) {
@@ -282,7 +282,7 @@ final class TreeEditor {
    * Returns the file's indentation unit, taken from the root's first member. The default is two
    * spaces.
    */
-  private String unit() {
+  private String indentUnit() {
     if (document.root() instanceof Mapping mapping && !mapping.members().isEmpty()) {
       Span first = mapping.members().values().iterator().next().name();
       String before = text.substring(source.lineStart(first.line()), first.start());
@@ -297,49 +297,50 @@ final class TreeEditor {
   private final class FlowEdits {
     private final Mapping mapping;
     private final List<String> names;
-    private final Set<String> kept;
+    private final Set<String> retained;
 
-    private FlowEdits(Mapping mapping, Set<String> kept) throws NotInPlaceException {
+    private FlowEdits(Mapping mapping, Set<String> retained) throws NotInPlaceException {
       this.mapping = mapping;
       this.names = List.copyOf(mapping.members().keySet());
-      this.kept = kept;
+      this.retained = retained;
       for (Member member : mapping.members().values()) {
-        requireOwn(member.value(), mapping.span());
+        requireNotAlias(member.value(), mapping.span());
       }
     }
 
     private void change(Map<String, Member> added) throws NotInPlaceException {
-      boolean removed = kept.size() < names.size();
+      boolean removed = retained.size() < names.size();
       if ((removed || !added.isEmpty()) && hasComments()) {
         throw new NotInPlaceException("comments inside the braces would move");
       }
       Span span = mapping.span();
-      boolean lines = !names.isEmpty() && isOnOwnLine(member(names.get(0)).name());
+      boolean multiline = !names.isEmpty() && isOnOwnLine(member(names.get(0)).name());
       String indent = indentOf(span.start());
-      String inner = lines ? indentOf(member(names.get(0)).name().start()) : indent + unit();
-      boolean rootOnLines = names.isEmpty() && span.start() == document.root().span().start();
-      boolean block = document.format() == Format.JSON && (lines || rootOnLines);
-      List<String> written = new ArrayList<>();
+      String inner =
+          multiline ? indentOf(member(names.get(0)).name().start()) : indent + indentUnit();
+      boolean isEmptyRoot = names.isEmpty() && span.start() == document.root().span().start();
+      boolean block = document.format() == Format.JSON && (multiline || isEmptyRoot);
+      List<String> rendered = new ArrayList<>();
       added.forEach(
           (name, member) ->
-              written.add(
+              rendered.add(
                   Emitter.quoted(name)
                       + ": "
                       + (block
-                          ? Emitter.json(member.value(), inner, unit(), terminator)
+                          ? Emitter.json(member.value(), inner, indentUnit(), terminator)
                           : Emitter.json(member.value()))));
-      String between = lines || rootOnLines ? "," + terminator + inner : ", ";
-      String more = String.join(between, written);
-      if (kept.isEmpty() && !(names.isEmpty() && added.isEmpty())) {
-        boolean spread = (lines || rootOnLines) && !more.isEmpty();
-        String all = spread ? terminator + inner + more + terminator + indent : more;
+      String separator = multiline || isEmptyRoot ? "," + terminator + inner : ", ";
+      String additions = String.join(separator, rendered);
+      if (retained.isEmpty() && !(names.isEmpty() && added.isEmpty())) {
+        boolean spread = (multiline || isEmptyRoot) && !additions.isEmpty();
+        String all = spread ? terminator + inner + additions + terminator + indent : additions;
         edits.add(span.start() + 1, span.end() - 1, all);
         return;
       }
-      String last = removeOthers();
-      if (!more.isEmpty() && last != null) {
+      String last = removeMembers();
+      if (!additions.isEmpty() && last != null) {
         int end = member(last).value().span().end();
-        edits.add(end, end, between + more);
+        edits.add(end, end, separator + additions);
       }
     }
 
@@ -350,20 +351,20 @@ final class TreeEditor {
     }
 
     /** Deletes the members that are not retained, and returns the last retained name or null. */
-    private @Nullable String removeOthers() {
-      String before = null;
+    private @Nullable String removeMembers() {
+      String lastRetained = null;
       for (int i = 0; i < names.size(); i++) {
         String name = names.get(i);
-        if (kept.contains(name)) {
-          before = name;
-        } else if (before == null) {
+        if (retained.contains(name)) {
+          lastRetained = name;
+        } else if (lastRetained == null) {
           edits.add(member(name).name().start(), member(names.get(i + 1)).name().start(), "");
         } else {
           int start = member(names.get(i - 1)).value().span().end();
           edits.add(start, member(name).value().span().end(), "");
         }
       }
-      return before;
+      return lastRetained;
     }
 
     private Member member(String name) {

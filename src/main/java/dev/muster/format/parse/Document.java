@@ -50,7 +50,7 @@ public record Document(Format format, String text, int index, Value root) {
    * Returns whether YAML aliases or HOCON substitutions could expand the content. This is a quick
    * scan that allows false positives.
    */
-  public static boolean mayGrow(Format format, byte[] content) {
+  public static boolean mayExpand(Format format, byte[] content) {
     return switch (format) {
       case YAML -> contains(content, '*');
       case HOCON -> contains(content, '$');
@@ -59,8 +59,8 @@ public record Document(Format format, String text, int index, Value root) {
   }
 
   private static boolean contains(byte[] content, char c) {
-    for (byte one : content) {
-      if (one == c) {
+    for (byte b : content) {
+      if (b == c) {
         return true;
       }
     }

@@ -3,12 +3,11 @@ package dev.muster.format.parse;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
+import dev.muster.format.ParseStrings;
 import dev.muster.format.Problem;
 import dev.muster.format.Property;
-import dev.muster.format.PropertyView;
 import dev.muster.format.SourceText;
 import dev.muster.format.Span;
-import dev.muster.format.Strings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +98,7 @@ public final class Documents {
             .toList();
     if (definitions.size() > 1) {
       throw ambiguous(
-          "Key '" + Strings.shorten(key) + "' is defined in several documents,",
+          "Key '" + ParseStrings.shorten(key) + "' is defined in several documents,",
           definitions,
           Property::line);
     }

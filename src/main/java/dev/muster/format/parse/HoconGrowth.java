@@ -25,8 +25,8 @@ final class HoconGrowth {
   private static final int CHAIN_MAX = 64;
 
   private final NavigableMap<String, Leaf> leaves;
-  private final Map<String, Long> known = new HashMap<>();
-  private final Set<String> underWay = new HashSet<>();
+  private final Map<String, Long> sizes = new HashMap<>();
+  private final Set<String> inProgress = new HashSet<>();
   private boolean cycleSeen;
 
   private HoconGrowth(NavigableMap<String, Leaf> leaves) {
@@ -37,7 +37,7 @@ final class HoconGrowth {
     HoconGrowth growth = new HoconGrowth(HoconLeaves.of(root));
     long total = 0;
     for (Map.Entry<String, Leaf> leaf : growth.leaves.entrySet()) {
-      total += growth.leaf(leaf.getKey(), leaf.getValue());
+      total += growth.leafSize(leaf.getKey(), leaf.getValue());
       if (total > FormatLimits.HOCON_RESOLVED_CHARS_MAX) {
         throw new FormatException(
             new Problem(
@@ -50,36 +50,36 @@ final class HoconGrowth {
     }
   }
 
-  private long leaf(String path, Leaf leaf) {
-    Long before = known.get(path);
-    if (before != null) {
-      return before;
+  private long leafSize(String path, Leaf leaf) {
+    Long cached = sizes.get(path);
+    if (cached != null) {
+      return cached;
     }
     if (leaf.references().isEmpty()) {
       return leaf.text().length();
     }
-    if (!underWay.add(path)) {
+    if (!inProgress.add(path)) {
       cycleSeen = true;
       return leaf.text().length();
     }
-    if (underWay.size() > CHAIN_MAX) {
+    if (inProgress.size() > CHAIN_MAX) {
       throw new FormatException(
           new Problem(
               leaf.line(), 0, "Substitutions are chained over more than " + CHAIN_MAX + " keys."));
     }
-    boolean outer = cycleSeen;
+    boolean outerCycleSeen = cycleSeen;
     cycleSeen = false;
     long sum = leaf.text().length();
     for (Reference reference : leaf.references()) {
-      sum = bounded(sum + target(reference.path()));
+      sum = saturate(sum + targetSize(reference.path()));
     }
     if (cycleSeen) {
       // A self-reference appends to the previous value and may double it each time.
-      sum = bounded(sum << Math.min(24, leaf.references().size()));
+      sum = saturate(sum << Math.min(24, leaf.references().size()));
     }
-    cycleSeen |= outer;
-    underWay.remove(path);
-    known.put(path, sum);
+    cycleSeen |= outerCycleSeen;
+    inProgress.remove(path);
+    sizes.put(path, sum);
     return sum;
   }
 
@@ -87,35 +87,35 @@ final class HoconGrowth {
    * Returns the expanded size of a substitution's target: a leaf, a subtree, or the leaf that the
    * path passes through.
    */
-  private long target(String expression) {
+  private long targetSize(String expression) {
     List<String> names;
     try {
       names = ConfigUtil.splitPath(expression);
     } catch (ConfigException e) {
       return 0;
     }
-    String path = String.join(HoconLeaves.BETWEEN, names);
+    String path = String.join(HoconLeaves.SEPARATOR, names);
     Leaf exact = leaves.get(path);
     if (exact != null) {
-      return leaf(path, exact);
+      return leafSize(path, exact);
     }
     long sum = 0;
-    String from = path + HoconLeaves.BETWEEN;
-    for (Map.Entry<String, Leaf> below : leaves.tailMap(from).entrySet()) {
-      if (!below.getKey().startsWith(from)) {
+    String prefix = path + HoconLeaves.SEPARATOR;
+    for (Map.Entry<String, Leaf> descendant : leaves.tailMap(prefix).entrySet()) {
+      if (!descendant.getKey().startsWith(prefix)) {
         break;
       }
-      sum = bounded(sum + leaf(below.getKey(), below.getValue()));
+      sum = saturate(sum + leafSize(descendant.getKey(), descendant.getValue()));
     }
     for (int i = names.size() - 1; i > 0 && sum == 0; i--) {
-      String through = String.join(HoconLeaves.BETWEEN, names.subList(0, i));
-      Leaf above = leaves.get(through);
-      sum = above == null ? 0 : leaf(through, above);
+      String ancestorPath = String.join(HoconLeaves.SEPARATOR, names.subList(0, i));
+      Leaf ancestor = leaves.get(ancestorPath);
+      sum = ancestor == null ? 0 : leafSize(ancestorPath, ancestor);
     }
     return sum;
   }
 
-  private static long bounded(long size) {
+  private static long saturate(long size) {
     return Math.min(size, 1L << 32);
   }
 }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 final class HoconLeaves {
   /** Separates the names in a path. It sorts before every other char. */
-  static final String BETWEEN = "\0";
+  static final String SEPARATOR = "\0";
 
   /** Matches a token of rendered text: a substitution, a quoted string or other characters. */
   private static final Pattern TOKEN =
@@ -44,7 +44,7 @@ final class HoconLeaves {
       }
       List<Definition> definitions = new ArrayList<>();
       List<Reference> references = new ArrayList<>();
-      List<Reference> own = new ArrayList<>();
+      List<Reference> topLevel = new ArrayList<>();
       int depth = 0;
       boolean object = false;
       boolean list = false;
@@ -56,14 +56,14 @@ final class HoconLeaves {
               new Reference(canonicalPath(token.group(2)), !token.group(1).isEmpty());
           references.add(reference);
           if (depth == 0) {
-            own.add(reference);
+            topLevel.add(reference);
           }
           continue;
         }
         char c = text.charAt(token.start());
         if (depth == 0 && c == ',') {
-          definitions.add(new Definition(List.copyOf(own), object, list, plain));
-          own.clear();
+          definitions.add(new Definition(List.copyOf(topLevel), object, list, plain));
+          topLevel.clear();
           object = false;
           list = false;
           plain = true;
@@ -74,7 +74,7 @@ final class HoconLeaves {
         list |= depth == 0 && c == '[';
         depth += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
       }
-      definitions.add(new Definition(List.copyOf(own), object, list, plain));
+      definitions.add(new Definition(List.copyOf(topLevel), object, list, plain));
       return new Leaf(text, line, List.copyOf(definitions), List.copyOf(references));
     }
   }
@@ -97,7 +97,7 @@ final class HoconLeaves {
   private HoconLeaves() {}
 
   /**
-   * Returns the leaves by path, with names joined by {@link #BETWEEN}.
+   * Returns the leaves by path, with names joined by {@link #SEPARATOR}.
    *
    * @throws dev.muster.format.FormatException if nesting by braces or dotted keys is too deep
    */
@@ -116,7 +116,7 @@ final class HoconLeaves {
           }
           try {
             if (value instanceof ConfigObject inner) {
-              collect(inner, prefix + name + BETWEEN, depth + 1);
+              collect(inner, prefix + name + SEPARATOR, depth + 1);
               return;
             }
           } catch (ConfigException.NotResolved e) {

@@ -63,7 +63,7 @@ final class HoconReader {
       HoconReferences references = new HoconReferences(root);
       return new HoconReader(references).value(references.resolve(), root, 0);
     } catch (ConfigException e) {
-      throw refused(source, e);
+      throw toFormatException(source, e);
     }
   }
 
@@ -72,7 +72,7 @@ final class HoconReader {
     try {
       var unused = ParseLimit.call(source, () -> HoconLeaves.of(parse(source)));
     } catch (ConfigException e) {
-      throw refused(source, e);
+      throw toFormatException(source, e);
     }
   }
 
@@ -85,7 +85,7 @@ final class HoconReader {
    * Converts a library error. It has only a line number, so the column is that of the line's first
    * non-blank char.
    */
-  private static FormatException refused(SourceText source, ConfigException e) {
+  private static FormatException toFormatException(SourceText source, ConfigException e) {
     ConfigOrigin origin = e.origin();
     int line = origin == null ? 1 : Math.max(1, origin.lineNumber());
     String message = ORIGIN.matcher(String.valueOf(e.getMessage())).replaceFirst("");
@@ -102,37 +102,37 @@ final class HoconReader {
   /**
    * Converts a resolved value.
    *
-   * @param written the unresolved value, if any. It supplies the position, because a resolved value
-   *     has the line of its target.
+   * @param unresolved the unresolved value, if any. It supplies the position, because a resolved
+   *     value has the line of its target.
    */
-  private Value value(ConfigValue value, @Nullable ConfigValue written, int depth) {
-    Span place = place(written == null ? value : written);
-    count.add(1, depth, place);
+  private Value value(ConfigValue value, @Nullable ConfigValue unresolved, int depth) {
+    Span span = spanOf(unresolved == null ? value : unresolved);
+    count.add(1, depth, span);
     try {
       if (value instanceof ConfigObject object) {
-        return mapping(object, written instanceof ConfigObject all ? all : null, place, depth);
+        return mapping(object, unresolved instanceof ConfigObject all ? all : null, span, depth);
       }
       if (value instanceof ConfigList list) {
         List<Value> items = new ArrayList<>();
         ConfigList all =
-            written instanceof ConfigList same && same.size() == list.size() ? same : null;
+            unresolved instanceof ConfigList same && same.size() == list.size() ? same : null;
         for (int i = 0; i < list.size(); i++) {
           items.add(value(list.get(i), all == null ? null : all.get(i), depth + 1));
         }
-        return new Sequence(items, false, place);
+        return new Sequence(items, false, span);
       }
-      return scalar(value, place);
+      return scalar(value, span);
     } catch (ConfigException.NotResolved e) {
-      throw new FormatException(Problem.at(place, "This substitution cannot be resolved."));
+      throw new FormatException(Problem.at(span, "This substitution cannot be resolved."));
     }
   }
 
   private Mapping mapping(
-      ConfigObject object, @Nullable ConfigObject written, Span place, int depth) {
+      ConfigObject object, @Nullable ConfigObject unresolved, Span span, int depth) {
     Map<String, Member> unordered = new TreeMap<>();
     for (Map.Entry<String, ConfigValue> entry : object.entrySet()) {
-      ConfigValue before = written(written, entry.getKey());
-      Value value = value(entry.getValue(), before, depth + 1);
+      ConfigValue original = unresolvedMember(unresolved, entry.getKey());
+      Value value = value(entry.getValue(), original, depth + 1);
       unordered.put(entry.getKey(), new Member(value.span(), value));
     }
     // The library's maps are unordered, so members are sorted by line.
@@ -140,39 +140,40 @@ final class HoconReader {
     unordered.entrySet().stream()
         .sorted(Comparator.comparingInt(member -> member.getValue().name().line()))
         .forEach(member -> members.put(member.getKey(), member.getValue()));
-    return new Mapping(members, false, place);
+    return new Mapping(members, false, span);
   }
 
-  private static @Nullable ConfigValue written(@Nullable ConfigObject written, String name) {
+  private static @Nullable ConfigValue unresolvedMember(
+      @Nullable ConfigObject unresolved, String name) {
     try {
-      return written == null ? null : written.get(name);
+      return unresolved == null ? null : unresolved.get(name);
     } catch (ConfigException.NotResolved e) {
       return null; // The object is merged with a substitution.
     }
   }
 
-  private Scalar scalar(ConfigValue value, Span place) {
+  private Scalar scalar(ConfigValue value, Span span) {
     return switch (value.valueType()) {
-      case NULL -> new Scalar(ScalarType.NULL, "", place);
-      case BOOLEAN -> new Scalar(ScalarType.BOOLEAN, value.unwrapped().toString(), place);
+      case NULL -> new Scalar(ScalarType.NULL, "", span);
+      case BOOLEAN -> new Scalar(ScalarType.BOOLEAN, value.unwrapped().toString(), span);
       case NUMBER -> {
         Object number = value.unwrapped();
         ScalarType type =
             number instanceof Long || number instanceof Integer
                 ? ScalarType.INTEGER
                 : ScalarType.DECIMAL;
-        yield new Scalar(type, number.toString(), place);
+        yield new Scalar(type, number.toString(), span);
       }
       default -> {
         String text = value.unwrapped().toString();
         yield HoconReferences.isMarked(text)
-            ? new Scalar(ScalarType.REFERENCE, references.text(text, place.line()), place)
-            : new Scalar(ScalarType.STRING, text, place);
+            ? new Scalar(ScalarType.REFERENCE, references.toReferences(text, span.line()), span)
+            : new Scalar(ScalarType.STRING, text, span);
       }
     };
   }
 
-  private static Span place(ConfigValue value) {
+  private static Span spanOf(ConfigValue value) {
     return Span.ofLine(Math.max(0, value.origin().lineNumber()), 0);
   }
 
@@ -185,26 +186,26 @@ final class HoconReader {
     }
 
     @Override
-    public ConfigObject include(ConfigIncludeContext context, String what) {
-      throw refused();
+    public ConfigObject include(ConfigIncludeContext context, String location) {
+      throw unsupported();
     }
 
     @Override
-    public ConfigObject includeFile(ConfigIncludeContext context, File what) {
-      throw refused();
+    public ConfigObject includeFile(ConfigIncludeContext context, File location) {
+      throw unsupported();
     }
 
     @Override
-    public ConfigObject includeURL(ConfigIncludeContext context, URL what) {
-      throw refused();
+    public ConfigObject includeURL(ConfigIncludeContext context, URL location) {
+      throw unsupported();
     }
 
     @Override
-    public ConfigObject includeResources(ConfigIncludeContext context, String what) {
-      throw refused();
+    public ConfigObject includeResources(ConfigIncludeContext context, String location) {
+      throw unsupported();
     }
 
-    private static FormatException refused() {
+    private static FormatException unsupported() {
       return new FormatException(HoconScan.NO_INCLUDES);
     }
   }

@@ -48,22 +48,22 @@ final class HoconReferences {
       "A value can be overridden by only one optional substitution from another item.";
 
   /** The substitution behind a marker. A required substitution has no default. */
-  private record Meaning(String path, @Nullable String otherwise) {}
+  private record Substitution(String path, @Nullable String defaultValue) {}
 
-  private final ConfigObject written;
+  private final ConfigObject unresolved;
   private final NavigableMap<String, Leaf> leaves;
   private final Map<String, Integer> lines = new HashMap<>();
   private final Set<String> optional = new HashSet<>();
   private final Set<String> required = new HashSet<>();
   private final Set<String> undefined = new HashSet<>();
-  private final List<Meaning> meanings = new ArrayList<>();
+  private final List<Substitution> substitutions = new ArrayList<>();
 
-  HoconReferences(ConfigObject written) {
-    this.written = written;
-    this.leaves = HoconLeaves.of(written);
+  HoconReferences(ConfigObject unresolved) {
+    this.unresolved = unresolved;
+    this.leaves = HoconLeaves.of(unresolved);
     for (Leaf leaf : leaves.values()) {
       if (leaf.text().indexOf(OPEN) >= 0) {
-        throw refused(leaf.line(), "U+FFFE is not a valid character.");
+        throw error(leaf.line(), "U+FFFE is not a valid character.");
       }
       for (Reference reference : leaf.references()) {
         (reference.optional() ? optional : required).add(reference.path());
@@ -74,28 +74,28 @@ final class HoconReferences {
 
   /** Returns the resolved root, with a marker for each undefined substitution. */
   ConfigObject resolve() {
-    ConfigObject without = resolve(written.toConfig(), false);
+    ConfigObject withoutOptional = resolve(unresolved.toConfig(), false);
     if (undefined.stream().noneMatch(optional::contains)) {
-      return without;
+      return withoutOptional;
     }
-    Config config = written.toConfig();
+    Config config = unresolved.toConfig();
     List<Map.Entry<String, Leaf>> overridden = new ArrayList<>();
     for (Map.Entry<String, Leaf> entry : leaves.entrySet()) {
-      Reference last = overriding(entry.getValue());
+      Reference last = findOverride(entry.getValue());
       if (last != null) {
         overridden.add(entry);
         List<String> names = names(entry.getKey());
-        String lower = otherwise(valueAt(without, names), entry.getValue().line());
+        String lower = toDefault(valueAt(withoutOptional, names), entry.getValue().line());
         config = config.withValue(ConfigUtil.joinPath(names), mark(last.path(), lower));
       }
     }
     ConfigObject resolved = resolve(config, true);
     for (Map.Entry<String, Leaf> entry : overridden) {
-      String own = ConfigUtil.joinPath(names(entry.getKey()));
+      String ownPath = ConfigUtil.joinPath(names(entry.getKey()));
       for (Reference reference : entry.getValue().references()) {
         // The default was computed without optional substitutions, so it must not depend on any.
-        if (!reference.path().equals(own) && isOptional(resolved, reference)) {
-          throw refused(entry.getValue().line(), OVERRIDING);
+        if (!reference.path().equals(ownPath) && isOptional(resolved, reference)) {
+          throw error(entry.getValue().line(), OVERRIDING);
         }
       }
     }
@@ -108,36 +108,40 @@ final class HoconReferences {
         && value.valueType() == ConfigValueType.STRING
         && MARK.matcher(value.unwrapped().toString())
             .results()
-            .anyMatch(mark -> meaning(mark.group(1)).otherwise() != null);
+            .anyMatch(mark -> substitutionAt(mark.group(1)).defaultValue() != null);
   }
 
-  private ConfigObject resolve(Config config, boolean optionalToo) {
+  private ConfigObject resolve(Config config, boolean includeOptional) {
     ConfigResolveOptions options =
-        ConfigResolveOptions.noSystem().setAllowUnresolved(true).appendResolver(marks(optionalToo));
+        ConfigResolveOptions.noSystem()
+            .setAllowUnresolved(true)
+            .appendResolver(markerResolver(includeOptional));
     try {
       ConfigObject resolved = config.resolve(options).root();
-      leaves.values().forEach(this::requireSound);
+      leaves.values().forEach(this::requireExpressible);
       return resolved;
     } catch (ConfigException.WrongType e) {
-      leaves.values().forEach(this::requireSound); // Reports the error with its line, if possible.
-      throw String.valueOf(e.getMessage()).indexOf(OPEN) < 0 ? e : refused(0, TEXT_ONLY);
+      leaves
+          .values()
+          .forEach(this::requireExpressible); // Reports the error with its line, if possible.
+      throw String.valueOf(e.getMessage()).indexOf(OPEN) < 0 ? e : error(0, TEXT_ONLY);
     }
   }
 
-  private ConfigResolver marks(boolean optionalToo) {
+  private ConfigResolver markerResolver(boolean includeOptional) {
     return new ConfigResolver() {
       @Override
       public @Nullable ConfigValue lookup(String path) {
         undefined.add(path);
         boolean isOptional = optional.contains(path);
         if (isOptional && required.contains(path)) {
-          throw refused(
+          throw error(
               lines.getOrDefault(path, 0),
               "The substitution ${"
                   + path
                   + "} is optional here but required elsewhere. Use one form.");
         }
-        return isOptional && !optionalToo ? null : mark(path, isOptional ? "" : null);
+        return isOptional && !includeOptional ? null : mark(path, isOptional ? "" : null);
       }
 
       @Override
@@ -147,23 +151,23 @@ final class HoconReferences {
     };
   }
 
-  private ConfigValue mark(String path, @Nullable String otherwise) {
-    meanings.add(new Meaning(String.join(".", ConfigUtil.splitPath(path)), otherwise));
-    return ConfigValueFactory.fromAnyRef(OPEN + "" + (meanings.size() - 1) + CLOSE, "item");
+  private ConfigValue mark(String path, @Nullable String defaultValue) {
+    substitutions.add(new Substitution(String.join(".", ConfigUtil.splitPath(path)), defaultValue));
+    return ConfigValueFactory.fromAnyRef(OPEN + "" + (substitutions.size() - 1) + CLOSE, "item");
   }
 
   private boolean isUndefined(Reference reference) {
     return undefined.contains(reference.path());
   }
 
-  private void requireSound(Leaf leaf) {
+  private void requireExpressible(Leaf leaf) {
     List<Definition> definitions = leaf.definitions();
     boolean objects = definitions.stream().anyMatch(Definition::object);
     for (Definition definition : definitions) {
       boolean container = definition.object() || definition.list();
       boolean merged = definitions.size() > 1 && objects;
       if ((container || merged) && definition.references().stream().anyMatch(this::isUndefined)) {
-        throw refused(leaf.line(), TEXT_ONLY);
+        throw error(leaf.line(), TEXT_ONLY);
       }
     }
   }
@@ -172,7 +176,7 @@ final class HoconReferences {
    * Returns the single undefined optional substitution that overrides an earlier definition, or
    * null.
    */
-  private @Nullable Reference overriding(Leaf leaf) {
+  private @Nullable Reference findOverride(Leaf leaf) {
     List<Definition> definitions = leaf.definitions();
     Definition last = definitions.get(definitions.size() - 1);
     if (definitions.size() == 1
@@ -187,25 +191,25 @@ final class HoconReferences {
                 .flatMap(definition -> definition.references().stream())
                 .anyMatch(reference -> reference.optional() && isUndefined(reference));
     if (several) {
-      throw refused(leaf.line(), OVERRIDING);
+      throw error(leaf.line(), OVERRIDING);
     }
     return last.references().get(0);
   }
 
   /** Converts an overridden definition to the default value of a reference. */
-  private String otherwise(@Nullable ConfigValue lower, int line) {
+  private String toDefault(@Nullable ConfigValue lower, int line) {
     if (lower == null || lower.valueType() == ConfigValueType.NULL) {
       return "";
     }
     if (lower instanceof ConfigObject || lower instanceof ConfigList) {
-      throw refused(line, TEXT_ONLY);
+      throw error(line, TEXT_ONLY);
     }
-    String said = lower.unwrapped().toString();
-    String literal = MARK.matcher(said).replaceAll("");
+    String value = lower.unwrapped().toString();
+    String literal = MARK.matcher(value).replaceAll("");
     if (literal.indexOf('{') >= 0 || literal.indexOf('}') >= 0) {
-      throw refused(line, "A default value that a substitution overrides cannot contain braces.");
+      throw error(line, "A default value that a substitution overrides cannot contain braces.");
     }
-    return isMarked(said) ? text(said, line) : said;
+    return isMarked(value) ? toReferences(value, line) : value;
   }
 
   private static @Nullable ConfigValue valueAt(ConfigObject root, List<String> names) {
@@ -217,7 +221,7 @@ final class HoconReferences {
   }
 
   private static List<String> names(String key) {
-    return List.of(key.split(HoconLeaves.BETWEEN, -1));
+    return List.of(key.split(HoconLeaves.SEPARATOR, -1));
   }
 
   static boolean isMarked(String text) {
@@ -225,31 +229,31 @@ final class HoconReferences {
   }
 
   /** Replaces the markers in a text with references. */
-  String text(String marked, int line) {
+  String toReferences(String marked, int line) {
     StringBuilder out = new StringBuilder();
     Matcher mark = MARK.matcher(marked);
-    int at = 0;
+    int offset = 0;
     while (mark.find()) {
-      out.append(marked.substring(at, mark.start()));
+      out.append(marked.substring(offset, mark.start()));
       if (out.length() > 0 && out.charAt(out.length() - 1) == '\\') {
-        throw refused(line, "A backslash before a substitution would escape it.");
+        throw error(line, "A backslash before a substitution would escape it.");
       }
-      Meaning meaning = meaning(mark.group(1));
-      out.append("${").append(meaning.path().replace(":", "\\:"));
-      if (meaning.otherwise() != null) {
-        out.append(':').append(meaning.otherwise());
+      Substitution substitution = substitutionAt(mark.group(1));
+      out.append("${").append(substitution.path().replace(":", "\\:"));
+      if (substitution.defaultValue() != null) {
+        out.append(':').append(substitution.defaultValue());
       }
       out.append('}');
-      at = mark.end();
+      offset = mark.end();
     }
-    return out.append(marked.substring(at)).toString();
+    return out.append(marked.substring(offset)).toString();
   }
 
-  private Meaning meaning(String index) {
-    return meanings.get(Integer.parseInt(index));
+  private Substitution substitutionAt(String index) {
+    return substitutions.get(Integer.parseInt(index));
   }
 
-  private static FormatException refused(int line, String message) {
+  private static FormatException error(int line, String message) {
     return new FormatException(new Problem(line, 0, message));
   }
 }

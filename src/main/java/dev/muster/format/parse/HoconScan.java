@@ -34,7 +34,7 @@ final class HoconScan {
     while (i < text.length()) {
       char c = text.charAt(i);
       if (c == '"') {
-        i = afterString(source, i);
+        i = skipString(source, i);
         mayInclude = false;
         continue;
       }
@@ -73,7 +73,7 @@ final class HoconScan {
   }
 
   /** Returns the offset after a string's closing quotes. */
-  private static int afterString(SourceText source, int start) {
+  private static int skipString(SourceText source, int start) {
     String text = source.text();
     if (text.startsWith("\"\"\"", start)) {
       int end = text.indexOf("\"\"\"", start + 3);

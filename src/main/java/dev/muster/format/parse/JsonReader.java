@@ -8,11 +8,11 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
-import dev.muster.format.Numbers;
+import dev.muster.format.NumberLiterals;
+import dev.muster.format.ParseStrings;
 import dev.muster.format.Problem;
 import dev.muster.format.SourceText;
 import dev.muster.format.Span;
-import dev.muster.format.Strings;
 import dev.muster.format.Value;
 import dev.muster.format.Value.Mapping;
 import dev.muster.format.Value.Member;
@@ -58,7 +58,7 @@ final class JsonReader {
   private static final Pattern CHARACTER = Pattern.compile("^Unexpected character \\('(.)'");
 
   /** Matches the parts of Jackson's messages that only make sense to Java programmers. */
-  private static final Pattern ASIDE =
+  private static final Pattern JAVA_HINT =
       Pattern.compile(
           " \\((?:code \\d+\\)|not recognized as one[^)]*\\)|start marker at .*$)|: enable `JsonReadFeature.*$");
 
@@ -92,8 +92,8 @@ final class JsonReader {
   }
 
   private static Problem problem(SourceText source, JsonProcessingException e) {
-    JsonLocation place = e.getLocation();
-    int offset = place == null ? 0 : Math.max(0, (int) place.getCharOffset());
+    JsonLocation location = e.getLocation();
+    int offset = location == null ? 0 : Math.max(0, (int) location.getCharOffset());
     String message = e.getOriginalMessage();
     Matcher token = TOKEN.matcher(message);
     if (token.find()) {
@@ -105,7 +105,7 @@ final class JsonReader {
     if (character.find() && offset > 0 && !source.text().startsWith(character.group(1), offset)) {
       offset--; // The parser has already consumed the character.
     }
-    return source.problem(offset, ParserMessages.of(ASIDE.matcher(message).replaceAll("")));
+    return source.problem(offset, ParserMessages.of(JAVA_HINT.matcher(message).replaceAll("")));
   }
 
   private Value value(int depth) throws IOException {
@@ -117,9 +117,12 @@ final class JsonReader {
       case START_ARRAY -> sequence(start, depth);
       case VALUE_STRING -> scalar(ScalarType.STRING, parser.getText(), start);
       case VALUE_NUMBER_INT ->
-          scalar(ScalarType.INTEGER, Numbers.integer(parser.getText(), 10, start), start);
+          scalar(
+              ScalarType.INTEGER,
+              NumberLiterals.canonicalInteger(parser.getText(), 10, start),
+              start);
       case VALUE_NUMBER_FLOAT -> {
-        Numbers.bound(parser.getText(), start);
+        NumberLiterals.checkLength(parser.getText(), start);
         yield scalar(ScalarType.DECIMAL, parser.getText(), start);
       }
       case VALUE_TRUE, VALUE_FALSE -> scalar(ScalarType.BOOLEAN, parser.getText(), start);
@@ -133,31 +136,31 @@ final class JsonReader {
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       items.add(value(depth + 1));
     }
-    return new Sequence(items, true, start.to(end()));
+    return new Sequence(items, true, start.withEnd(end()));
   }
 
   private Scalar scalar(ScalarType type, String text, Span start) throws IOException {
     if (type == ScalarType.STRING) {
-      Strings.requireWhole(text, start);
+      ParseStrings.requirePairedSurrogates(text, start);
     }
     parser.finishToken(); // Strings are read lazily, so their end is not known before this call.
-    return new Scalar(type, text, start.to(end()));
+    return new Scalar(type, text, start.withEnd(end()));
   }
 
   private Mapping mapping(Span start, int depth) throws IOException {
     Map<String, Member> members = new LinkedHashMap<>();
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String name = parser.currentName();
-      Span place = source.span(start(), start());
-      Strings.requireWhole(name, place);
+      Span nameSpan = source.span(start(), start());
+      ParseStrings.requirePairedSurrogates(name, nameSpan);
       Member first = members.get(name);
       if (first != null) {
-        throw Strings.duplicate(name, place, first.name());
+        throw ParseStrings.duplicateKey(name, nameSpan, first.name());
       }
       parser.nextToken();
-      members.put(name, new Member(place.to(nameEnd(place.start())), value(depth + 1)));
+      members.put(name, new Member(nameSpan.withEnd(nameEnd(nameSpan.start())), value(depth + 1)));
     }
-    return new Mapping(members, true, start.to(end()));
+    return new Mapping(members, true, start.withEnd(end()));
   }
 
   /** Returns the offset after a name's closing quote. Jackson's own position is after the colon. */

@@ -2,10 +2,10 @@ package dev.muster.format.parse;
 
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
+import dev.muster.format.ParseStrings;
 import dev.muster.format.Problem;
 import dev.muster.format.SourceText;
 import dev.muster.format.Span;
-import dev.muster.format.Strings;
 import dev.muster.format.Value;
 import dev.muster.format.Value.Mapping;
 import dev.muster.format.Value.Member;
@@ -30,7 +30,7 @@ public final class PropertiesReader {
   /**
    * A parsed property and its position.
    *
-   * @param place the position of the key, including escapes
+   * @param keySpan the position of the key, including escapes
    * @param valueStart the offset at which the raw value starts, or would start
    * @param valueEnd the offset at which the entry ends, before the line terminator
    * @param separated whether {@code =} or {@code :} follows the key
@@ -39,7 +39,7 @@ public final class PropertiesReader {
   public record Entry(
       String key,
       String value,
-      Span place,
+      Span keySpan,
       int valueStart,
       int valueEnd,
       boolean separated,
@@ -77,15 +77,15 @@ public final class PropertiesReader {
 
   private static Value mapping(SourceText source, List<Entry> entries) {
     Map<String, Member> members = new LinkedHashMap<>();
-    Span whole = entries.get(0).place();
+    Span documentSpan = entries.get(0).keySpan();
     for (Entry entry : entries) {
       Span value = source.span(entry.valueStart(), entry.valueEnd());
       members.put(
           entry.key(),
-          new Member(entry.place(), new Scalar(ScalarType.STRING, entry.value(), value)));
-      whole = whole.to(entry.valueEnd());
+          new Member(entry.keySpan(), new Scalar(ScalarType.STRING, entry.value(), value)));
+      documentSpan = documentSpan.withEnd(entry.valueEnd());
     }
-    return new Mapping(members, false, whole);
+    return new Mapping(members, false, documentSpan);
   }
 
   /** Returns the winning entries of each non-empty document, or throws all problems found. */
@@ -124,12 +124,12 @@ public final class PropertiesReader {
         defined = new HashMap<>();
       }
       try {
-        Entry entry = reader.entry();
-        count.add(1, 1, entry.place());
+        Entry entry = reader.parseEntry();
+        count.add(1, 1, entry.keySpan());
         documents.get(documents.size() - 1).add(entry);
         Entry earlier = defined.put(entry.key(), entry);
         if (earlier != null && repeatedKeys.size() < FormatLimits.PROBLEMS_MAX) {
-          repeatedKeys.add(reader.repeated(entry, earlier));
+          repeatedKeys.add(reader.repeatedKeyWarning(entry, earlier));
         }
       } catch (FormatException e) {
         problems.addAll(e.problems());
@@ -152,13 +152,13 @@ public final class PropertiesReader {
     return documents;
   }
 
-  private Problem repeated(Entry entry, Entry earlier) {
+  private Problem repeatedKeyWarning(Entry entry, Entry earlier) {
     String message =
         "Key '%s' overrides its definition on line %d."
-            .formatted(Strings.shorten(entry.key()), earlier.place().line());
+            .formatted(ParseStrings.shorten(entry.key()), earlier.keySpan().line());
     return Problem.at(
-        entry.place(),
-        ignoredSeparatorLine < earlier.place().line()
+        entry.keySpan(),
+        ignoredSeparatorLine < earlier.keySpan().line()
             ? message
             : "%s The document separator near line %d is ignored because it is next to a comment."
                 .formatted(message, ignoredSeparatorLine));
@@ -169,7 +169,7 @@ public final class PropertiesReader {
     startsDocument = false;
     char commentPrefix = 0;
     while (next < text.length()) {
-      int start = skipWhite(next);
+      int start = skipWhitespace(next);
       char first = start < text.length() ? text.charAt(start) : '\n';
       if (first == '#' || first == '!') {
         boolean separator = SEPARATOR.matcher(text).region(next, source.lineEnd(start)).matches();
@@ -183,10 +183,10 @@ public final class PropertiesReader {
           commentPrefix = first;
         }
         next = source.nextLineStart(start);
-      } else if (isBreak(first)) {
+      } else if (isLineBreak(first)) {
         commentPrefix = 0;
         next = source.nextLineStart(start);
-      } else if (gather(start)) {
+      } else if (readLogicalLine(start)) {
         return true;
       }
     }
@@ -197,22 +197,22 @@ public final class PropertiesReader {
    * Reads a logical line. Returns false for a lone backslash, after which the JDK also starts a new
    * line.
    */
-  private boolean gather(int start) {
+  private boolean readLogicalLine(int start) {
     line.setLength(0);
     lineStart = start;
     int i = start;
-    while (i < text.length() && !isBreak(text.charAt(i))) {
+    while (i < text.length() && !isLineBreak(text.charAt(i))) {
       if (text.charAt(i) != '\\') {
         append(i++);
       } else if (i + 1 == text.length()) {
         i++; // A trailing backslash at the end of the file is ignored.
-      } else if (isBreak(text.charAt(i + 1))) {
+      } else if (isLineBreak(text.charAt(i + 1))) {
         int after = text.startsWith("\r\n", i + 1) ? i + 3 : i + 2;
         if (line.isEmpty()) {
           next = after;
           return false;
         }
-        i = skipWhite(after);
+        i = skipWhitespace(after);
       } else {
         append(i++);
         append(i++);
@@ -230,23 +230,23 @@ public final class PropertiesReader {
     line.append(text.charAt(offset));
   }
 
-  private Entry entry() {
+  private Entry parseEntry() {
     int keyEnd = 0;
     while (keyEnd < line.length() && !endsKey(line.charAt(keyEnd))) {
       keyEnd += line.charAt(keyEnd) == '\\' ? 2 : 1;
     }
     keyEnd = Math.min(keyEnd, line.length());
-    int value = skipWhiteInLine(keyEnd);
+    int value = skipWhitespaceInLine(keyEnd);
     boolean separated =
         value < line.length() && (line.charAt(value) == '=' || line.charAt(value) == ':');
     if (separated) {
-      value = skipWhiteInLine(value + 1);
+      value = skipWhitespaceInLine(value + 1);
     }
-    Span place = source.span(lineStart, keyEnd < line.length() ? offsets[keyEnd] : next);
+    Span keySpan = source.span(lineStart, keyEnd < line.length() ? offsets[keyEnd] : next);
     String key = unescape(0, keyEnd);
-    String said = unescape(value, line.length());
+    String unescaped = unescape(value, line.length());
     int valueStart = value < line.length() ? offsets[value] : next;
-    return new Entry(key, said, place, valueStart, next, separated, keyEnd == line.length());
+    return new Entry(key, unescaped, keySpan, valueStart, next, separated, keyEnd == line.length());
   }
 
   private String unescape(int from, int to) {
@@ -263,7 +263,7 @@ public final class PropertiesReader {
       }
       char escaped = line.charAt(i + 1);
       if (escaped == 'u') {
-        out.append(unicode(i, to));
+        out.append(parseUnicodeEscape(i, to));
         i += 6;
       } else {
         out.append(
@@ -277,12 +277,13 @@ public final class PropertiesReader {
         i += 2;
       }
     }
-    String whole = out.toString();
-    Strings.requireWhole(whole, source.span(from < line.length() ? offsets[from] : next, next));
-    return whole;
+    String result = out.toString();
+    ParseStrings.requirePairedSurrogates(
+        result, source.span(from < line.length() ? offsets[from] : next, next));
+    return result;
   }
 
-  private char unicode(int backslash, int to) {
+  private char parseUnicodeEscape(int backslash, int to) {
     int code = 0;
     for (int i = backslash + 2; i < backslash + 6; i++) {
       int digit = i < to ? Character.digit(line.charAt(i), 16) : -1;
@@ -297,30 +298,30 @@ public final class PropertiesReader {
   }
 
   private static boolean endsKey(char c) {
-    return c == '=' || c == ':' || isWhite(c);
+    return c == '=' || c == ':' || isWhitespace(c);
   }
 
-  private int skipWhite(int from) {
+  private int skipWhitespace(int from) {
     int i = from;
-    while (i < text.length() && isWhite(text.charAt(i))) {
+    while (i < text.length() && isWhitespace(text.charAt(i))) {
       i++;
     }
     return i;
   }
 
-  private int skipWhiteInLine(int from) {
+  private int skipWhitespaceInLine(int from) {
     int i = from;
-    while (i < line.length() && isWhite(line.charAt(i))) {
+    while (i < line.length() && isWhitespace(line.charAt(i))) {
       i++;
     }
     return i;
   }
 
-  private static boolean isWhite(char c) {
+  private static boolean isWhitespace(char c) {
     return c == ' ' || c == '\t' || c == '\f';
   }
 
-  private static boolean isBreak(char c) {
+  private static boolean isLineBreak(char c) {
     return c == '\n' || c == '\r';
   }
 }

@@ -13,33 +13,33 @@ public final class SizeCounter {
   private long values;
   private long chars;
 
-  void add(long more, int depth, Span place) {
-    values += more;
+  void add(long count, int depth, Span span) {
+    values += count;
     if (values > FormatLimits.VALUES_MAX) {
       throw new FormatException(
-          Problem.at(place, "There are more than " + FormatLimits.VALUES_MAX + " values."));
+          Problem.at(span, "There are more than " + FormatLimits.VALUES_MAX + " values."));
     }
     if (depth > FormatLimits.DEPTH_MAX) {
-      throw tooDeep(place);
+      throw tooDeep(span);
     }
   }
 
   /** Counts chars that can exceed the source length, for example through aliases. */
-  void addChars(long more, Span place) {
-    chars += more;
+  void addChars(long count, Span span) {
+    chars += count;
     if (chars > FormatLimits.VALUE_CHARS_MAX) {
       throw new FormatException(
           Problem.at(
-              place,
+              span,
               "The values have more than "
                   + FormatLimits.VALUE_CHARS_MAX
                   + " characters after expanding aliases."));
     }
   }
 
-  public static FormatException tooDeep(Span place) {
+  public static FormatException tooDeep(Span span) {
     return new FormatException(
         Problem.at(
-            place, "The content is nested deeper than " + FormatLimits.DEPTH_MAX + " levels."));
+            span, "The content is nested deeper than " + FormatLimits.DEPTH_MAX + " levels."));
   }
 }

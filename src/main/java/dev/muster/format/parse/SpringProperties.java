@@ -44,7 +44,7 @@ public final class SpringProperties {
     }
     Map<String, Property> properties = new LinkedHashMap<>();
     for (String key : new TreeSet<>(xml.stringPropertyNames())) {
-      properties.put(key, new Property(key, xml.getProperty(key), Property.Kind.STRING, 0, 0));
+      properties.put(key, new Property(key, xml.getProperty(key), Property.ValueKind.STRING, 0, 0));
     }
     return List.of(properties);
   }
@@ -54,20 +54,20 @@ public final class SpringProperties {
     Map<String, Property> properties = new LinkedHashMap<>();
     for (PropertiesReader.Entry entry : entries) {
       String key = entry.key().trim();
-      Span place = source.span(entry.valueStart(), entry.valueEnd());
+      Span span = source.span(entry.valueStart(), entry.valueEnd());
       if (key.endsWith("[]")) {
         String[] elements =
-            LIST_SEPARATOR.split(source.text().substring(place.start(), place.end()), -1);
+            LIST_SEPARATOR.split(source.text().substring(span.start(), span.end()), -1);
         int last = elements.length - 1;
         int size = last > 0 && elements[last].isEmpty() ? last : elements.length;
-        count.add(size, 1, place);
-        count.addChars((long) size * key.length(), place);
+        count.add(size, 1, span);
+        count.addChars((long) size * key.length(), span);
         for (int i = 0; i < size; i++) {
           String element = key.substring(0, key.length() - 1) + i + "]";
-          put(properties, element, unescape(elements[i]), place);
+          put(properties, element, unescape(elements[i]), span);
         }
       } else if (!key.isEmpty()) {
-        put(properties, key, entry.value(), place);
+        put(properties, key, entry.value(), span);
       }
     }
     return properties;
@@ -77,7 +77,7 @@ public final class SpringProperties {
     return PropertiesReader.allEntries(new SourceText("key=" + value)).get(0).get(0).value();
   }
 
-  private static void put(Map<String, Property> into, String key, String value, Span place) {
-    into.put(key, new Property(key, value, Property.Kind.STRING, place.line(), place.column()));
+  private static void put(Map<String, Property> into, String key, String value, Span span) {
+    into.put(key, new Property(key, value, Property.ValueKind.STRING, span.line(), span.column()));
   }
 }

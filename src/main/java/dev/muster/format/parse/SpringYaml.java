@@ -2,12 +2,12 @@ package dev.muster.format.parse;
 
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
+import dev.muster.format.ParseStrings;
 import dev.muster.format.Problem;
 import dev.muster.format.Property;
-import dev.muster.format.Property.Kind;
+import dev.muster.format.Property.ValueKind;
 import dev.muster.format.SourceText;
 import dev.muster.format.Span;
-import dev.muster.format.Strings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -82,9 +82,9 @@ public final class SpringYaml {
   }
 
   private void flatten(String key, Node node, int depth, Map<String, Property> into) {
-    Span place = span(node.getStartMark());
-    count.add(1, depth, place);
-    count.addChars(key.length(), place);
+    Span span = span(node.getStartMark());
+    count.add(1, depth, span);
+    count.addChars(key.length(), span);
     if (node instanceof MappingNode mapping) {
       members(mapping, depth)
           .forEach((name, value) -> flatten(join(key, name), value, depth + 1, into));
@@ -94,32 +94,32 @@ public final class SpringYaml {
       }
     } else {
       Object value = node instanceof ScalarNode scalar ? value(scalar) : "";
-      Kind kind = node instanceof ScalarNode ? kind(value) : Kind.EMPTY_SEQUENCE;
-      into.put(key, new Property(key, value.toString(), kind, place.line(), place.column()));
+      ValueKind kind = node instanceof ScalarNode ? kind(value) : ValueKind.EMPTY_SEQUENCE;
+      into.put(key, new Property(key, value.toString(), kind, span.line(), span.column()));
     }
   }
 
   /** Applies merge keys here instead of in the library, so that they count towards the limits. */
   private Map<String, Node> members(MappingNode mapping, int depth) {
-    Span place = span(mapping.getStartMark());
-    count.add(0, depth, place); // A mapping may merge itself.
+    Span span = span(mapping.getStartMark());
+    count.add(0, depth, span); // A mapping may merge itself.
     Map<String, Node> members = new LinkedHashMap<>();
-    Set<String> own = new HashSet<>();
+    Set<String> ownKeys = new HashSet<>();
     for (NodeTuple member : mapping.getValue()) {
       Node value = member.getValueNode();
       if (member.getKeyNode().getTag().equals(Tag.MERGE)) {
         for (Node other : value instanceof SequenceNode list ? list.getValue() : List.of(value)) {
-          if (!(other instanceof MappingNode more)) {
+          if (!(other instanceof MappingNode merged)) {
             throw problem(other, "The merge key << takes a mapping or a sequence of mappings.");
           }
-          Map<String, Node> inherited = members(more, depth + 1);
-          count.add(1L + inherited.size(), depth, place);
+          Map<String, Node> inherited = members(merged, depth + 1);
+          count.add(1L + inherited.size(), depth, span);
           inherited.forEach(members::putIfAbsent);
         }
       } else {
         String name = name(member.getKeyNode(), depth);
-        if (!own.add(name)) {
-          throw problem(member.getKeyNode(), "Duplicate key '" + Strings.shorten(name) + "'.");
+        if (!ownKeys.add(name)) {
+          throw problem(member.getKeyNode(), "Duplicate key '" + ParseStrings.shorten(name) + "'.");
         }
         members.put(name, value);
       }
@@ -143,12 +143,12 @@ public final class SpringYaml {
     String text = scalar.getValue();
     Tag tag = scalar.getTag();
     count.addChars(text.length(), span(scalar.getStartMark()));
-    Strings.requireWhole(text, span(scalar.getStartMark()));
+    ParseStrings.requirePairedSurrogates(text, span(scalar.getStartMark()));
     if (tag.equals(Tag.NULL)) {
       return "";
     }
     if (text.isEmpty() && tag.getValue().startsWith("!")) {
-      return Strings.shorten(tag.getValue()); // An unquoted !prod.
+      return ParseStrings.shorten(tag.getValue()); // An unquoted !prod.
     }
     Object typed =
         TYPED.contains(tag) && text.length() <= FormatLimits.NUMBER_CHARS_MAX
@@ -157,14 +157,14 @@ public final class SpringYaml {
     return typed == null ? text : typed;
   }
 
-  private static Kind kind(Object value) {
+  private static ValueKind kind(Object value) {
     if (value instanceof Double number) {
-      return Double.isFinite(number) ? Kind.DECIMAL : Kind.STRING;
+      return Double.isFinite(number) ? ValueKind.DECIMAL : ValueKind.STRING;
     }
     if (value instanceof Number) {
-      return Kind.INTEGER;
+      return ValueKind.INTEGER;
     }
-    return value instanceof Boolean ? Kind.BOOLEAN : Kind.STRING;
+    return value instanceof Boolean ? ValueKind.BOOLEAN : ValueKind.STRING;
   }
 
   private static String join(String parent, String name) {

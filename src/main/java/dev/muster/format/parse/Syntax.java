@@ -2,12 +2,12 @@ package dev.muster.format.parse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.format.Encoding;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
 import dev.muster.format.Problem;
 import dev.muster.format.SourceText;
+import dev.muster.format.TextEncoding;
 import java.nio.charset.Charset;
 import java.util.List;
 
@@ -31,7 +31,7 @@ public final class Syntax {
         throw SourceText.tooLong(content.length);
       }
       if (format.isText()) {
-        parse(format, Encoding.charset(contentType, content), content);
+        parse(format, TextEncoding.charset(contentType, content), content);
       }
       return List.of();
     } catch (FormatException e) {
@@ -40,7 +40,7 @@ public final class Syntax {
   }
 
   private static void parse(Format format, Charset charset, byte[] content) {
-    SourceText source = SourceText.decode(Encoding.toUtf8(content, charset));
+    SourceText source = SourceText.decode(TextEncoding.toUtf8(content, charset));
     if (format == Format.XML && charset.equals(UTF_8)) {
       XmlReader.checkDeclaredEncoding(source);
     }

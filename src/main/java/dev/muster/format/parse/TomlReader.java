@@ -40,7 +40,7 @@ final class TomlReader {
           .withMaxNestingDepth(FormatLimits.DEPTH_MAX);
 
   /** TOML requires seconds, which {@code toString} omits if they are zero. */
-  private static final Map<Class<?>, DateTimeFormatter> WHOLE_TIME =
+  private static final Map<Class<?>, DateTimeFormatter> TIME_FORMATS =
       Map.of(
           LocalTime.class, DateTimeFormatter.ISO_LOCAL_TIME,
           LocalDateTime.class, DateTimeFormatter.ISO_LOCAL_DATE_TIME,
@@ -58,40 +58,40 @@ final class TomlReader {
       throw new FormatException(
           result.errors().stream()
               .limit(FormatLimits.PROBLEMS_MAX)
-              .map(error -> Problem.at(place(error.position()), sentence(error)))
+              .map(error -> Problem.at(spanOf(error.position()), message(error)))
               .toList());
     }
     return new TomlReader().mapping(result, Span.ofLine(1, 1), 0);
   }
 
-  private static String sentence(TomlParseError error) {
+  private static String message(TomlParseError error) {
     return ParserMessages.of(KEY_FIRST.matcher(error.getMessage()).replaceFirst("'$1'$2"));
   }
 
-  private Mapping mapping(TomlTable table, Span place, int depth) {
+  private Mapping mapping(TomlTable table, Span span, int depth) {
     Map<String, Member> members = new LinkedHashMap<>();
     for (String name : table.keySet()) {
       List<String> path = List.of(name);
-      Span name1 = place(table.inputPositionOf(path));
+      Span nameSpan = spanOf(table.inputPositionOf(path));
       Object value = Objects.requireNonNull(table.get(path));
-      members.put(name, new Member(name1, value(value, name1, depth + 1)));
+      members.put(name, new Member(nameSpan, value(value, nameSpan, depth + 1)));
     }
-    return new Mapping(members, false, place);
+    return new Mapping(members, false, span);
   }
 
-  private Value value(Object value, Span place, int depth) {
-    count.add(1, depth, place);
+  private Value value(Object value, Span span, int depth) {
+    count.add(1, depth, span);
     if (value instanceof TomlTable table) {
-      return mapping(table, place, depth);
+      return mapping(table, span, depth);
     }
     if (value instanceof TomlArray array) {
       List<Value> items = new ArrayList<>();
       for (int i = 0; i < array.size(); i++) {
-        items.add(value(array.get(i), place(array.inputPositionOf(i)), depth + 1));
+        items.add(value(array.get(i), spanOf(array.inputPositionOf(i)), depth + 1));
       }
-      return new Sequence(items, false, place);
+      return new Sequence(items, false, span);
     }
-    return new Scalar(type(value), text(value), place);
+    return new Scalar(type(value), text(value), span);
   }
 
   private static ScalarType type(Object value) {
@@ -112,14 +112,14 @@ final class TomlReader {
       return number.isNaN() ? "nan" : number > 0 ? "inf" : "-inf";
     }
     if (value instanceof Temporal time) {
-      return WHOLE_TIME
+      return TIME_FORMATS
           .getOrDefault(time.getClass(), DateTimeFormatter.ISO_LOCAL_DATE)
           .format(time);
     }
     return value.toString();
   }
 
-  private static Span place(@Nullable TomlPosition position) {
+  private static Span spanOf(@Nullable TomlPosition position) {
     return position == null ? Span.ofLine(0, 0) : Span.ofLine(position.line(), position.column());
   }
 }

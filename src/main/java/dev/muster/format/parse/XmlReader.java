@@ -74,21 +74,23 @@ final class XmlReader {
    * Converts a parser error. Its position is after the faulty tag or entity, so it is moved back.
    */
   private static Problem problem(SourceText source, XMLStreamException e) {
-    Location place = e.getLocation();
-    int line = place == null ? 1 : Math.max(1, place.getLineNumber());
-    int column = place == null ? 1 : Math.max(1, place.getColumnNumber());
+    Location location = e.getLocation();
+    int line = location == null ? 1 : Math.max(1, location.getLineNumber());
+    int column = location == null ? 1 : Math.max(1, location.getColumnNumber());
     int offset = Math.min(source.text().length(), source.lineStart(line) + column - 1);
     String message = String.valueOf(e.getMessage());
-    int at = message.indexOf("Message: ");
-    message = at < 0 ? message : message.substring(at + "Message: ".length());
+    int messageStart = message.indexOf("Message: ");
+    message = messageStart < 0 ? message : message.substring(messageStart + "Message: ".length());
     Matcher namespaces = NAMESPACES.matcher(message);
     if (namespaces.find()) {
-      boolean twice = namespaces.group(1).startsWith("AttributeN");
+      boolean isDuplicate = namespaces.group(1).startsWith("AttributeN");
       String names = namespaces.group(2);
       int tag = source.text().lastIndexOf('<', offset);
       return source.problem(
-          twice ? second(source.text(), tag, names.substring(names.indexOf('&') + 1)) : tag,
-          (twice ? "Duplicate attribute" : "Undeclared namespace prefix")
+          isDuplicate
+              ? findDuplicate(source.text(), tag, names.substring(names.indexOf('&') + 1))
+              : tag,
+          (isDuplicate ? "Duplicate attribute" : "Undeclared namespace prefix")
               + ": "
               + names.replace("&", ", ")
               + ".");
@@ -102,7 +104,7 @@ final class XmlReader {
   /**
    * Returns the offset of an attribute's second occurrence, or the tag's offset if there is none.
    */
-  private static int second(String text, int tag, String attribute) {
+  private static int findDuplicate(String text, int tag, String attribute) {
     Matcher found = Pattern.compile("\\s(" + Pattern.quote(attribute) + ")\\s*=").matcher(text);
     return found.find(tag) && found.find() ? found.start(1) : tag;
   }
@@ -136,62 +138,63 @@ final class XmlReader {
       }
       if (event == XMLStreamConstants.START_ELEMENT) {
         String name = name(reader.getPrefix(), reader.getLocalName());
-        Span place = place();
-        root.put(name, new Member(place, element(place, 1)));
+        Span span = currentTagSpan();
+        root.put(name, new Member(span, element(span, 1)));
       }
     }
     return new Mapping(root, false, Span.ofLine(1, 1));
   }
 
-  private Value element(Span place, int depth) throws XMLStreamException {
-    count.add(1, depth, place);
+  private Value element(Span span, int depth) throws XMLStreamException {
+    count.add(1, depth, span);
     Map<String, List<Member>> parts = new LinkedHashMap<>();
-    attributes(place, parts, depth);
+    attributes(span, parts, depth);
     StringBuilder text = new StringBuilder();
     int event = reader.next();
     while (event != XMLStreamConstants.END_ELEMENT) {
       if (event == XMLStreamConstants.START_ELEMENT) {
         String name = name(reader.getPrefix(), reader.getLocalName());
-        Span childPlace = place();
-        add(parts, name, new Member(childPlace, element(childPlace, depth + 1)));
+        Span childSpan = currentTagSpan();
+        add(parts, name, new Member(childSpan, element(childSpan, depth + 1)));
       } else if (event == XMLStreamConstants.CHARACTERS || event == XMLStreamConstants.CDATA) {
         text.append(reader.getText());
       } else if (event == XMLStreamConstants.ENTITY_REFERENCE) {
         throw new FormatException(
-            Problem.at(place(), "The entity &" + reader.getLocalName() + "; is not defined."));
+            Problem.at(
+                currentTagSpan(), "The entity &" + reader.getLocalName() + "; is not defined."));
       }
       event = reader.next();
     }
-    Scalar own = new Scalar(ScalarType.STRING, text.toString().strip(), place);
+    Scalar ownText = new Scalar(ScalarType.STRING, text.toString().strip(), span);
     if (parts.isEmpty()) {
-      return own;
+      return ownText;
     }
-    if (!own.text().isEmpty()) {
-      count.add(1, depth + 1, place);
-      add(parts, TEXT, new Member(place, own));
+    if (!ownText.text().isEmpty()) {
+      count.add(1, depth + 1, span);
+      add(parts, TEXT, new Member(span, ownText));
     }
-    return gather(parts, place);
+    return toMapping(parts, span);
   }
 
-  private void attributes(Span place, Map<String, List<Member>> parts, int depth) {
+  private void attributes(Span span, Map<String, List<Member>> parts, int depth) {
     for (int i = 0; i < reader.getNamespaceCount(); i++) {
       String prefix = reader.getNamespacePrefix(i);
       String name = prefix == null || prefix.isEmpty() ? "@xmlns" : "@xmlns:" + prefix;
-      attribute(name, String.valueOf(reader.getNamespaceURI(i)), place, parts, depth);
+      attribute(name, String.valueOf(reader.getNamespaceURI(i)), span, parts, depth);
     }
     for (int i = 0; i < reader.getAttributeCount(); i++) {
       String name = "@" + name(reader.getAttributePrefix(i), reader.getAttributeLocalName(i));
-      attribute(name, reader.getAttributeValue(i), place, parts, depth);
+      attribute(name, reader.getAttributeValue(i), span, parts, depth);
     }
   }
 
   private void attribute(
-      String name, String value, Span place, Map<String, List<Member>> parts, int depth) {
-    count.add(1, depth + 1, place);
-    add(parts, name, new Member(place, new Scalar(ScalarType.STRING, value, place)));
+      String name, String value, Span span, Map<String, List<Member>> parts, int depth) {
+    count.add(1, depth + 1, span);
+    add(parts, name, new Member(span, new Scalar(ScalarType.STRING, value, span)));
   }
 
-  private static Mapping gather(Map<String, List<Member>> parts, Span place) {
+  private static Mapping toMapping(Map<String, List<Member>> parts, Span span) {
     Map<String, Member> members = new LinkedHashMap<>();
     parts.forEach(
         (name, all) -> {
@@ -202,7 +205,7 @@ final class XmlReader {
                   : new Sequence(all.stream().map(Member::value).toList(), false, first.name());
           members.put(name, new Member(first.name(), value));
         });
-    return new Mapping(members, false, place);
+    return new Mapping(members, false, span);
   }
 
   private static void add(Map<String, List<Member>> parts, String name, Member member) {
@@ -217,7 +220,7 @@ final class XmlReader {
    * Returns the span of the last tag. The parser reports only its end, but a tag cannot contain
    * {@code <}.
    */
-  private Span place() {
+  private Span currentTagSpan() {
     int end = Math.min(reader.getLocation().getCharacterOffset(), source.text().length());
     int start = Math.max(0, source.text().lastIndexOf('<', Math.max(0, end - 1)));
     return source.span(start, end);

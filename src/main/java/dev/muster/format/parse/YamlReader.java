@@ -2,10 +2,10 @@ package dev.muster.format.parse;
 
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
+import dev.muster.format.ParseStrings;
 import dev.muster.format.Problem;
 import dev.muster.format.SourceText;
 import dev.muster.format.Span;
-import dev.muster.format.Strings;
 import dev.muster.format.Value;
 import dev.muster.format.Value.Mapping;
 import dev.muster.format.Value.Member;
@@ -47,14 +47,14 @@ final class YamlReader {
       LoadSettings.builder().setCodePointLimit(FormatLimits.CONTENT_BYTES_MAX + 1).build();
 
   /** A value with its node count, length and depth after expanding aliases. */
-  private record Built(Value value, int size, long chars, int depth) {}
+  private record SizedValue(Value value, int size, long chars, int depth) {}
 
   private final SourceText source;
   private final int @Nullable [] offsets;
   private final Iterator<Event> events;
   private final SizeCounter count = new SizeCounter();
-  private final Map<Anchor, Built> anchors = new HashMap<>();
-  private final Set<Anchor> open = new HashSet<>();
+  private final Map<Anchor, SizedValue> anchors = new HashMap<>();
+  private final Set<Anchor> openAnchors = new HashSet<>();
 
   private YamlReader(SourceText source) {
     this.source = source;
@@ -119,9 +119,9 @@ final class YamlReader {
     return documents;
   }
 
-  private Built node(Event event, int depth) {
+  private SizedValue node(Event event, int depth) {
     if (event instanceof AliasEvent alias) {
-      return aliased(alias, depth);
+      return resolveAlias(alias, depth);
     }
     Span start = span(event);
     count.add(1, depth, start);
@@ -129,62 +129,62 @@ final class YamlReader {
     anchor.ifPresent(
         name -> {
           anchors.remove(name);
-          open.add(name);
+          openAnchors.add(name);
         });
-    Built built;
+    SizedValue result;
     if (event instanceof ScalarEvent scalar) {
       Scalar read = YamlScalars.read(scalar, start);
       count.addChars(read.text().length(), start);
-      built = new Built(read, 1, read.text().length(), 0);
+      result = new SizedValue(read, 1, read.text().length(), 0);
     } else if (event instanceof SequenceStartEvent sequence) {
-      built = sequence(sequence, start, depth);
+      result = sequence(sequence, start, depth);
     } else {
-      built = mapping((MappingStartEvent) event, start, depth);
+      result = mapping((MappingStartEvent) event, start, depth);
     }
     anchor.ifPresent(
         name -> {
-          open.remove(name);
-          anchors.put(name, built);
+          openAnchors.remove(name);
+          anchors.put(name, result);
         });
-    return built;
+    return result;
   }
 
-  private Built aliased(AliasEvent alias, int depth) {
-    Span place = span(alias);
-    Built target = anchors.get(alias.getAlias());
+  private SizedValue resolveAlias(AliasEvent alias, int depth) {
+    Span span = span(alias);
+    SizedValue target = anchors.get(alias.getAlias());
     if (target == null) {
       String name = "*" + alias.getAlias().getValue();
       throw new FormatException(
           Problem.at(
-              place,
-              open.contains(alias.getAlias())
+              span,
+              openAnchors.contains(alias.getAlias())
                   ? "The alias " + name + " is recursive."
                   : "Undefined alias " + name + "."));
     }
-    count.add(target.size(), depth + target.depth(), place);
-    count.addChars(target.chars(), place);
+    count.add(target.size(), depth + target.depth(), span);
+    count.addChars(target.chars(), span);
     return target;
   }
 
-  private Built sequence(SequenceStartEvent start, Span place, int depth) {
+  private SizedValue sequence(SequenceStartEvent start, Span span, int depth) {
     List<Value> items = new ArrayList<>();
     int size = 1;
     long chars = 0;
     int deepest = 0;
     Event event = events.next();
     while (event.getEventId() != Event.ID.SequenceEnd) {
-      Built item = node(event, depth + 1);
+      SizedValue item = node(event, depth + 1);
       items.add(item.value());
       size += item.size();
       chars += item.chars();
       deepest = Math.max(deepest, item.depth());
       event = events.next();
     }
-    return new Built(
-        new Sequence(items, start.isFlow(), place.to(end(event))), size, chars, deepest + 1);
+    return new SizedValue(
+        new Sequence(items, start.isFlow(), span.withEnd(end(event))), size, chars, deepest + 1);
   }
 
-  private Built mapping(MappingStartEvent start, Span place, int depth) {
+  private SizedValue mapping(MappingStartEvent start, Span span, int depth) {
     Map<String, Member> members = new LinkedHashMap<>();
     List<Mapping> merged = new ArrayList<>();
     int size = 1;
@@ -192,28 +192,28 @@ final class YamlReader {
     int deepest = 0;
     Event event = events.next();
     while (event.getEventId() != Event.ID.MappingEnd) {
-      Span keyPlace = span(event);
+      Span keySpan = span(event);
       boolean merge =
           event instanceof ScalarEvent scalar && scalar.isPlain() && scalar.getValue().equals("<<");
       String name = name(event, depth);
-      Built value = node(events.next(), depth + 1);
+      SizedValue value = node(events.next(), depth + 1);
       size += value.size();
       chars += name.length() + value.chars();
       deepest = Math.max(deepest, value.depth());
       if (merge) {
-        merge(value.value(), keyPlace, merged);
+        merge(value.value(), keySpan, merged);
       } else {
         Member first = members.get(name);
         if (first != null) {
-          throw Strings.duplicate(name, keyPlace, first.name());
+          throw ParseStrings.duplicateKey(name, keySpan, first.name());
         }
-        members.put(name, new Member(keyPlace, value.value()));
+        members.put(name, new Member(keySpan, value.value()));
       }
       event = events.next();
     }
-    merged.forEach(more -> more.members().forEach(members::putIfAbsent));
-    return new Built(
-        new Mapping(members, start.isFlow(), place.to(end(event))), size, chars, deepest + 1);
+    merged.forEach(source -> source.members().forEach(members::putIfAbsent));
+    return new SizedValue(
+        new Mapping(members, start.isFlow(), span.withEnd(end(event))), size, chars, deepest + 1);
   }
 
   private String name(Event event, int depth) {
@@ -224,12 +224,12 @@ final class YamlReader {
         Problem.at(span(event), "A key must be a scalar. Quote text that starts with '[' or '{'."));
   }
 
-  private static void merge(Value value, Span place, List<Mapping> into) {
+  private static void merge(Value value, Span span, List<Mapping> into) {
     List<Value> values = value instanceof Sequence sequence ? sequence.items() : List.of(value);
-    for (Value one : values) {
-      if (!(one instanceof Mapping mapping)) {
+    for (Value element : values) {
+      if (!(element instanceof Mapping mapping)) {
         throw new FormatException(
-            Problem.at(place, "The merge key << takes a mapping or a sequence of mappings."));
+            Problem.at(span, "The merge key << takes a mapping or a sequence of mappings."));
       }
       into.add(mapping);
     }

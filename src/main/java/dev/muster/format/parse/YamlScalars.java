@@ -1,10 +1,10 @@
 package dev.muster.format.parse;
 
 import dev.muster.format.FormatException;
-import dev.muster.format.Numbers;
+import dev.muster.format.NumberLiterals;
+import dev.muster.format.ParseStrings;
 import dev.muster.format.Problem;
 import dev.muster.format.Span;
-import dev.muster.format.Strings;
 import dev.muster.format.Value.Scalar;
 import dev.muster.format.Value.ScalarType;
 import java.util.Locale;
@@ -27,13 +27,13 @@ public final class YamlScalars {
           Tag.BOOL.getValue(), ScalarType.BOOLEAN,
           Tag.NULL.getValue(), ScalarType.NULL);
 
-  static Scalar read(ScalarEvent event, Span place) {
+  static Scalar read(ScalarEvent event, Span span) {
     String text = event.getValue();
-    ScalarType type = type(event, place);
+    ScalarType type = type(event, span);
     if (type == ScalarType.STRING) {
-      Strings.requireWhole(text, place);
+      ParseStrings.requirePairedSurrogates(text, span);
     }
-    return new Scalar(type, canonical(type, text, place), place);
+    return new Scalar(type, canonical(type, text, span), span);
   }
 
   /** Returns the type that this text has as an unquoted scalar. */
@@ -41,28 +41,28 @@ public final class YamlScalars {
     return TAGS.getOrDefault(RESOLVER.resolve(text, true).getValue(), ScalarType.STRING);
   }
 
-  private static ScalarType type(ScalarEvent event, Span place) {
+  private static ScalarType type(ScalarEvent event, Span span) {
     Optional<String> tag = event.getTag();
     if (tag.isEmpty()) {
       return event.isPlain() ? plainType(event.getValue()) : ScalarType.STRING;
     }
-    ScalarType asked = TAGS.getOrDefault(tag.get(), ScalarType.STRING);
+    ScalarType tagged = TAGS.getOrDefault(tag.get(), ScalarType.STRING);
     ScalarType plain = plainType(event.getValue());
-    boolean fits =
-        asked == ScalarType.STRING
-            || asked == plain
-            || (asked == ScalarType.DECIMAL && plain == ScalarType.INTEGER);
-    if (!fits) {
+    boolean matches =
+        tagged == ScalarType.STRING
+            || tagged == plain
+            || (tagged == ScalarType.DECIMAL && plain == ScalarType.INTEGER);
+    if (!matches) {
       throw new FormatException(
           Problem.at(
-              place,
+              span,
               "The value '%s' does not match its tag, %s."
-                  .formatted(Strings.shorten(event.getValue()), asked)));
+                  .formatted(ParseStrings.shorten(event.getValue()), tagged)));
     }
-    return asked;
+    return tagged;
   }
 
-  private static String canonical(ScalarType type, String text, Span place) {
+  private static String canonical(ScalarType type, String text, Span span) {
     return switch (type) {
       case BOOLEAN -> text.toLowerCase(Locale.ROOT);
       case NULL -> "";
@@ -70,10 +70,10 @@ public final class YamlScalars {
         boolean hex = text.startsWith("0x");
         boolean octal = text.startsWith("0o");
         String digits = hex || octal ? text.substring(2) : text;
-        yield Numbers.integer(digits, hex ? 16 : octal ? 8 : 10, place);
+        yield NumberLiterals.canonicalInteger(digits, hex ? 16 : octal ? 8 : 10, span);
       }
       case DECIMAL -> {
-        Numbers.bound(text, place);
+        NumberLiterals.checkLength(text, span);
         yield text;
       }
       default -> text;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.networknt.schema.ValidationMessage;
-import dev.muster.format.Numbers;
+import dev.muster.format.NumberLiterals;
 import java.math.BigDecimal;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,37 +17,37 @@ final class Coercion {
    * Records a converted value for the violation's JSON pointer. Returns false if no new conversion
    * applies.
    */
-  static boolean add(ValidationMessage message, Map<String, JsonNode> readings) {
-    JsonNode found = message.getInstanceNode();
+  static boolean add(ValidationMessage message, Map<String, JsonNode> coerced) {
+    JsonNode actual = message.getInstanceNode();
     String pointer = message.getInstanceLocation().toString();
-    if (found == null || !found.isTextual() || readings.containsKey(pointer)) {
+    if (actual == null || !actual.isTextual() || coerced.containsKey(pointer)) {
       return false;
     }
-    JsonNode reading = reading(message, found.asText());
-    if (reading == null) {
+    JsonNode converted = coerce(message, actual.asText());
+    if (converted == null) {
       return false;
     }
-    readings.put(pointer, reading);
+    coerced.put(pointer, converted);
     return true;
   }
 
-  private static @Nullable JsonNode reading(ValidationMessage message, String text) {
-    JsonNode asked = message.getSchemaNode();
+  private static @Nullable JsonNode coerce(ValidationMessage message, String text) {
+    JsonNode expected = message.getSchemaNode();
     JsonNode literal = literal(text);
-    if (asked == null || literal == null) {
+    if (expected == null || literal == null) {
       return null;
     }
-    boolean fits =
+    boolean matches =
         switch (message.getType()) {
           case "type" ->
               literal.isBoolean()
-                  ? allowsType(asked, "boolean")
-                  : allowsType(asked, "number") || allowsType(asked, "integer");
-          case "enum" -> contains(asked, literal);
-          case "const" -> same(asked, literal);
+                  ? allowsType(expected, "boolean")
+                  : allowsType(expected, "number") || allowsType(expected, "integer");
+          case "enum" -> contains(expected, literal);
+          case "const" -> valueEquals(expected, literal);
           default -> false;
         };
-    return fits ? literal : null;
+    return matches ? literal : null;
   }
 
   /** Returns whether a {@code type} keyword, which is a name or a list of names, has the type. */
@@ -55,16 +55,16 @@ final class Coercion {
     return type.equals(types.textValue()) || contains(types, TextNode.valueOf(type));
   }
 
-  private static boolean contains(JsonNode asked, JsonNode literal) {
-    for (JsonNode one : asked) {
-      if (same(one, literal)) {
+  private static boolean contains(JsonNode expected, JsonNode literal) {
+    for (JsonNode allowed : expected) {
+      if (valueEquals(allowed, literal)) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean same(JsonNode one, JsonNode other) {
+  private static boolean valueEquals(JsonNode one, JsonNode other) {
     return (one.isNumber() && other.isNumber())
         ? one.decimalValue().compareTo(other.decimalValue()) == 0
         : one.equals(other);
@@ -74,7 +74,7 @@ final class Coercion {
     if (text.equals("true") || text.equals("false")) {
       return JsonNodeFactory.instance.booleanNode(text.equals("true"));
     }
-    if (!Numbers.LITERAL.matcher(text).matches()) {
+    if (!NumberLiterals.LITERAL.matcher(text).matches()) {
       return null;
     }
     BigDecimal number = new BigDecimal(text);

@@ -28,42 +28,51 @@ final class JsonTrees {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   /** Matches {@code ${key:default}} with a single-word default. */
-  private static final Pattern ONLY_REFERENCE =
+  private static final Pattern SINGLE_REFERENCE =
       Pattern.compile("\\$\\{(?:[^:\\\\{}]|\\\\:)++:([\\w.+-]+)}");
 
   /**
    * Converts a value to a Jackson tree.
    *
-   * @param instead replacement nodes by JSON pointer
+   * @param replacements replacement nodes by JSON pointer
    */
-  static JsonNode of(Value value, Map<String, JsonNode> instead) {
-    return node(value, "", instead);
+  static JsonNode of(Value value, Map<String, JsonNode> replacements) {
+    return node(value, "", replacements);
   }
 
-  private static JsonNode node(Value value, String pointer, Map<String, JsonNode> instead) {
+  private static JsonNode node(Value value, String pointer, Map<String, JsonNode> replacements) {
     if (value instanceof Mapping mapping) {
       ObjectNode object = NODES.objectNode();
       mapping
           .members()
           .forEach(
               (name, member) ->
-                  object.set(name, node(member.value(), below(pointer, name, instead), instead)));
+                  object.set(
+                      name,
+                      node(
+                          member.value(),
+                          childPointer(pointer, name, replacements),
+                          replacements)));
       return object;
     }
     if (value instanceof Sequence sequence) {
       ArrayNode array = NODES.arrayNode();
       for (int i = 0; i < sequence.items().size(); i++) {
         array.add(
-            node(sequence.items().get(i), below(pointer, String.valueOf(i), instead), instead));
+            node(
+                sequence.items().get(i),
+                childPointer(pointer, String.valueOf(i), replacements),
+                replacements));
       }
       return array;
     }
-    JsonNode other = instead.get(pointer);
-    return other != null ? other : scalar((Scalar) value);
+    JsonNode replacement = replacements.get(pointer);
+    return replacement != null ? replacement : scalar((Scalar) value);
   }
 
-  private static String below(String pointer, String name, Map<String, JsonNode> instead) {
-    return instead.isEmpty() ? "" : pointer + "/" + escape(name);
+  private static String childPointer(
+      String pointer, String name, Map<String, JsonNode> replacements) {
+    return replacements.isEmpty() ? "" : pointer + "/" + escape(name);
   }
 
   /** Escapes a name for use in a JSON pointer. */
@@ -87,10 +96,10 @@ final class JsonTrees {
    * otherwise.
    */
   private static JsonNode reference(String text) {
-    Matcher only = ONLY_REFERENCE.matcher(text);
-    Scalar otherwise = Values.literal(only.matches() ? only.group(1) : "");
-    return switch (otherwise.type()) {
-      case BOOLEAN, INTEGER, DECIMAL -> scalar(otherwise);
+    Matcher matcher = SINGLE_REFERENCE.matcher(text);
+    Scalar defaultValue = Values.literal(matcher.matches() ? matcher.group(1) : "");
+    return switch (defaultValue.type()) {
+      case BOOLEAN, INTEGER, DECIMAL -> scalar(defaultValue);
       default -> NODES.textNode(text);
     };
   }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record NestedProperties(Value root, List<Violation> conflicts) {
   /** A tree node under construction. Its children are keyed by name or by bracketed index. */
   private static final class Branch {
-    private final Map<String, Branch> below = new LinkedHashMap<>();
+    private final Map<String, Branch> children = new LinkedHashMap<>();
     private final Span name;
     private @Nullable Value value;
 
@@ -38,32 +38,33 @@ record NestedProperties(Value root, List<Violation> conflicts) {
         .members()
         .forEach(
             (key, member) -> {
-              Branch at = root;
-              List<String> steps = PropertyKey.steps(key);
-              if (steps.size() > FormatLimits.DEPTH_MAX) {
+              Branch branch = root;
+              List<String> segments = PropertyKey.split(key);
+              if (segments.size() > FormatLimits.DEPTH_MAX) {
                 throw SizeCounter.tooDeep(member.name());
               }
-              for (String step : steps) {
-                at = at.below.computeIfAbsent(step, name -> new Branch(member.name()));
+              for (String segment : segments) {
+                branch =
+                    branch.children.computeIfAbsent(segment, name -> new Branch(member.name()));
               }
-              at.value = member.value();
+              branch.value = member.value();
             });
     return new NestedProperties(build(root, "", conflicts), List.copyOf(conflicts));
   }
 
   private static Value build(Branch branch, String pointer, List<Violation> conflicts) {
-    Value own = branch.value;
-    if (branch.below.isEmpty() && own != null) {
-      return own;
+    Value value = branch.value;
+    if (branch.children.isEmpty() && value != null) {
+      return value;
     }
-    if (own != null) {
+    if (value != null) {
       conflicts.add(
           new Violation(pointer, branch.name.line(), "This key has both a value and nested keys."));
     }
-    long indexes = branch.below.keySet().stream().filter(PropertyKey::isIndex).count();
+    long indexes = branch.children.keySet().stream().filter(PropertyKey::isIndex).count();
     if (indexes == 0) {
       Map<String, Member> members = new LinkedHashMap<>();
-      branch.below.forEach(
+      branch.children.forEach(
           (name, child) ->
               members.put(
                   name,
@@ -73,14 +74,14 @@ record NestedProperties(Value root, List<Violation> conflicts) {
       return new Mapping(members, false, branch.name);
     }
     List<Value> items = new ArrayList<>();
-    for (int i = 0; i < branch.below.size(); i++) {
-      Branch child = branch.below.get("[" + i + "]");
+    for (int i = 0; i < branch.children.size(); i++) {
+      Branch child = branch.children.get("[" + i + "]");
       if (child == null) {
         conflicts.add(
             new Violation(
                 pointer,
                 branch.name.line(),
-                indexes < branch.below.size()
+                indexes < branch.children.size()
                     ? "This key has both list elements and named keys."
                     : "The element [" + i + "] is missing, but later elements exist."));
         break;

@@ -4,7 +4,7 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
-import dev.muster.format.Strings;
+import dev.muster.format.ParseStrings;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.regex.Matcher;
@@ -26,24 +26,24 @@ public final class Patterns {
 
   public static Compiled compile(String pattern) {
     if (pattern.length() > FormatLimits.PATTERN_CHARS_MAX
-        || size(pattern) > FormatLimits.PATTERN_SIZE_MAX) {
-      throw refused(pattern, "it is too large");
+        || expandedSize(pattern) > FormatLimits.PATTERN_SIZE_MAX) {
+      throw invalidPattern(pattern, "it is too large");
     }
     try {
       return new Compiled(Pattern.compile(pattern));
     } catch (PatternSyntaxException e) {
-      throw refused(
+      throw invalidPattern(
           pattern, e.getDescription() + " (look-around and back references are not supported)");
     }
   }
 
-  private static FormatException refused(String pattern, String why) {
+  private static FormatException invalidPattern(String pattern, String reason) {
     return new FormatException(
-        "The pattern '" + Strings.shorten(pattern) + "' is invalid: " + why + ".");
+        "The pattern '" + ParseStrings.shorten(pattern) + "' is invalid: " + reason + ".");
   }
 
   /** Returns an upper bound on the pattern's size after expanding each {@code x{n}} to n copies. */
-  private static long size(String pattern) {
+  private static long expandedSize(String pattern) {
     Matcher repetition = REPETITION.matcher(pattern);
     Deque<Long> outer = new ArrayDeque<>();
     long group = 0; // The size of the innermost open group.
@@ -53,9 +53,9 @@ public final class Patterns {
       char c = pattern.charAt(i);
       if (c == '{' && repetition.region(i, pattern.length()).lookingAt()) {
         long times = times(repetition);
-        long grown = Math.min(1L << 40, last * Math.max(1, times));
-        group += grown - last;
-        last = grown;
+        long expanded = Math.min(1L << 40, last * Math.max(1, times));
+        group += expanded - last;
+        last = expanded;
         i = repetition.end();
         continue;
       }
@@ -79,8 +79,8 @@ public final class Patterns {
   }
 
   private static long times(Matcher repetition) {
-    String most = repetition.group(2);
-    return Long.parseLong(most == null || most.isEmpty() ? repetition.group(1) : most);
+    String max = repetition.group(2);
+    return Long.parseLong(max == null || max.isEmpty() ? repetition.group(1) : max);
   }
 
   private Patterns() {}

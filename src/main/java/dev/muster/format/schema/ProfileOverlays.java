@@ -58,7 +58,8 @@ final class ProfileOverlays {
                 members.merge(
                     name,
                     member,
-                    (old, now) -> new Member(now.name(), merge(old.value(), now.value()))));
+                    (old, override) ->
+                        new Member(override.name(), merge(old.value(), override.value()))));
     return new Mapping(members, false, overrides.span());
   }
 

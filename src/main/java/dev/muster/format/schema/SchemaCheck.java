@@ -94,18 +94,20 @@ public final class SchemaCheck {
       return violations(run(JsonTrees.of(root, Map.of()), stepsMax), root);
     }
     NestedProperties nested = NestedProperties.of(root);
-    return nested.conflicts().isEmpty() ? checkText(nested.root(), stepsMax) : nested.conflicts();
+    return nested.conflicts().isEmpty()
+        ? checkWithCoercion(nested.root(), stepsMax)
+        : nested.conflicts();
   }
 
-  private List<Violation> checkText(Value root, int stepsMax) {
+  private List<Violation> checkWithCoercion(Value root, int stepsMax) {
     Map<String, JsonNode> coerced = new HashMap<>();
     for (int round = 1; ; round++) {
       Set<ValidationMessage> messages = run(JsonTrees.of(root, coerced), stepsMax);
-      boolean more = false;
+      boolean changed = false;
       for (ValidationMessage message : messages) {
-        more |= Coercion.add(message, coerced);
+        changed |= Coercion.add(message, coerced);
       }
-      if (!more || round == COERCION_ROUNDS_MAX) {
+      if (!changed || round == COERCION_ROUNDS_MAX) {
         return violations(messages, root);
       }
     }
@@ -113,7 +115,7 @@ public final class SchemaCheck {
 
   private Set<ValidationMessage> run(JsonNode content, int stepsMax) {
     try {
-      return schema.validate(new Budget(stepsMax), content, OutputFormat.DEFAULT);
+      return schema.validate(new StepLimit(stepsMax), content, OutputFormat.DEFAULT);
     } catch (JsonSchemaException e) {
       throw new FormatException("The schema cannot be applied: " + e.getMessage());
     } catch (StackOverflowError e) {
@@ -141,11 +143,11 @@ public final class SchemaCheck {
    * Limits the number of steps. Every keyword reads the execution config once, so that call is
    * counted.
    */
-  private static final class Budget extends ExecutionContext {
+  private static final class StepLimit extends ExecutionContext {
     private final int stepsMax;
     private int steps;
 
-    private Budget(int stepsMax) {
+    private StepLimit(int stepsMax) {
       super(config());
       this.stepsMax = stepsMax;
     }

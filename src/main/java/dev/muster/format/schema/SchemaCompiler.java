@@ -13,8 +13,8 @@ import com.networknt.schema.resource.InputStreamSource;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
+import dev.muster.format.ParseStrings;
 import dev.muster.format.Problem;
-import dev.muster.format.Strings;
 import dev.muster.format.parse.Document;
 import dev.muster.format.parse.ParserMessages;
 import java.util.Arrays;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compiles a schema, and reports its errors up front instead of at first use. */
 final class SchemaCompiler {
-  private static final String SCHEMAS_IN_THE_LIBRARY = "classpath:draft";
+  private static final String BUNDLED_SCHEMA_PREFIX = "classpath:draft";
 
   private static final SchemaValidatorsConfig CONFIG =
       SchemaValidatorsConfig.builder()
@@ -79,11 +79,11 @@ final class SchemaCompiler {
   }
 
   private static VersionFlag version(JsonNode schema) {
-    JsonNode said = schema.get("$schema");
-    if (said == null) {
+    JsonNode declared = schema.get("$schema");
+    if (declared == null) {
       return VersionFlag.V202012;
     }
-    String id = said.asText();
+    String id = declared.asText();
     String plain = id.endsWith("#") ? id.substring(0, id.length() - 1) : id;
     return Arrays.stream(VersionFlag.values())
         .filter(version -> version.getId().replace("#", "").equals(plain))
@@ -92,32 +92,33 @@ final class SchemaCompiler {
             () ->
                 new FormatException(
                     "The $schema '"
-                        + Strings.shorten(id)
+                        + ParseStrings.shorten(id)
                         + "' is not supported. Use one of "
-                        + known()));
+                        + supportedVersions()));
   }
 
-  private static List<String> known() {
+  private static List<String> supportedVersions() {
     return Arrays.stream(VersionFlag.values()).map(VersionFlag::getId).toList();
   }
 
   private static JsonSchemaFactory factory(VersionFlag version) {
     return JsonSchemaFactory.getInstance(
         version,
-        builder -> builder.schemaLoaders(loaders -> loaders.add(iri -> local(iri.toString()))));
+        builder ->
+            builder.schemaLoaders(loaders -> loaders.add(iri -> loadBundledOnly(iri.toString()))));
   }
 
   /**
    * Returns null to let the library load its bundled meta-schemas. Rejects all other IRIs, which
    * would cause network or file access.
    */
-  private static @Nullable InputStreamSource local(String iri) {
-    if (iri.startsWith(SCHEMAS_IN_THE_LIBRARY)) {
+  private static @Nullable InputStreamSource loadBundledOnly(String iri) {
+    if (iri.startsWith(BUNDLED_SCHEMA_PREFIX)) {
       return null;
     }
     throw new JsonSchemaException(
         "The reference "
-            + Strings.shorten(iri)
+            + ParseStrings.shorten(iri)
             + " points outside the schema. Embed its target under $defs.");
   }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.muster.format.FormatException;
-import dev.muster.format.Strings;
+import dev.muster.format.ParseStrings;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,59 +19,60 @@ import java.util.List;
  */
 final class SchemaCycles {
   /** Keywords whose subschemas always apply to the same value as their parent. */
-  private static final List<String> SAME_VALUE = List.of("allOf", "anyOf", "oneOf", "not", "if");
+  private static final List<String> IN_PLACE_KEYWORDS =
+      List.of("allOf", "anyOf", "oneOf", "not", "if");
 
   private final JsonNode root;
 
   /** Maps each visited schema to true while it is on the search path, and to false afterwards. */
-  private final IdentityHashMap<JsonNode, Boolean> open = new IdentityHashMap<>();
+  private final IdentityHashMap<JsonNode, Boolean> onPath = new IdentityHashMap<>();
 
   private SchemaCycles(JsonNode root) {
     this.root = root;
   }
 
   static void check(JsonNode root) {
-    SchemaCycles circles = new SchemaCycles(root);
-    Deque<JsonNode> rest = new ArrayDeque<>();
-    rest.push(root);
-    while (!rest.isEmpty()) {
-      JsonNode node = rest.pop();
-      circles.from(node);
-      node.forEach(rest::push);
+    SchemaCycles cycles = new SchemaCycles(root);
+    Deque<JsonNode> pending = new ArrayDeque<>();
+    pending.push(root);
+    while (!pending.isEmpty()) {
+      JsonNode node = pending.pop();
+      cycles.search(node);
+      node.forEach(pending::push);
     }
   }
 
-  private record Step(JsonNode schema, Iterator<JsonNode> next) {}
+  private record Frame(JsonNode schema, Iterator<JsonNode> next) {}
 
   /** Searches depth-first without recursion, because references can form long chains. */
-  private void from(JsonNode start) {
-    Deque<Step> way = new ArrayDeque<>();
-    enter(start, way);
-    while (!way.isEmpty()) {
-      Step step = way.peek();
-      if (step.next.hasNext()) {
-        enter(step.next.next(), way);
+  private void search(JsonNode start) {
+    Deque<Frame> path = new ArrayDeque<>();
+    enter(start, path);
+    while (!path.isEmpty()) {
+      Frame frame = path.peek();
+      if (frame.next.hasNext()) {
+        enter(frame.next.next(), path);
       } else {
-        open.put(step.schema, false);
-        way.pop();
+        onPath.put(frame.schema, false);
+        path.pop();
       }
     }
   }
 
-  private void enter(JsonNode schema, Deque<Step> way) {
-    Boolean known = open.putIfAbsent(schema, true);
-    if (known == null) {
-      way.push(new Step(schema, sameValue(schema).iterator()));
-    } else if (known) {
+  private void enter(JsonNode schema, Deque<Frame> path) {
+    Boolean isOnPath = onPath.putIfAbsent(schema, true);
+    if (isOnPath == null) {
+      path.push(new Frame(schema, inPlaceSubschemas(schema).iterator()));
+    } else if (isOnPath) {
       throw new FormatException(
           "The schema has a circular reference"
               + (schema.has("$ref")
-                  ? " through '" + Strings.shorten(schema.get("$ref").asText()) + "'."
+                  ? " through '" + ParseStrings.shorten(schema.get("$ref").asText()) + "'."
                   : "."));
     }
   }
 
-  private List<JsonNode> sameValue(JsonNode schema) {
+  private List<JsonNode> inPlaceSubschemas(JsonNode schema) {
     List<JsonNode> all = new ArrayList<>();
     JsonNode reference = schema.get("$ref");
     if (reference != null && reference.isTextual()) {
@@ -80,7 +81,7 @@ final class SchemaCycles {
         all.add(target);
       }
     }
-    for (String keyword : SAME_VALUE) {
+    for (String keyword : IN_PLACE_KEYWORDS) {
       JsonNode value = schema.get(keyword);
       if (value != null && value.isArray()) {
         value.forEach(all::add);

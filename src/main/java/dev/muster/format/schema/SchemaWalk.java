@@ -3,7 +3,7 @@ package dev.muster.format.schema;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.format.FormatException;
-import dev.muster.format.Strings;
+import dev.muster.format.ParseStrings;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -36,36 +36,36 @@ final class SchemaWalk {
 
   static void check(JsonNode root) {
     SchemaWalk walk = new SchemaWalk(root);
-    walk.schema(root, false);
-    walk.schema(root, true);
+    walk.visit(root, false);
+    walk.visit(root, true);
   }
 
   /** Visits a schema. The first pass collects {@code $id}s, and the second one checks. */
-  private void schema(JsonNode schema, boolean checking) {
+  private void visit(JsonNode schema, boolean checking) {
     if (schema.isArray()) {
-      schema.forEach(item -> schema(item, checking));
+      schema.forEach(item -> visit(item, checking));
     }
     for (Map.Entry<String, JsonNode> member : schema.properties()) {
       String keyword = member.getKey();
       JsonNode value = member.getValue();
       if (value.isTextual()) {
-        text(keyword, value.asText(), checking);
+        visitString(keyword, value.asText(), checking);
       } else if (NAMED.contains(keyword)) {
-        value.properties().forEach(named -> named(keyword, named, checking));
+        value.properties().forEach(named -> visitNamed(keyword, named, checking));
       } else if (!DATA.contains(keyword)) {
-        schema(value, checking);
+        visit(value, checking);
       }
     }
   }
 
-  private void named(String keyword, Map.Entry<String, JsonNode> named, boolean checking) {
+  private void visitNamed(String keyword, Map.Entry<String, JsonNode> named, boolean checking) {
     if (checking && keyword.equals("patternProperties")) {
       Patterns.compile(named.getKey());
     }
-    schema(named.getValue(), checking);
+    visit(named.getValue(), checking);
   }
 
-  private void text(String keyword, String value, boolean checking) {
+  private void visitString(String keyword, String value, boolean checking) {
     switch (keyword) {
       case "$id", "id" -> ids.add(value);
       case "pattern" -> {
@@ -75,14 +75,14 @@ final class SchemaWalk {
       }
       case "$ref", "$dynamicRef", "$recursiveRef" -> {
         if (checking) {
-          reference(value);
+          checkReference(value);
         }
       }
       default -> {}
     }
   }
 
-  private void reference(String reference) {
+  private void checkReference(String reference) {
     boolean local = reference.startsWith("#");
     if (!local) {
       String resource = reference.replaceFirst("#.*", "");
@@ -93,7 +93,7 @@ final class SchemaWalk {
       if (!embedded && !resource.matches("https?://json-schema\\.org/draft.*")) {
         throw new FormatException(
             "The reference '"
-                + Strings.shorten(reference)
+                + ParseStrings.shorten(reference)
                 + "' points outside the schema. Embed its target under $defs.");
       }
     } else if (reference.startsWith("#/") && ids.size() <= 1) {
@@ -109,7 +109,7 @@ final class SchemaWalk {
       }
       if (!found) {
         throw new FormatException(
-            "The reference '" + Strings.shorten(reference) + "' has no target in the schema.");
+            "The reference '" + ParseStrings.shorten(reference) + "' has no target in the schema.");
       }
     }
   }

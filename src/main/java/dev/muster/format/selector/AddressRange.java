@@ -24,7 +24,7 @@ public record AddressRange(InetAddress network, int prefixLength) {
     int slash = text.indexOf('/');
     String address = slash < 0 ? text : text.substring(0, slash);
     try {
-      InetAddress network = literal(address);
+      InetAddress network = parseLiteral(address);
       int bits = network.getAddress().length * 8;
       if (address.indexOf(':') >= 0 && bits == 32) {
         throw new IllegalArgumentException(
@@ -54,7 +54,7 @@ public record AddressRange(InetAddress network, int prefixLength) {
   }
 
   /** Parses an IP literal without a DNS lookup. */
-  public static InetAddress literal(String text) throws UnknownHostException {
+  public static InetAddress parseLiteral(String text) throws UnknownHostException {
     if (!LITERAL.matcher(text).matches()) {
       throw new UnknownHostException(text);
     }
@@ -67,14 +67,14 @@ public record AddressRange(InetAddress network, int prefixLength) {
   }
 
   public boolean contains(InetAddress address) {
-    byte[] ours = network.getAddress();
-    byte[] theirs = address.getAddress();
-    if (ours.length != theirs.length) {
+    byte[] networkBytes = network.getAddress();
+    byte[] addressBytes = address.getAddress();
+    if (networkBytes.length != addressBytes.length) {
       return false;
     }
     for (int bit = 0; bit < prefixLength; bit += 8) {
       int mask = mask(prefixLength - bit);
-      if ((ours[bit / 8] & mask) != (theirs[bit / 8] & mask)) {
+      if ((networkBytes[bit / 8] & mask) != (addressBytes[bit / 8] & mask)) {
         return false;
       }
     }

@@ -39,10 +39,10 @@ record Quantity(String text) implements Comparable<Quantity> {
     if (text.startsWith("-") != other.text.startsWith("-")) {
       return text.startsWith("-") ? -1 : 1; // A negative number is less than any version.
     }
-    String[] mine = DOT.split(text);
-    String[] theirs = DOT.split(other.text);
-    for (int i = 0; i < Math.max(mine.length, theirs.length); i++) {
-      int order = part(mine, i).compareTo(part(theirs, i));
+    String[] left = DOT.split(text);
+    String[] right = DOT.split(other.text);
+    for (int i = 0; i < Math.max(left.length, right.length); i++) {
+      int order = part(left, i).compareTo(part(right, i));
       if (order != 0) {
         return order;
       }
@@ -54,7 +54,7 @@ record Quantity(String text) implements Comparable<Quantity> {
     return !VERSION.matcher(text).matches();
   }
 
-  private static BigDecimal part(String[] parts, int at) {
-    return at < parts.length ? new BigDecimal(parts[at]) : BigDecimal.ZERO;
+  private static BigDecimal part(String[] parts, int index) {
+    return index < parts.length ? new BigDecimal(parts[index]) : BigDecimal.ZERO;
   }
 }

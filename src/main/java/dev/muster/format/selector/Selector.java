@@ -10,15 +10,15 @@ import java.util.stream.Collectors;
  */
 public final class Selector {
   public static final int LENGTH_MAX = 2_048;
-  public static final int DEMANDS_MAX = 32;
+  public static final int REQUIREMENTS_MAX = 32;
   public static final int VALUES_MAX = 128;
 
   private static final Selector ALL = new Selector(List.of());
 
-  private final List<Demand> demands;
+  private final List<LabelRequirement> requirements;
 
-  Selector(List<Demand> demands) {
-    this.demands = List.copyOf(demands);
+  Selector(List<LabelRequirement> requirements) {
+    this.requirements = List.copyOf(requirements);
   }
 
   /** Returns the selector that matches everything. */
@@ -36,8 +36,8 @@ public final class Selector {
   }
 
   public boolean matches(Labels labels) {
-    for (Demand demand : demands) {
-      if (!demand.isMetBy(labels)) {
+    for (LabelRequirement requirement : requirements) {
+      if (!requirement.matches(labels)) {
         return false;
       }
     }
@@ -45,7 +45,7 @@ public final class Selector {
   }
 
   public boolean isAll() {
-    return demands.isEmpty();
+    return requirements.isEmpty();
   }
 
   /**
@@ -53,16 +53,16 @@ public final class Selector {
    */
   @Override
   public String toString() {
-    return demands.stream().map(Demand::toString).collect(Collectors.joining(","));
+    return requirements.stream().map(LabelRequirement::toString).collect(Collectors.joining(","));
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Selector selector && selector.demands.equals(demands);
+    return other instanceof Selector selector && selector.requirements.equals(requirements);
   }
 
   @Override
   public int hashCode() {
-    return demands.hashCode();
+    return requirements.hashCode();
   }
 }

@@ -22,7 +22,7 @@ final class SelectorParser {
   private static final List<String> COMPARISONS = List.of(">=", "<=", ">", "<");
 
   private final String text;
-  private int at;
+  private int position;
 
   SelectorParser(String text) {
     this.text = text;
@@ -38,76 +38,77 @@ final class SelectorParser {
               + Selector.LENGTH_MAX
               + " are allowed");
     }
-    List<Demand> demands = new ArrayList<>();
+    List<LabelRequirement> requirements = new ArrayList<>();
     if (atEnd()) {
       return Selector.all();
     }
     do {
-      if (demands.size() == Selector.DEMANDS_MAX) {
-        throw new SelectorException(at, "more than " + Selector.DEMANDS_MAX + " requirements");
+      if (requirements.size() == Selector.REQUIREMENTS_MAX) {
+        throw new SelectorException(
+            position, "more than " + Selector.REQUIREMENTS_MAX + " requirements");
       }
-      demands.add(demand());
-    } while (take(",") || takeWord("and"));
+      requirements.add(parseRequirement());
+    } while (accept(",") || acceptKeyword("and"));
     if (!atEnd()) {
       throw new SelectorException(
-          at,
+          position,
           "'"
-              + text.charAt(at)
+              + text.charAt(position)
               + "' is not expected here; requirements are joined by ',' or 'and'");
     }
-    return new Selector(demands);
+    return new Selector(requirements);
   }
 
-  private Demand demand() {
-    if (take("!")) {
-      return new Demand.Presence(text("the name of a label"), false);
+  private LabelRequirement parseRequirement() {
+    if (accept("!")) {
+      return new LabelRequirement.Presence(parseText("the name of a label"), false);
     }
-    String label = text("the name of a label");
-    if (take("!=")) {
-      return new Demand.Membership(label, singleValue(), false);
+    String label = parseText("the name of a label");
+    if (accept("!=")) {
+      return new LabelRequirement.Membership(label, singleValue(), false);
     }
-    if (take("==") || take("=")) {
-      return new Demand.Membership(label, singleValue(), true);
+    if (accept("==") || accept("=")) {
+      return new LabelRequirement.Membership(label, singleValue(), true);
     }
-    for (String sign : COMPARISONS) {
-      if (take(sign)) {
-        return new Demand.Comparison(label, sign, quantity());
+    for (String operator : COMPARISONS) {
+      if (accept(operator)) {
+        return new LabelRequirement.Comparison(label, operator, parseQuantity());
       }
     }
-    if (takeWord("in")) {
-      return new Demand.Membership(label, values(), true);
+    if (acceptKeyword("in")) {
+      return new LabelRequirement.Membership(label, parseValues(), true);
     }
-    if (takeWord("notin")) {
-      return new Demand.Membership(label, values(), false);
+    if (acceptKeyword("notin")) {
+      return new LabelRequirement.Membership(label, parseValues(), false);
     }
-    return new Demand.Presence(label, true);
+    return new LabelRequirement.Presence(label, true);
   }
 
   private SortedSet<String> singleValue() {
-    return new TreeSet<>(List.of(text("a value")));
+    return new TreeSet<>(List.of(parseText("a value")));
   }
 
-  private SortedSet<String> values() {
-    if (!take("(")) {
-      throw new SelectorException(at, "values in parentheses are expected here: (a, b)");
+  private SortedSet<String> parseValues() {
+    if (!accept("(")) {
+      throw new SelectorException(position, "values in parentheses are expected here: (a, b)");
     }
     SortedSet<String> values = new TreeSet<>();
     do {
       if (values.size() == Selector.VALUES_MAX) {
-        throw new SelectorException(at, "more than " + Selector.VALUES_MAX + " values");
+        throw new SelectorException(position, "more than " + Selector.VALUES_MAX + " values");
       }
-      values.add(text("a value"));
-    } while (take(","));
-    if (!take(")")) {
-      throw new SelectorException(at, "expected ')' after the values");
+      values.add(parseText("a value"));
+    } while (accept(","));
+    if (!accept(")")) {
+      throw new SelectorException(position, "expected ')' after the values");
     }
     return values;
   }
 
-  private Quantity quantity() {
+  private Quantity parseQuantity() {
     skipSpace();
-    int start = at;
-    Quantity quantity = Quantity.of(text("a number"));
+    int start = position;
+    Quantity quantity = Quantity.of(parseText("a number"));
     if (quantity == null) {
       throw new SelectorException(
           start, "expected a decimal number such as -0.5 or a version such as 1.10.2");
@@ -115,40 +116,41 @@ final class SelectorParser {
     return quantity;
   }
 
-  private String text(String what) {
+  private String parseText(String expected) {
     skipSpace();
-    if (at < text.length() && (text.charAt(at) == '"' || text.charAt(at) == '\'')) {
-      return quoted();
+    if (position < text.length()
+        && (text.charAt(position) == '"' || text.charAt(position) == '\'')) {
+      return parseQuoted();
     }
-    int start = at;
-    while (at < text.length() && isOfWord(text.charAt(at))) {
-      at++;
+    int start = position;
+    while (position < text.length() && isWordChar(text.charAt(position))) {
+      position++;
     }
-    if (at == start) {
+    if (position == start) {
       throw new SelectorException(
-          at, what + " is expected here; quote text that contains special characters");
+          position, expected + " is expected here; quote text that contains special characters");
     }
-    return text.substring(start, at);
+    return text.substring(start, position);
   }
 
-  private static boolean isOfWord(char c) {
+  private static boolean isWordChar(char c) {
     return (c >= 'a' && c <= 'z')
         || (c >= 'A' && c <= 'Z')
         || (c >= '0' && c <= '9')
         || "_./@:+-".indexOf(c) >= 0;
   }
 
-  private String quoted() {
-    int start = at;
-    char quote = text.charAt(at++);
+  private String parseQuoted() {
+    int start = position;
+    char quote = text.charAt(position++);
     StringBuilder value = new StringBuilder();
-    while (at < text.length()) {
-      char c = text.charAt(at++);
+    while (position < text.length()) {
+      char c = text.charAt(position++);
       if (c == quote) {
         return value.toString();
       }
-      if (c == '\\' && at < text.length()) {
-        c = text.charAt(at++);
+      if (c == '\\' && position < text.length()) {
+        c = text.charAt(position++);
       }
       value.append(c);
     }
@@ -156,20 +158,21 @@ final class SelectorParser {
   }
 
   /** Consumes a keyword, unless it is only the prefix of a longer word. */
-  private boolean takeWord(String word) {
+  private boolean acceptKeyword(String word) {
     skipSpace();
-    int end = at + word.length();
-    if (text.startsWith(word, at) && (end == text.length() || !isOfWord(text.charAt(end)))) {
-      at = end;
+    int end = position + word.length();
+    if (text.startsWith(word, position)
+        && (end == text.length() || !isWordChar(text.charAt(end)))) {
+      position = end;
       return true;
     }
     return false;
   }
 
-  private boolean take(String sign) {
+  private boolean accept(String operator) {
     skipSpace();
-    if (text.startsWith(sign, at)) {
-      at += sign.length();
+    if (text.startsWith(operator, position)) {
+      position += operator.length();
       return true;
     }
     return false;
@@ -177,12 +180,13 @@ final class SelectorParser {
 
   private boolean atEnd() {
     skipSpace();
-    return at == text.length();
+    return position == text.length();
   }
 
   private void skipSpace() {
-    while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
-      at++;
+    while (position < text.length()
+        && (text.charAt(position) == ' ' || text.charAt(position) == '\t')) {
+      position++;
     }
   }
 }

@@ -2,8 +2,8 @@ package dev.muster.migration.compare;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.migration.compare.Muster.Item;
-import dev.muster.migration.compare.Plan.Query;
+import dev.muster.migration.compare.ComparisonPlan.Query;
+import dev.muster.migration.compare.MusterNamespace.Item;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -25,17 +25,17 @@ public final class ApolloReader {
   private ApolloReader() {}
 
   /** Plans the comparison. The access keys are words of the form {@code APP:SECRET}. */
-  public static Plan plan(
-      Server old,
+  public static ComparisonPlan plan(
+      ComparedServer old,
       String accessKeys,
-      Muster muster,
-      List<String> moreApps,
-      List<String> moreClusters,
-      List<String> moreNamespaces) {
-    Set<String> apps = new TreeSet<>(moreApps);
-    Set<String> shared = new TreeSet<>(moreNamespaces);
+      MusterNamespace muster,
+      List<String> extraApps,
+      List<String> extraClusters,
+      List<String> extraNamespaces) {
+    Set<String> apps = new TreeSet<>(extraApps);
+    Set<String> shared = new TreeSet<>(extraNamespaces);
     shared.add("application");
-    Map<String, Set<String>> own = new TreeMap<>();
+    Map<String, Set<String>> appNamespaces = new TreeMap<>();
     Map<String, Set<String>> appClusters = new TreeMap<>();
     Map<String, Set<String>> namespaceClusters = new TreeMap<>();
     Set<String> secrets = new TreeSet<>();
@@ -49,7 +49,7 @@ public final class ApolloReader {
         List<String> cluster = path.subList(1, path.size() - 1);
         appClusters.computeIfAbsent(path.get(0), app -> new TreeSet<>()).addAll(cluster);
         namespaceClusters.computeIfAbsent(namespace, name -> new TreeSet<>()).addAll(cluster);
-        own.computeIfAbsent(path.get(0), app -> new TreeSet<>()).add(namespace);
+        appNamespaces.computeIfAbsent(path.get(0), app -> new TreeSet<>()).add(namespace);
         if (item.secret()) {
           secrets.add(namespace);
         }
@@ -60,10 +60,10 @@ public final class ApolloReader {
     Set<String> allClusters = new TreeSet<>();
     for (String app : apps) {
       Set<String> namespaces = new TreeSet<>(shared);
-      namespaces.addAll(own.getOrDefault(app, Set.of()));
+      namespaces.addAll(appNamespaces.getOrDefault(app, Set.of()));
       allNamespaces.addAll(namespaces);
       for (String namespace : namespaces) {
-        Set<String> clusters = new TreeSet<>(moreClusters);
+        Set<String> clusters = new TreeSet<>(extraClusters);
         clusters.add("default");
         clusters.addAll(appClusters.getOrDefault(app, Set.of()));
         if (shared.contains(namespace) && !namespace.equals("application")) {
@@ -71,13 +71,13 @@ public final class ApolloReader {
           clusters.addAll(namespaceClusters.getOrDefault(namespace, Set.of()));
         }
         allClusters.addAll(clusters);
-        boolean secret = secrets.contains(namespace) || Secrets.isSensitiveName(namespace);
+        boolean secret = secrets.contains(namespace) || SecretDetector.isSensitiveName(namespace);
         for (String cluster : clusters) {
           queries.add(query(app, cluster, namespace, secret));
         }
       }
     }
-    return new Plan(
+    return new ComparisonPlan(
         old.with(url -> signature(url, accessKeys)),
         muster.adapter("/apollo"),
         queries,
@@ -96,7 +96,7 @@ public final class ApolloReader {
           var response = server.get("/configs/%s/%s/%s", app, cluster, namespace);
           return response.isMissing()
               ? Optional.empty()
-              : Optional.of(Value.fields(response.json("/configurations"), secret));
+              : Optional.of(ComparedValue.fields(response.json("/configurations"), secret));
         });
   }
 

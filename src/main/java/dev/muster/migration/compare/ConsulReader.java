@@ -3,9 +3,9 @@ package dev.muster.migration.compare;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.migration.compare.Muster.Item;
-import dev.muster.migration.compare.Plan.Query;
-import dev.muster.migration.compare.Server.Response;
+import dev.muster.migration.compare.ComparedServer.Response;
+import dev.muster.migration.compare.ComparisonPlan.Query;
+import dev.muster.migration.compare.MusterNamespace.Item;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -22,12 +22,13 @@ import java.util.stream.Stream;
 public final class ConsulReader {
   private ConsulReader() {}
 
-  public static Plan plan(Server consul, String token, Muster muster) {
-    Server old = (token.isEmpty() ? consul : consul.with("X-Consul-Token", token)).below("/v1");
-    Server adapter = muster.adapter("/v1");
+  public static ComparisonPlan plan(ComparedServer consul, String token, MusterNamespace muster) {
+    ComparedServer old =
+        (token.isEmpty() ? consul : consul.with("X-Consul-Token", token)).withBasePath("/v1");
+    ComparedServer adapter = muster.adapter("/v1");
     Set<String> services = new TreeSet<>();
     Set<String> keys = new TreeSet<>();
-    for (Server server : List.of(old, adapter)) {
+    for (ComparedServer server : List.of(old, adapter)) {
       Response list = get(server, "/kv/?keys");
       if (!list.isMissing()) {
         list.json("").forEach(key -> keys.add(key.asText()));
@@ -42,12 +43,12 @@ public final class ConsulReader {
             .collect(Collectors.toSet());
     List<Query> queries = new ArrayList<>();
     for (String key : keys) {
-      boolean secret = secrets.contains(key) || Secrets.isSensitiveName(key);
+      boolean secret = secrets.contains(key) || SecretDetector.isSensitiveName(key);
       queries.add(Query.of("key " + key, server -> entry(server, key, secret)));
     }
     services.forEach(
         name -> queries.add(new Query("service " + name, server -> instances(server, name))));
-    return new Plan(
+    return new ComparisonPlan(
         old,
         adapter,
         queries,
@@ -56,7 +57,8 @@ public final class ConsulReader {
             "Nodes, individual checks and sessions are not compared."));
   }
 
-  private static Optional<Map<String, Value>> entry(Server server, String key, boolean secret) {
+  private static Optional<Map<String, ComparedValue>> entry(
+      ComparedServer server, String key, boolean secret) {
     String[] segments = key.split("/", -1);
     Response response = get(server, "/kv" + "/%s".repeat(segments.length), (Object[]) segments);
     if (response.isMissing()) {
@@ -66,18 +68,19 @@ public final class ConsulReader {
     return Optional.of(
         Map.of(
             "Value",
-            Value.of(Base64.getDecoder().decode(entry.path("Value").asText("")), secret),
+            ComparedValue.of(Base64.getDecoder().decode(entry.path("Value").asText("")), secret),
             "Flags",
-            Value.of(entry.path("Flags").asText(), false),
+            ComparedValue.of(entry.path("Flags").asText(), false),
             "Locked",
-            Value.of(String.valueOf(!entry.path("Session").asText("").isEmpty()), false)));
+            ComparedValue.of(String.valueOf(!entry.path("Session").asText("").isEmpty()), false)));
   }
 
-  private static Map<String, Map<String, Value>> instances(Server server, String name) {
-    Map<String, Map<String, Value>> instances = new TreeMap<>();
+  private static Map<String, Map<String, ComparedValue>> instances(
+      ComparedServer server, String name) {
+    Map<String, Map<String, ComparedValue>> instances = new TreeMap<>();
     for (JsonNode entry : get(server, "/health/service/%s", name).json("")) {
       JsonNode service = entry.path("Service");
-      Map<String, Value> fields = Value.fields(service, false);
+      Map<String, ComparedValue> fields = ComparedValue.fields(service, false);
       // Newer versions add fields, which have their zero value unless the feature is in use.
       fields
           .entrySet()
@@ -88,7 +91,7 @@ public final class ConsulReader {
       List<String> statuses = entry.path("Checks").findValuesAsText("Status");
       String health =
           Stream.of("critical", "warning").filter(statuses::contains).findFirst().orElse("passing");
-      fields.put("Health", Value.of(health, false));
+      fields.put("Health", ComparedValue.of(health, false));
       // An ID is unique only on its node, and Muster names nodes differently.
       String address = service.path("Address").asText("");
       String subject =
@@ -104,7 +107,7 @@ public final class ConsulReader {
     return instances;
   }
 
-  private static Response get(Server server, String path, Object... arguments) {
+  private static Response get(ComparedServer server, String path, Object... arguments) {
     Response response = server.get(path, arguments);
     if (response.header("X-Consul-Results-Filtered-By-ACLs").equals("true")) {
       throw response.failure("only the part that the token may read");

@@ -1,7 +1,7 @@
 package dev.muster.migration.compare;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.migration.compare.Plan.Query;
+import dev.muster.migration.compare.ComparisonPlan.Query;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,11 +25,12 @@ public final class EurekaReader {
 
   private EurekaReader() {}
 
-  public static Plan plan(Server eureka, String credentials, Muster muster) {
-    Server old = eureka.authenticated(credentials);
-    Server adapter = muster.adapter("/eureka");
+  public static ComparisonPlan plan(
+      ComparedServer eureka, String credentials, MusterNamespace muster) {
+    ComparedServer old = eureka.authenticated(credentials);
+    ComparedServer adapter = muster.adapter("/eureka");
     var registries = Map.of(old, instances(old), adapter, instances(adapter));
-    return new Plan(
+    return new ComparisonPlan(
         old,
         adapter,
         registries.values().stream()
@@ -46,11 +47,11 @@ public final class EurekaReader {
         List.of("Every instance of both registries, without timestamps and replication state."));
   }
 
-  private static Map<String, Map<String, Value>> instances(Server server) {
-    Map<String, Map<String, Value>> instances = new TreeMap<>();
+  private static Map<String, Map<String, ComparedValue>> instances(ComparedServer server) {
+    Map<String, Map<String, ComparedValue>> instances = new TreeMap<>();
     for (JsonNode app : list(server.get("/apps/").json("/applications").path("application"))) {
       for (JsonNode instance : list(app.path("instance"))) {
-        Map<String, Value> fields = Value.fields(instance, false);
+        Map<String, ComparedValue> fields = ComparedValue.fields(instance, false);
         fields.keySet().removeAll(IGNORED);
         // Clients before 1.2 have no instance ID.
         JsonNode awsId = instance.at("/dataCenterInfo/metadata/instance-id");

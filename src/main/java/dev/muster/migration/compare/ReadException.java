@@ -7,7 +7,7 @@ public final class ReadException extends RuntimeException {
   private final boolean fatal;
 
   ReadException(String message, boolean fatal) {
-    super(Secrets.withoutUserInfo(message));
+    super(SecretDetector.withoutUserInfo(message));
     this.fatal = fatal;
   }
 

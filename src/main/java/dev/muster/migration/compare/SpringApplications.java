@@ -1,6 +1,6 @@
 package dev.muster.migration.compare;
 
-import dev.muster.migration.compare.Muster.Item;
+import dev.muster.migration.compare.MusterNamespace.Item;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -33,12 +33,12 @@ final class SpringApplications {
 
   /** Returns each application's profiles. A profile with commas activates several at once. */
   static Map<String, Set<String>> profiles(
-      List<Item> items, Collection<String> moreApps, Collection<String> moreProfiles) {
+      List<Item> items, Collection<String> extraApps, Collection<String> extraProfiles) {
     List<Item> files = items.stream().filter(SpringApplications::isPropertySource).toList();
-    Set<String> shared = new TreeSet<>(moreProfiles);
+    Set<String> shared = new TreeSet<>(extraProfiles);
     shared.add(SpringClient.DEFAULT);
     Map<String, Set<String>> apps = new TreeMap<>(Map.of(SHARED, shared));
-    moreApps.forEach(app -> apps.putIfAbsent(app, new TreeSet<>()));
+    extraApps.forEach(app -> apps.putIfAbsent(app, new TreeSet<>()));
     Set<String> known = new TreeSet<>(apps.keySet());
     for (Item file : files) {
       String stem = stem(file);
@@ -53,9 +53,9 @@ final class SpringApplications {
       // "a-b-c" can be profile "b-c" of "a", profile "c" of "a-b", or an application.
       String stem = stem(file);
       Set<String> owners = new TreeSet<>();
-      for (int at = stem.indexOf('-', 1); at > 0; at = stem.indexOf('-', at + 1)) {
-        String app = stem.substring(0, at);
-        String profile = stem.substring(at + 1);
+      for (int dash = stem.indexOf('-', 1); dash > 0; dash = stem.indexOf('-', dash + 1)) {
+        String app = stem.substring(0, dash);
+        String profile = stem.substring(dash + 1);
         if (!profile.isEmpty() && (known.contains(app) || shared.contains(profile))) {
           owners.add(app);
           apps.computeIfAbsent(app, name -> new TreeSet<>()).add(profile);

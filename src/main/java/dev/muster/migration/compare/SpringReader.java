@@ -1,8 +1,8 @@
 package dev.muster.migration.compare;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.migration.compare.Muster.Item;
-import dev.muster.migration.compare.Plan.Query;
+import dev.muster.migration.compare.ComparisonPlan.Query;
+import dev.muster.migration.compare.MusterNamespace.Item;
 import dev.muster.migration.compare.SpringClient.Property;
 import dev.muster.migration.compare.SpringClient.Source;
 import java.util.ArrayList;
@@ -23,12 +23,12 @@ public final class SpringReader {
   private static final Pattern ENCRYPTED_KEY =
       Pattern.compile("([\\w-]{1,64})[\"']?[ \\t]*[:=]\\s*[\"']?\\{cipher}");
 
-  private final Server old;
+  private final ComparedServer old;
   private final @Nullable String label;
   private final List<Item> items;
   private final Set<String> encryptedKeys;
 
-  private SpringReader(Server old, @Nullable String label, List<Item> items) {
+  private SpringReader(ComparedServer old, @Nullable String label, List<Item> items) {
     this.old = old;
     this.label = label == null ? null : label.replace("/", "(_)");
     this.items = items;
@@ -41,24 +41,25 @@ public final class SpringReader {
   }
 
   /** Plans the comparison. The label is the old server's branch that the namespace holds. */
-  public static Plan plan(
-      Server old,
+  public static ComparisonPlan plan(
+      ComparedServer old,
       String credentials,
-      Muster muster,
+      MusterNamespace muster,
       @Nullable String label,
-      List<String> moreApps,
-      List<String> moreProfiles) {
+      List<String> extraApps,
+      List<String> extraProfiles) {
     return new SpringReader(old.authenticated(credentials), label, muster.items(true))
-        .plan(muster.adapter("/spring"), moreApps, moreProfiles);
+        .plan(muster.adapter("/spring"), extraApps, extraProfiles);
   }
 
-  private Plan plan(Server muster, List<String> moreApps, List<String> moreProfiles) {
-    Set<String> shared = new TreeSet<>(moreProfiles);
+  private ComparisonPlan plan(
+      ComparedServer muster, List<String> extraApps, List<String> extraProfiles) {
+    Set<String> shared = new TreeSet<>(extraProfiles);
     fetch(old, SpringApplications.SHARED, SpringClient.DEFAULT).stream()
         .flatMap(source -> source.values().keySet().stream())
         .flatMap(key -> GROUP.matcher(key).results())
         .forEach(group -> shared.add(group.group(1)));
-    Map<String, Set<String>> apps = SpringApplications.profiles(items, moreApps, shared);
+    Map<String, Set<String>> apps = SpringApplications.profiles(items, extraApps, shared);
     List<Query> queries = new ArrayList<>();
     Set<String> allProfiles = new TreeSet<>();
     for (String platform : SpringApplications.platforms(items)) {
@@ -79,7 +80,7 @@ public final class SpringReader {
         .filter(item -> !SpringApplications.isPropertySource(item))
         .forEach(
             item -> queries.add(Query.of("file " + item.name(), server -> file(server, item))));
-    return new Plan(
+    return new ComparisonPlan(
         old,
         muster,
         queries,
@@ -90,8 +91,8 @@ public final class SpringReader {
                 + " Add others with --app and --profile."));
   }
 
-  private List<Source> fetch(Server server, String app, String profiles) {
-    Server v2 = server.with("Accept", V2);
+  private List<Source> fetch(ComparedServer server, String app, String profiles) {
+    ComparedServer v2 = server.with("Accept", V2);
     var response =
         label != null && server.equals(old)
             ? v2.get("/%s/%s/%s", app.replace("/", "(_)"), profiles, label)
@@ -99,23 +100,24 @@ public final class SpringReader {
     return response.json("/propertySources").valueStream().map(Source::parse).toList();
   }
 
-  private Map<String, Value> properties(Server server, String app, SpringClient client) {
-    Map<String, Value> values = new TreeMap<>();
+  private Map<String, ComparedValue> properties(
+      ComparedServer server, String app, SpringClient client) {
+    Map<String, ComparedValue> values = new TreeMap<>();
     client
         .load(profiles -> fetch(server, app, profiles))
         .forEach(
             (key, property) ->
                 values.put(
                     key,
-                    new Value(
+                    new ComparedValue(
                         text(property.value()) + (property.shadowed() ? " (overridden)" : ""),
                         () -> isSecret(key, property))));
     return values;
   }
 
-  private Optional<Map<String, Value>> file(Server server, Item item) {
+  private Optional<Map<String, ComparedValue>> file(ComparedServer server, Item item) {
     String app = SpringApplications.folder(item);
-    Server any = server.with("Accept", "*/*");
+    ComparedServer any = server.with("Accept", "*/*");
     var response =
         label != null && server.equals(old)
             ? any.get("/%s/default/%s/%s", app, label, item.file())
@@ -123,8 +125,8 @@ public final class SpringReader {
     if (response.isMissing()) {
       return Optional.empty();
     }
-    String text = Value.of(response.bytes(), true).text();
-    return Optional.of(Map.of("content", new Value(text, () -> !isPlaintext(text))));
+    String text = ComparedValue.of(response.bytes(), true).text();
+    return Optional.of(Map.of("content", new ComparedValue(text, () -> !isPlaintext(text))));
   }
 
   /**

@@ -101,7 +101,7 @@ public final class RemoteTree implements Closeable {
       send(
           new RequestHeader(AUTH_XID, AUTH),
           new AuthPacket(0, parts[0], parts[1].getBytes(StandardCharsets.UTF_8)));
-      if (Records.read(new ReplyHeader(), receiveFrame()).getErr() != KeeperCode.OK) {
+      if (JuteRecords.read(new ReplyHeader(), receiveFrame()).getErr() != KeeperCode.OK) {
         throw new IOException("authentication failed");
       }
     }
@@ -134,9 +134,9 @@ public final class RemoteTree implements Closeable {
     Unavailable unavailable = null;
     for (Record response : List.of(data, acl, children)) {
       InputArchive frame = receiveFrame();
-      int code = Records.read(new ReplyHeader(), frame).getErr();
+      int code = JuteRecords.read(new ReplyHeader(), frame).getErr();
       switch (code) {
-        case KeeperCode.OK -> Records.read(response, frame);
+        case KeeperCode.OK -> JuteRecords.read(response, frame);
         case KeeperCode.NO_NODE -> unavailable = Unavailable.MISSING;
         case KeeperCode.NO_AUTH -> unavailable = Unavailable.DENIED;
         default -> throw new IOException("error " + code + " for " + path);
@@ -160,7 +160,7 @@ public final class RemoteTree implements Closeable {
   private InputArchive receiveFrame() throws IOException {
     unsent.writeTo(socket.getOutputStream());
     unsent.reset();
-    return Records.archive(new ByteArrayInputStream(Records.readBlock(in)));
+    return JuteRecords.archive(new ByteArrayInputStream(JuteRecords.readBlock(in)));
   }
 
   private static IOException failure(String address, IOException cause) {

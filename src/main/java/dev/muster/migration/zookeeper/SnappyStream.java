@@ -13,7 +13,7 @@ final class SnappyStream extends InputStream {
   private static final int HEADER_BYTES = 16;
 
   private final DataInputStream in;
-  private final ByteBuf block = Unpooled.buffer(0, Records.BYTES_MAX);
+  private final ByteBuf block = Unpooled.buffer(0, JuteRecords.BYTES_MAX);
 
   SnappyStream(InputStream compressed) throws IOException {
     in = new DataInputStream(compressed);
@@ -24,7 +24,7 @@ final class SnappyStream extends InputStream {
   private ByteBuf readable() throws IOException {
     try {
       while (!block.isReadable()) {
-        new Snappy().decode(Unpooled.wrappedBuffer(Records.readBlock(in)), block.clear());
+        new Snappy().decode(Unpooled.wrappedBuffer(JuteRecords.readBlock(in)), block.clear());
       }
       return block;
     } catch (DecompressionException | IndexOutOfBoundsException | IllegalArgumentException e) {

@@ -30,8 +30,8 @@ final class SnapshotFile {
   static SourceTree read(Path file) throws IOException {
     try (InputStream raw = new BufferedInputStream(Files.newInputStream(file));
         var checked = new CheckedInputStream(decompress(file.toString(), raw), new Adler32())) {
-      InputArchive in = Records.archive(checked);
-      FileHeader header = Records.read(new FileHeader(), in);
+      InputArchive in = JuteRecords.archive(checked);
+      FileHeader header = JuteRecords.read(new FileHeader(), in);
       if (header.getMagic() != MAGIC || header.getVersion() != FORMAT) {
         throw new IOException("not a snapshot of a supported format");
       }
@@ -62,7 +62,7 @@ final class SnapshotFile {
       List<ACL> acl = new ArrayList<>();
       acls.put(in.readLong("id"), acl);
       for (int entries = in.readInt("entries"); entries > 0; entries--) {
-        acl.add(Records.read(new ACL(), in));
+        acl.add(JuteRecords.read(new ACL(), in));
       }
     }
     return acls;
@@ -78,7 +78,7 @@ final class SnapshotFile {
       byte[] data = in.readBuffer("data");
       // An ACL that was first used during the snapshot is not in the table. The log supplies it.
       List<ACL> acl = acls.getOrDefault(in.readLong("acl"), List.of());
-      tree.put(path, new SourceTree.Znode(data, acl, Records.read(new StatPersisted(), in)));
+      tree.put(path, new SourceTree.Znode(data, acl, JuteRecords.read(new StatPersisted(), in)));
     }
     return tree;
   }

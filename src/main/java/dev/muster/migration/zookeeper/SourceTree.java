@@ -2,7 +2,7 @@ package dev.muster.migration.zookeeper;
 
 import dev.muster.store.core.Acl;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -47,17 +47,17 @@ final class SourceTree {
       this(data == null ? Bytes.NONE : Bytes.wrap(data), acl, stat);
     }
 
-    Life life() {
+    NodeLifetime lifetime() {
       long owner = stat.getEphemeralOwner();
       if (owner == 0) {
-        return Life.persistent();
+        return NodeLifetime.persistent();
       }
       if (owner == CONTAINER) {
-        return Life.container();
+        return NodeLifetime.container();
       }
       return (owner & ~TTL_MILLIS_MASK) == TTL
-          ? new Life.Ttl(owner & TTL_MILLIS_MASK)
-          : new Life.Ephemeral(owner);
+          ? new NodeLifetime.Ttl(owner & TTL_MILLIS_MASK)
+          : new NodeLifetime.Ephemeral(owner);
     }
 
     long lastZxid() {
@@ -83,7 +83,7 @@ final class SourceTree {
 
   void put(String path, Znode znode) {
     znodes.put(path, znode);
-    if (znode.life() instanceof Life.Ephemeral owner) {
+    if (znode.lifetime() instanceof NodeLifetime.Ephemeral owner) {
       ephemerals.computeIfAbsent(owner.session(), id -> new HashSet<>()).add(path);
     }
   }

@@ -25,7 +25,7 @@ import org.apache.zookeeper.data.Stat;
  * @param compared the number of znodes that were read on both servers
  * @param differences includes the znodes that could not be read
  */
-public record TreeComparison(long compared, List<Finding> differences) {
+public record TreeComparison(long compared, List<ZnodeFinding> differences) {
   /** Keeps the responses to one batch below a server's limit on unsent bytes. */
   private static final int BATCH_PATHS = 32;
 
@@ -52,7 +52,7 @@ public record TreeComparison(long compared, List<Finding> differences) {
   public static TreeComparison of(RemoteTree source, RemoteTree target, Collection<String> excluded)
       throws IOException {
     long compared = 0;
-    List<Finding> differences = new ArrayList<>();
+    List<ZnodeFinding> differences = new ArrayList<>();
     Deque<String> pending = new ArrayDeque<>(List.of("/"));
     while (!pending.isEmpty()) {
       List<String> paths =
@@ -62,7 +62,7 @@ public record TreeComparison(long compared, List<Finding> differences) {
       for (String path : paths) {
         Result expected = withoutEphemeral(sources.next());
         Result actual = withoutEphemeral(targets.next());
-        Consumer<String> report = reason -> differences.add(new Finding(path, reason));
+        Consumer<String> report = reason -> differences.add(new ZnodeFinding(path, reason));
         if (expected instanceof Znode left && actual instanceof Znode right) {
           compared++;
           compare(path, left, right, report);
@@ -81,7 +81,7 @@ public record TreeComparison(long compared, List<Finding> differences) {
         }
       }
     }
-    differences.sort(Comparator.comparing(Finding::path));
+    differences.sort(Comparator.comparing(ZnodeFinding::path));
     return new TreeComparison(compared, differences);
   }
 

@@ -3,8 +3,8 @@ package dev.muster.migration.zookeeper;
 import dev.muster.service.znode.ImportedZnodes;
 import dev.muster.store.core.Acl;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.Tree;
@@ -26,8 +26,8 @@ import org.pcollections.TreePSet;
 
 /** Converts ZooKeeper's tree into Muster's, and lists every znode that it leaves out. */
 final class TreeConverter {
-  final List<Finding> omitted = new ArrayList<>();
-  final List<Finding> unsupported = new ArrayList<>();
+  final List<ZnodeFinding> omitted = new ArrayList<>();
+  final List<ZnodeFinding> unsupported = new ArrayList<>();
 
   private record Accepted(Change.Create content, SourceTree.Znode source) {}
 
@@ -36,7 +36,7 @@ final class TreeConverter {
   Tree convert(SourceTree source, long lastZxid) throws IOException {
     source.znodes().forEach(this::classify);
     Map<Path, SortedMap<String, Node>> childrenByParent = new HashMap<>();
-    SortedSet<Path> perishable = new TreeSet<>();
+    SortedSet<Path> expiring = new TreeSet<>();
     for (Accepted znode : accepted.descendingMap().values()) {
       Change.Create content = znode.content;
       Path path = content.path();
@@ -48,13 +48,13 @@ final class TreeConverter {
               stat(znode.source, lastZxid),
               children == null ? TreePMap.empty() : TreePMap.fromSortedMap(children));
       if (path.isRoot()) {
-        return new Tree(node, TreePSet.fromSortedSet(perishable));
+        return new Tree(node, TreePSet.fromSortedSet(expiring));
       }
       childrenByParent
           .computeIfAbsent(path.parent(), parent -> new TreeMap<>())
           .put(path.name(), node);
-      if (content.life().isPerishable()) {
-        perishable.add(path);
+      if (content.lifetime().isExpirable()) {
+        expiring.add(path);
       }
     }
     throw new IOException("The znode / cannot be imported. " + unsupported.get(0).reason());
@@ -62,28 +62,30 @@ final class TreeConverter {
 
   private void classify(String key, SourceTree.Znode znode) {
     String path = key.isEmpty() ? "/" : key;
-    if (znode.life() instanceof Life.Ephemeral owner) {
+    if (znode.lifetime() instanceof NodeLifetime.Ephemeral owner) {
       omitted.add(
-          new Finding(path, "Ephemeral, owned by session 0x%x.".formatted(owner.session())));
+          new ZnodeFinding(path, "Ephemeral, owned by session 0x%x.".formatted(owner.session())));
     } else if (path.equals("/zookeeper/config")) {
-      omitted.add(new Finding(path, "Describes the old ensemble."));
+      omitted.add(new ZnodeFinding(path, "Describes the old ensemble."));
     } else if (!key.isEmpty() && !accepted.containsKey(SourceTree.parent(key))) {
-      unsupported.add(new Finding(path, "Its parent is not imported."));
+      unsupported.add(new ZnodeFinding(path, "Its parent is not imported."));
     } else {
       List<Acl.Rule> acl = znode.acl().stream().map(TreeConverter::rule).toList();
       try {
         accepted.put(
             key,
-            new Accepted(ImportedZnodes.validate(path, znode.data(), acl, znode.life()), znode));
+            new Accepted(
+                ImportedZnodes.validate(path, znode.data(), acl, znode.lifetime()), znode));
       } catch (IllegalArgumentException e) {
-        unsupported.add(new Finding(path, String.valueOf(e.getMessage())));
+        unsupported.add(new ZnodeFinding(path, String.valueOf(e.getMessage())));
       }
     }
   }
 
   private static Acl.Rule rule(ACL entry) {
     String id = Objects.requireNonNullElse(entry.getId().getId(), "");
-    return new Acl.Rule(entry.getPerms() & Acl.ALL, new Acl.Who(entry.getId().getScheme(), id));
+    return new Acl.Rule(
+        entry.getPerms() & Acl.ALL, new Acl.Principal(entry.getId().getScheme(), id));
   }
 
   /** ZooKeeper does not record when children changed. Using mtime keeps the deadline of a TTL. */
@@ -100,6 +102,6 @@ final class TreeConverter {
         stat.getVersion(),
         stat.getAversion(),
         stat.getCversion(),
-        znode.life());
+        znode.lifetime());
   }
 }

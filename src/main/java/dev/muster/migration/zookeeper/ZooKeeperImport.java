@@ -24,7 +24,8 @@ import org.pcollections.TreePSet;
  * @param omitted znodes that are left out by design, such as ephemerals
  * @param unsupported znodes that Muster cannot store, and that the backup therefore lacks
  */
-public record ZooKeeperImport(Backup backup, List<Finding> omitted, List<Finding> unsupported) {
+public record ZooKeeperImport(
+    Backup backup, List<ZnodeFinding> omitted, List<ZnodeFinding> unsupported) {
   /**
    * Reads the directories of one server.
    *
@@ -35,7 +36,7 @@ public record ZooKeeperImport(Backup backup, List<Finding> omitted, List<Finding
   public static ZooKeeperImport read(
       Path dataDirectory, @Nullable Path logDirectory, Instant now, Consumer<String> warnings)
       throws IOException {
-    Replay source = Recovery.recover(dataDirectory, logDirectory, warnings);
+    LogReplay source = TreeRecovery.recover(dataDirectory, logDirectory, warnings);
     long firstRevision = ClusterRestore.firstRevision(now);
     if (source.zxid() >= firstRevision) {
       throw new IOException(

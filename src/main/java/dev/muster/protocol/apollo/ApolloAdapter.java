@@ -1,8 +1,8 @@
 package dev.muster.protocol.apollo;
 
-import dev.muster.access.Admittance;
-import dev.muster.access.Identity;
-import dev.muster.config.transfer.ApolloNames;
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.identity.Identity;
+import dev.muster.config.transfer.archive.ApolloNames;
 import dev.muster.error.MusterException;
 import dev.muster.format.Format;
 import dev.muster.protocol.http.HttpCalls;
@@ -40,19 +40,19 @@ public class ApolloAdapter extends HttpAdapter {
   private final ApolloConfig config;
   private final FallbackService items;
   private final SigningKeyService keys;
-  private final Admittance admittance;
+  private final AuthenticationMode authenticationMode;
 
   ApolloAdapter(
       ApolloConfig config,
       Support support,
       FallbackService items,
       SigningKeyService keys,
-      Admittance admittance) {
+      AuthenticationMode authenticationMode) {
     super("apollo", "/apollo/", config, support);
     this.config = config;
     this.items = items;
     this.keys = keys;
-    this.admittance = admittance;
+    this.authenticationMode = authenticationMode;
     routes
         .get("configs/" + NAMESPACE, Action.READ, this::configs)
         .get(
@@ -77,14 +77,14 @@ public class ApolloAdapter extends HttpAdapter {
 
   @Override
   protected Uni<Supplier<Identity>> credentials(Exchange exchange) {
-    if (admittance != Admittance.TOKENS
+    if (authenticationMode != AuthenticationMode.TOKENS
         || !exchange.header("Authorization").startsWith(RequestSignature.SCHEME)) {
       return super.credentials(exchange);
     }
     RequestSignature signature = RequestSignature.parse(exchange, System.currentTimeMillis());
     return keys.authenticate(
         new ItemKey(exchange.namespace(), ApolloNames.accessKeys(signature.app())),
-        signature::isMadeWith);
+        signature::isSignedWith);
   }
 
   private Uni<HttpResult> configs(Exchange exchange) {
@@ -112,16 +112,16 @@ public class ApolloAdapter extends HttpAdapter {
                         release.key())));
   }
 
-  private Routes.Handler file(Function<Release, HttpResult> encoder) {
+  private Routes.Handler file(Function<ApolloRelease, HttpResult> encoder) {
     return exchange -> read(exchange, scope(exchange), encoder);
   }
 
   private Uni<HttpResult> read(
-      Exchange exchange, AppScope scope, Function<Release, HttpResult> encoder) {
+      Exchange exchange, AppScope scope, Function<ApolloRelease, HttpResult> encoder) {
     String namespace = exchange.path("namespace");
     long seen =
         Math.max(
-            Release.versionOf(exchange.parameter("releaseKey", "")),
+            ApolloRelease.versionOf(exchange.parameter("releaseKey", "")),
             Notifications.notifiedRevision(exchange));
     return items
         .read(
@@ -138,7 +138,8 @@ public class ApolloAdapter extends HttpAdapter {
                     .notFound();
               }
               return Workers.run(
-                  result.large(), () -> encoder.apply(new Release(result.get(), result.version())));
+                  result.large(),
+                  () -> encoder.apply(new ApolloRelease(result.get(), result.version())));
             });
   }
 
@@ -198,7 +199,7 @@ public class ApolloAdapter extends HttpAdapter {
     return AppScope.of(exchange, exchange.path("app"), exchange.path("cluster"));
   }
 
-  private static HttpResult raw(Release release) {
+  private static HttpResult raw(ApolloRelease release) {
     return text(
         release.isProperties()
             ? Format.TEXT

@@ -1,6 +1,6 @@
 package dev.muster.protocol.apollo;
 
-import dev.muster.config.transfer.ApolloNames;
+import dev.muster.config.transfer.archive.ApolloNames;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.config.fallback.Fallback;

@@ -35,7 +35,7 @@ record RequestSignature(String app, List<String> signedTexts, String signature) 
           "The Authorization header must be `Apollo <appId>:<signature>`.");
     }
     String timestamp = exchange.header("Timestamp");
-    if (Math.abs(nowMillis - Numbers.whole(timestamp)) > CLOCK_SKEW_MILLIS_MAX) {
+    if (Math.abs(nowMillis - Numbers.parseNonNegative(timestamp)) > CLOCK_SKEW_MILLIS_MAX) {
       throw new MusterException(
           ErrorCode.INVALID_TOKEN,
           "The Timestamp header must be within one minute of the server's clock.");
@@ -50,7 +50,7 @@ record RequestSignature(String app, List<String> signedTexts, String signature) 
         parts[1]);
   }
 
-  boolean isMadeWith(byte[] key) {
+  boolean isSignedWith(byte[] key) {
     return signedTexts.stream().anyMatch(text -> signs(key, text));
   }
 

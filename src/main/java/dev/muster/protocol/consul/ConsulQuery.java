@@ -31,7 +31,7 @@ public record ConsulQuery(
     if (stale && exchange.has("consistent")) {
       throw MusterException.invalidParameter("consistent", "conflicts with 'stale' and 'cached'");
     }
-    long index = unsigned(exchange, "index");
+    long index = parseUnsigned(exchange, "index");
     Duration wait = GoDuration.parse("wait time", exchange.parameter("wait", "0"));
     Duration staleMax = GoDuration.parse("max_stale", exchange.parameter("max_stale", "0"));
     return new ConsulQuery(
@@ -43,7 +43,7 @@ public record ConsulQuery(
   }
 
   /** Parses an unsigned 64-bit parameter, which is 0 if absent. */
-  public static long unsigned(Exchange exchange, String name) {
+  public static long parseUnsigned(Exchange exchange, String name) {
     try {
       return Long.parseUnsignedLong(exchange.parameter(name, "0"));
     } catch (NumberFormatException malformed) {
@@ -121,8 +121,8 @@ public record ConsulQuery(
   }
 
   private <T> Uni<Versioned<T>> await(
-      Function<ReadOptions, Uni<Versioned<T>>> read, List<Long> known) {
-    return read.apply(new ReadOptions(consistent, 0, known, timeout))
+      Function<ReadOptions, Uni<Versioned<T>>> read, List<Long> knownVersions) {
+    return read.apply(new ReadOptions(consistent, 0, knownVersions, timeout))
         .flatMap(
             found ->
                 found.isUnchanged()

@@ -16,7 +16,7 @@ record AddressNames(Name parent) {
 
   /** Returns the name of an address, or null if the domain is too long for it. */
   @Nullable Name encode(InetAddress address) {
-    return Endpoint.name(HexFormat.of().formatHex(address.getAddress()), parent);
+    return DnsEndpoint.parseName(HexFormat.of().formatHex(address.getAddress()), parent);
   }
 
   /** Returns the address that a name encodes, or null if it is another kind of name. */

@@ -1,9 +1,9 @@
 package dev.muster.protocol.dns;
 
-import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.ForeignNames;
-import dev.muster.discovery.Health;
-import dev.muster.protocol.dns.Zone.Found;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.Health;
+import dev.muster.protocol.dns.MusterZone.LookupResult;
 import dev.muster.service.agent.Extras;
 import dev.muster.service.agent.InstanceIds;
 import dev.muster.service.agent.NodeRecords;
@@ -32,18 +32,18 @@ import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 
 /** Resolves {@link ConsulName}s in one namespace to the records that Consul would return. */
-final class ConsulZone implements Authority {
+final class ConsulZone implements AuthoritativeZone {
   private static final int SRV_PRIORITY = 1;
   private static final int WEIGHT_MAX = 65_535;
   private static final Pattern NODE_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9._-]*");
 
   private final DnsSettings settings;
   private final DnsSettings.Consul consul;
-  private final DoubleSupplier chance;
+  private final DoubleSupplier random;
   private final EndpointCache<Target> targets = new EndpointCache<>();
 
   /** Builds the records that both domains have in common. */
-  private final Zone common;
+  private final MusterZone common;
 
   private final Name datacenter;
   private final AddressNames addressNames;
@@ -61,15 +61,16 @@ final class ConsulZone implements Authority {
       int port,
       int weight) {}
 
-  ConsulZone(DnsSettings settings, DnsSettings.Consul consul, DoubleSupplier chance) {
+  ConsulZone(DnsSettings settings, DnsSettings.Consul consul, DoubleSupplier random) {
     this.settings = settings;
     this.consul = consul;
-    this.chance = chance;
-    this.common = new Zone(settings.withDomain(consul.domain()), chance);
+    this.random = random;
+    this.common = new MusterZone(settings.withDomain(consul.domain()), random);
     this.datacenter =
         Objects.requireNonNullElse(
-            Endpoint.name(consul.datacenter(), consul.domain()), consul.domain());
-    this.addressNames = new AddressNames(Objects.requireNonNull(Endpoint.name("addr", datacenter)));
+            DnsEndpoint.parseName(consul.datacenter(), consul.domain()), consul.domain());
+    this.addressNames =
+        new AddressNames(Objects.requireNonNull(DnsEndpoint.parseName("addr", datacenter)));
   }
 
   @Override
@@ -78,39 +79,39 @@ final class ConsulZone implements Authority {
   }
 
   @Override
-  public Record authority(Snapshot snapshot) {
-    return common.authority(snapshot);
+  public Record soaRecord(Snapshot snapshot) {
+    return common.soaRecord(snapshot);
   }
 
   @Override
   public boolean isSlow(Snapshot snapshot, Name name) {
-    ConsulName asked = name.equals(domain()) ? null : parse(name);
-    return asked != null
-        && (asked.kind() == ConsulName.Kind.NODE
-            || services(snapshot, asked).stream().anyMatch(targets::isSlow));
+    ConsulName query = name.equals(domain()) ? null : parse(name);
+    return query != null
+        && (query.kind() == ConsulName.Kind.NODE
+            || services(snapshot, query).stream().anyMatch(targets::isSlow));
   }
 
   @Override
-  public Found find(Snapshot snapshot, Name name, int type) {
+  public LookupResult find(Snapshot snapshot, Name name, int type) {
     if (name.equals(domain()) || QueryName.labels(name, domain()).equals(List.of("ns"))) {
       return common.find(snapshot, name, type);
     }
-    ConsulName asked = parse(name);
-    if (asked == null) {
-      return Found.NO_NAME;
+    ConsulName query = parse(name);
+    if (query == null) {
+      return LookupResult.NO_NAME;
     }
-    if (asked.subject().isEmpty()) {
-      return asked.kind() == ConsulName.Kind.UNSUPPORTED
-          ? new Found(Rcode.NOTIMP, List.of(), List.of())
-          : Found.NOTHING;
+    if (query.subject().isEmpty()) {
+      return query.kind() == ConsulName.Kind.UNSUPPORTED
+          ? new LookupResult(Rcode.NOTIMP, List.of(), List.of())
+          : LookupResult.NO_DATA;
     }
-    return switch (asked.kind()) {
-      case NODE -> node(snapshot, asked.subject(), name, type);
+    return switch (query.kind()) {
+      case NODE -> node(snapshot, query.subject(), name, type);
       case ADDRESS -> {
-        InetAddress address = AddressNames.decode(asked.subject());
-        yield address == null ? Found.NO_NAME : common.host(name, address, type);
+        InetAddress address = AddressNames.decode(query.subject());
+        yield address == null ? LookupResult.NO_NAME : common.host(name, address, type);
       }
-      default -> service(snapshot, asked, name, type);
+      default -> service(snapshot, query, name, type);
     };
   }
 
@@ -118,28 +119,28 @@ final class ConsulZone implements Authority {
     return ConsulName.parse(QueryName.labels(name, domain()), consul.datacenter());
   }
 
-  private List<ServiceView> services(Snapshot snapshot, ConsulName asked) {
-    return snapshot.servicesIgnoringCase(consul.namespace(), ForeignNames.escape(asked.subject()));
+  private List<ServiceView> services(Snapshot snapshot, ConsulName query) {
+    return snapshot.servicesIgnoringCase(consul.namespace(), ForeignNames.escape(query.subject()));
   }
 
-  private Found service(Snapshot snapshot, ConsulName asked, Name name, int type) {
+  private LookupResult service(Snapshot snapshot, ConsulName query, Name name, int type) {
     // Consul shuffles the instances evenly, and leaves weights to the client.
     Map<Target, Integer> matching = new LinkedHashMap<>();
-    for (ServiceView service : services(snapshot, asked)) {
+    for (ServiceView service : services(snapshot, query)) {
       for (Target target : targets.of(service, () -> decode(service))) {
-        if (asked.tag().isEmpty() || target.tags.stream().anyMatch(asked.tag()::equalsIgnoreCase)) {
+        if (query.tag().isEmpty() || target.tags.stream().anyMatch(query.tag()::equalsIgnoreCase)) {
           matching.put(target, 1);
         }
       }
     }
     if (matching.isEmpty()) {
-      return Found.NO_NAME;
+      return LookupResult.NO_NAME;
     }
     if (type == Type.SRV) {
-      return srv(Draw.of(matching, DnsLimits.ANSWERS_MAX, chance), name);
+      return srv(WeightedSample.of(matching, DnsLimits.ANSWERS_MAX, random), name);
     }
     if (type != Type.A && type != Type.AAAA && type != Type.ANY) {
-      return Found.NOTHING;
+      return LookupResult.NO_DATA;
     }
     Map<Record, Integer> addresses = new LinkedHashMap<>();
     for (Target target : matching.keySet()) {
@@ -148,18 +149,18 @@ final class ConsulZone implements Authority {
           .forEach(record -> addresses.put(record, 1));
     }
     if (!addresses.isEmpty()) {
-      return Found.of(Draw.of(addresses, DnsLimits.ANSWERS_MAX, chance));
+      return LookupResult.of(WeightedSample.of(addresses, DnsLimits.ANSWERS_MAX, random));
     }
     matching.keySet().removeIf(target -> target.address != null);
     return matching.isEmpty()
-        ? Found.NOTHING
-        : alias(name, Draw.of(matching, 1, chance).get(0).host);
+        ? LookupResult.NO_DATA
+        : alias(name, WeightedSample.of(matching, 1, random).get(0).host);
   }
 
-  private Found srv(List<Target> drawn, Name name) {
+  private LookupResult srv(List<Target> sampled, Name name) {
     Set<Record> answers = new LinkedHashSet<>();
     Set<Record> additional = new LinkedHashSet<>();
-    for (Target target : drawn) {
+    for (Target target : sampled) {
       if (target.host != null) {
         answers.add(
             new SRVRecord(
@@ -173,7 +174,7 @@ final class ConsulZone implements Authority {
         additional.addAll(common.addressOf(target.host, target.address));
       }
     }
-    return new Found(Rcode.NOERROR, List.copyOf(answers), List.copyOf(additional));
+    return new LookupResult(Rcode.NOERROR, List.copyOf(answers), List.copyOf(additional));
   }
 
   private List<Target> decode(ServiceView service) {
@@ -185,12 +186,12 @@ final class ConsulZone implements Authority {
 
   private Target target(ServiceEntry entry) {
     String host = entry.address().isEmpty() ? entry.nodeAddress() : entry.address();
-    InetAddress address = DnsSettings.inet(host);
+    InetAddress address = DnsSettings.parseAddress(host);
     Name name;
     if (address == null) {
-      name = Endpoint.name(host, Name.root);
+      name = DnsEndpoint.parseName(host, Name.root);
     } else if (entry.address().isEmpty() && NODE_NAME.matcher(entry.node()).matches()) {
-      name = Endpoint.name(entry.node() + ".node", datacenter);
+      name = DnsEndpoint.parseName(entry.node() + ".node", datacenter);
     } else {
       name = addressNames.encode(address);
     }
@@ -202,13 +203,13 @@ final class ConsulZone implements Authority {
         entry.tags(), address, name, entry.port(), Math.max(0, Math.min(weight, WEIGHT_MAX)));
   }
 
-  private Found node(Snapshot snapshot, String node, Name name, int type) {
+  private LookupResult node(Snapshot snapshot, String node, Name name, int type) {
     ServiceEntry entry = findNode(snapshot, node).orElse(null);
     if (entry == null) {
-      return Found.NO_NAME;
+      return LookupResult.NO_NAME;
     }
     if (type == Type.TXT) {
-      return Found.of(
+      return LookupResult.of(
           settings.txtRecords()
               ? entry.nodeMeta().entrySet().stream()
                   .map(pair -> TxtStrings.of(pair.getKey(), pair.getValue()))
@@ -219,9 +220,9 @@ final class ConsulZone implements Authority {
                   .toList()
               : List.of());
     }
-    InetAddress address = DnsSettings.inet(entry.nodeAddress());
+    InetAddress address = DnsSettings.parseAddress(entry.nodeAddress());
     return address == null
-        ? alias(name, Endpoint.name(entry.nodeAddress(), Name.root))
+        ? alias(name, DnsEndpoint.parseName(entry.nodeAddress(), Name.root))
         : common.host(name, address, type);
   }
 
@@ -242,9 +243,9 @@ final class ConsulZone implements Authority {
         .or(registered::findFirst);
   }
 
-  private Found alias(Name name, @Nullable Name host) {
+  private LookupResult alias(Name name, @Nullable Name host) {
     return host == null
-        ? Found.NOTHING
-        : Found.of(List.of(new CNAMERecord(name, DClass.IN, settings.ttlSeconds(), host)));
+        ? LookupResult.NO_DATA
+        : LookupResult.of(List.of(new CNAMERecord(name, DClass.IN, settings.ttlSeconds(), host)));
   }
 }

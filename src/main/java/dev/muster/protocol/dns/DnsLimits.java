@@ -21,7 +21,7 @@ public final class DnsLimits {
   static final int TCP_PAYLOAD_MAX = 65_535;
 
   /** Slow queries in flight on workers. Further ones are dropped (UDP) or get SERVFAIL (TCP). */
-  public static final int UNDER_WAY_MAX = 256;
+  public static final int IN_FLIGHT_MAX = 256;
 
   public static final int CONNECTIONS_MAX = 1_000;
   public static final int CONNECTIONS_PER_ADDRESS_MAX = 100;
@@ -34,7 +34,7 @@ public final class DnsLimits {
   public static final int CACHED_INSTANCES_MAX = 200_000;
 
   /** Instances scanned on an event loop, which takes about two milliseconds. */
-  static final int AT_ONCE_INSTANCES_MAX = 5_000;
+  static final int INLINE_INSTANCES_MAX = 5_000;
 
   public static final int TTL_SECONDS_MAX = 3_600;
 

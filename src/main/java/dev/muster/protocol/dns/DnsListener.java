@@ -8,10 +8,10 @@ public interface DnsListener {
    * @param type a common query type, {@code other}, or {@code none} without a question
    * @param rcode such as {@code NOERROR} or {@code NXDOMAIN}
    */
-  void answered(String transport, String type, String rcode);
+  void onResponse(String transport, String type, String rcode);
 
   /**
    * Called when a message gets no response, because it is not a query or the node is overloaded.
    */
-  void dropped(String transport);
+  void onDrop(String transport);
 }

@@ -35,15 +35,15 @@ public final class DnsServer implements AutoCloseable {
   /**
    * Creates a server that is not listening yet.
    *
-   * @param chance a thread-safe source of uniform random numbers in [0, 1)
+   * @param random a thread-safe source of uniform random numbers in [0, 1)
    */
   public DnsServer(
       Vertx vertx,
       PublicCatalog catalog,
       DnsSettings settings,
-      DoubleSupplier chance,
+      DoubleSupplier random,
       DnsListener listener) {
-    this(vertx, catalog, settings, chance, listener, DnsLimits.IDLE_SECONDS);
+    this(vertx, catalog, settings, random, listener, DnsLimits.IDLE_SECONDS);
   }
 
   /** Creates a server with a custom TCP idle timeout. */
@@ -51,15 +51,15 @@ public final class DnsServer implements AutoCloseable {
       Vertx vertx,
       PublicCatalog catalog,
       DnsSettings settings,
-      DoubleSupplier chance,
+      DoubleSupplier random,
       DnsListener listener,
       int idleSeconds) {
     this.vertx = vertx;
     this.idleSeconds = idleSeconds;
     this.settings = settings;
-    this.handler = new QueryHandler(vertx, catalog, new Responder(settings, chance), listener);
-    this.udp = udp();
-    this.tcp = tcp();
+    this.handler = new QueryHandler(vertx, catalog, new Responder(settings, random), listener);
+    this.udp = createUdpSocket();
+    this.tcp = createTcpServer();
   }
 
   /**
@@ -68,7 +68,7 @@ public final class DnsServer implements AutoCloseable {
    * @return the bound port, or a failure such as {@link BindException} if it is in use
    */
   public Future<Integer> listen() {
-    handler.begin();
+    handler.catchUp();
     return listen(ATTEMPTS_MAX);
   }
 
@@ -80,29 +80,29 @@ public final class DnsServer implements AutoCloseable {
               return tcp.listen(port, settings.address())
                   .map(port)
                   .recover(
-                      taken -> {
+                      failure -> {
                         if (settings.port() != 0
                             || attempts == 1
-                            || !(taken instanceof BindException)) {
-                          return Future.failedFuture(taken);
+                            || !(failure instanceof BindException)) {
+                          return Future.failedFuture(failure);
                         }
                         DatagramSocket other = udp;
-                        udp = udp();
-                        tcp = tcp();
+                        udp = createUdpSocket();
+                        tcp = createTcpServer();
                         return other.close().compose(closed -> listen(attempts - 1));
                       });
             });
   }
 
-  private DatagramSocket udp() {
+  private DatagramSocket createUdpSocket() {
     DatagramSocket socket =
         vertx.createDatagramSocket(
             new DatagramSocketOptions().setIpV6(settings.address().indexOf(':') >= 0));
-    return socket.handler(packet -> came(socket, packet)).exceptionHandler(broken -> {});
+    return socket.handler(packet -> onPacket(socket, packet)).exceptionHandler(failure -> {});
   }
 
-  private void came(DatagramSocket socket, DatagramPacket packet) {
-    handler.answer(
+  private void onPacket(DatagramSocket socket, DatagramPacket packet) {
+    handler.respond(
         packet.data().getBytes(),
         true,
         // A failed send is ignored, like any lost datagram.
@@ -114,21 +114,21 @@ public final class DnsServer implements AutoCloseable {
                 sent -> {}));
   }
 
-  private NetServer tcp() {
+  private NetServer createTcpServer() {
     return vertx
         .createNetServer(
             new NetServerOptions().setIdleTimeout(idleSeconds).setIdleTimeoutUnit(TimeUnit.SECONDS))
-        .connectHandler(this::connected)
-        .exceptionHandler(broken -> {});
+        .connectHandler(this::onConnect)
+        .exceptionHandler(failure -> {});
   }
 
-  private void connected(NetSocket socket) {
+  private void onConnect(NetSocket socket) {
     String address = socket.remoteAddress().hostAddress();
-    if (!connections.enter(address)) {
+    if (!connections.tryAdd(address)) {
       socket.close();
       return;
     }
-    socket.closeHandler(closed -> connections.leave(address));
+    socket.closeHandler(closed -> connections.remove(address));
     TcpQueries.read(socket, handler);
   }
 
@@ -144,20 +144,20 @@ public final class DnsServer implements AutoCloseable {
     private final Map<String, Integer> byAddress = new HashMap<>();
     private int total;
 
-    synchronized boolean enter(String address) {
-      int ofAddress = byAddress.getOrDefault(address, 0);
+    synchronized boolean tryAdd(String address) {
+      int addressCount = byAddress.getOrDefault(address, 0);
       if (total >= DnsLimits.CONNECTIONS_MAX
-          || ofAddress >= DnsLimits.CONNECTIONS_PER_ADDRESS_MAX) {
+          || addressCount >= DnsLimits.CONNECTIONS_PER_ADDRESS_MAX) {
         return false;
       }
       total++;
-      byAddress.put(address, ofAddress + 1);
+      byAddress.put(address, addressCount + 1);
       return true;
     }
 
-    synchronized void leave(String address) {
+    synchronized void remove(String address) {
       total--;
-      byAddress.compute(address, (same, count) -> count == null || count <= 1 ? null : count - 1);
+      byAddress.compute(address, (key, count) -> count == null || count <= 1 ? null : count - 1);
     }
   }
 }

@@ -39,12 +39,13 @@ public record DnsSettings(
    * @throws IllegalArgumentException naming the invalid setting
    */
   public DnsSettings {
-    if (inet(address) == null) {
+    if (parseAddress(address) == null) {
       throw invalid("address", "must be an IP address such as 127.0.0.1, not " + address);
     }
-    between("port", port, 0, PORT_MAX);
-    between("ttl", ttlSeconds, 0, DnsLimits.TTL_SECONDS_MAX);
-    between("udp-payload-max", udpPayloadMax, DnsLimits.UDP_PAYLOAD_MIN, DnsLimits.UDP_PAYLOAD_MAX);
+    checkRange("port", port, 0, PORT_MAX);
+    checkRange("ttl", ttlSeconds, 0, DnsLimits.TTL_SECONDS_MAX);
+    checkRange(
+        "udp-payload-max", udpPayloadMax, DnsLimits.UDP_PAYLOAD_MIN, DnsLimits.UDP_PAYLOAD_MAX);
   }
 
   public static DnsSettings of(
@@ -74,12 +75,12 @@ public record DnsSettings(
 
   /** Returns the bind address, or null if it is the wildcard address. */
   @Nullable InetAddress ownAddress() {
-    InetAddress own = inet(address);
+    InetAddress own = parseAddress(address);
     return own == null || own.isAnyLocalAddress() ? null : own;
   }
 
   /** Parses an IP address without a DNS lookup, or returns null if it is invalid. */
-  static @Nullable InetAddress inet(String address) {
+  static @Nullable InetAddress parseAddress(String address) {
     int family = address.indexOf(':') < 0 ? Address.IPv4 : Address.IPv6;
     byte[] bytes = Address.toByteArray(address, family);
     try {
@@ -103,13 +104,13 @@ public record DnsSettings(
         "must be a domain of at most " + DOMAIN_BYTES_MAX + " bytes, such as muster., not " + text);
   }
 
-  private static void between(String property, int value, int min, int max) {
+  private static void checkRange(String property, int value, int min, int max) {
     if (value < min || value > max) {
       throw invalid(property, "must be from " + min + " to " + max + ", not " + value);
     }
   }
 
-  private static IllegalArgumentException invalid(String property, String what) {
-    return new IllegalArgumentException("muster.dns." + property + " " + what);
+  private static IllegalArgumentException invalid(String property, String problem) {
+    return new IllegalArgumentException("muster.dns." + property + " " + problem);
   }
 }

@@ -30,7 +30,7 @@ final class EndpointCache<T> {
 
   /** Returns whether a lookup is too slow for an event loop. */
   boolean isSlow(ServiceView service) {
-    return service.size() > DnsLimits.AT_ONCE_INSTANCES_MAX
+    return service.size() > DnsLimits.INLINE_INSTANCES_MAX
         || (service.isLarge() && find(service) == null);
   }
 

@@ -36,7 +36,7 @@ final class QueryHandler {
   }
 
   /** Retries until this node has caught up with the cluster. */
-  void begin() {
+  void catchUp() {
     var unused =
         catalog
             .catchUp()
@@ -45,7 +45,7 @@ final class QueryHandler {
                   if (error == null) {
                     caughtUp = true;
                   } else if (!closed) {
-                    vertx.setTimer(RETRY_MILLIS, fired -> begin());
+                    vertx.setTimer(RETRY_MILLIS, fired -> catchUp());
                   }
                 });
   }
@@ -60,15 +60,15 @@ final class QueryHandler {
    * @param reply receives the response, if any, synchronously or on the calling event loop
    * @return whether there will be a response
    */
-  boolean answer(byte[] bytes, boolean udp, Consumer<byte[]> reply) {
+  boolean respond(byte[] bytes, boolean udp, Consumer<byte[]> reply) {
     String transport = udp ? "udp" : "tcp";
     Responder.Query query = responder.read(bytes, udp);
     if (query == null) {
-      listener.dropped(transport);
+      listener.onDrop(transport);
       return false;
     }
     if (query.rcode() == Rcode.NOERROR && !caughtUp) {
-      send(query, responder.refuse(query, Rcode.SERVFAIL), transport, reply);
+      send(query, responder.reject(query, Rcode.SERVFAIL), transport, reply);
       return true;
     }
     Snapshot snapshot = catalog.snapshot();
@@ -76,57 +76,57 @@ final class QueryHandler {
     try {
       isSlow = responder.isSlow(query, snapshot);
     } catch (RuntimeException bug) {
-      send(query, failed(query, bug), transport, reply);
+      send(query, serverFailure(query, bug), transport, reply);
       return true;
     }
     if (!isSlow) {
-      send(query, answer(query, snapshot), transport, reply);
+      send(query, respond(query, snapshot), transport, reply);
       return true;
     }
-    if (inFlight.incrementAndGet() > DnsLimits.UNDER_WAY_MAX) {
+    if (inFlight.incrementAndGet() > DnsLimits.IN_FLIGHT_MAX) {
       inFlight.decrementAndGet();
       if (udp) {
-        listener.dropped(transport);
+        listener.onDrop(transport);
         return false;
       }
-      send(query, responder.refuse(query, Rcode.SERVFAIL), transport, reply);
+      send(query, responder.reject(query, Rcode.SERVFAIL), transport, reply);
       return true;
     }
     vertx
-        .executeBlocking(() -> answer(query, snapshot), false)
+        .executeBlocking(() -> respond(query, snapshot), false)
         .onComplete(
             done -> {
               inFlight.decrementAndGet();
               send(
                   query,
-                  done.succeeded() ? done.result() : responder.refuse(query, Rcode.SERVFAIL),
+                  done.succeeded() ? done.result() : responder.reject(query, Rcode.SERVFAIL),
                   transport,
                   reply);
             });
     return true;
   }
 
-  private Responder.Reply answer(Responder.Query query, Snapshot snapshot) {
+  private Responder.Reply respond(Responder.Query query, Snapshot snapshot) {
     try {
-      return responder.answer(query, snapshot);
+      return responder.respond(query, snapshot);
     } catch (RuntimeException bug) {
-      return failed(query, bug);
+      return serverFailure(query, bug);
     }
   }
 
-  private Responder.Reply failed(Responder.Query query, RuntimeException bug) {
+  private Responder.Reply serverFailure(Responder.Query query, RuntimeException bug) {
     long now = System.nanoTime();
     long logged = loggedNanos.get();
     // Rate-limited, so that clients cannot fill the disk.
     if (now - logged >= LOG_NANOS && loggedNanos.compareAndSet(logged, now)) {
       LOG.error("Failed to resolve a DNS query", bug);
     }
-    return responder.refuse(query, Rcode.SERVFAIL);
+    return responder.reject(query, Rcode.SERVFAIL);
   }
 
   private void send(
       Responder.Query query, Responder.Reply response, String transport, Consumer<byte[]> reply) {
-    listener.answered(transport, query.type(), response.rcode());
+    listener.onResponse(transport, query.type(), response.rcode());
     reply.accept(response.bytes().array());
   }
 }

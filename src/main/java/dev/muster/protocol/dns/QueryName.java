@@ -27,26 +27,30 @@ import org.xbill.DNS.Name;
  * @param bare whether a keyword has no value, which makes the name an empty non-terminal
  */
 record QueryName(
-    String namespace, String service, List<Constraint> demands, @Nullable Port port, boolean bare) {
+    String namespace,
+    String service,
+    List<Constraint> constraints,
+    @Nullable Port port,
+    boolean bare) {
   private static final String TCP = "_tcp";
   private static final String UDP = "_udp";
 
   /** A filter on instances. */
-  record Constraint(Kind kind, String value) {}
+  record Constraint(Keyword kind, String value) {}
 
   /** A named port. If {@code udp} is false, it matches every other protocol. */
   record Port(String name, boolean udp) {}
 
   /** The keyword label that follows a constraint's value. */
-  enum Kind {
+  enum Keyword {
     TAG,
     ZONE,
     ID;
 
     final String label = name().toLowerCase(Locale.ROOT);
 
-    static @Nullable Kind of(String label) {
-      for (Kind kind : values()) {
+    static @Nullable Keyword of(String label) {
+      for (Keyword kind : values()) {
         if (kind.label.equals(label)) {
           return kind;
         }
@@ -74,34 +78,36 @@ record QueryName(
   }
 
   private static QueryName ofService(String namespace, List<String> labels) {
-    List<String> left = labels;
+    List<String> remaining = labels;
     Port port = null;
     boolean bare = false;
-    if (left.size() > 1 && isProtocol(left.get(0))) {
+    if (remaining.size() > 1 && isProtocol(remaining.get(0))) {
       bare = true;
-      left = left.subList(1, left.size());
-    } else if (left.size() > 2 && isProtocol(left.get(1)) && left.get(0).startsWith("_")) {
-      port = new Port(left.get(0).substring(1), left.get(1).equals(UDP));
-      left = left.subList(2, left.size());
+      remaining = remaining.subList(1, remaining.size());
+    } else if (remaining.size() > 2
+        && isProtocol(remaining.get(1))
+        && remaining.get(0).startsWith("_")) {
+      port = new Port(remaining.get(0).substring(1), remaining.get(1).equals(UDP));
+      remaining = remaining.subList(2, remaining.size());
     }
-    List<Constraint> demands = new ArrayList<>();
+    List<Constraint> constraints = new ArrayList<>();
     String service = "";
-    Kind kind = null;
+    Keyword kind = null;
     while (true) {
-      int keyword = lastKeyword(left);
-      String value = String.join(".", left.subList(keyword + 1, left.size()));
+      int keyword = lastKeyword(remaining);
+      String value = String.join(".", remaining.subList(keyword + 1, remaining.size()));
       if (kind == null) {
         service = value;
       } else {
-        demands.add(new Constraint(kind, value));
+        constraints.add(new Constraint(kind, value));
       }
       if (keyword < 0) {
-        return new QueryName(namespace, service, List.copyOf(demands), port, bare);
+        return new QueryName(namespace, service, List.copyOf(constraints), port, bare);
       }
-      kind = Kind.of(left.get(keyword));
-      left = left.subList(0, keyword);
-      if (left.isEmpty()) {
-        return new QueryName(namespace, service, List.copyOf(demands), port, true);
+      kind = Keyword.of(remaining.get(keyword));
+      remaining = remaining.subList(0, keyword);
+      if (remaining.isEmpty()) {
+        return new QueryName(namespace, service, List.copyOf(constraints), port, true);
       }
     }
   }
@@ -109,7 +115,7 @@ record QueryName(
   /** Returns the index of the rightmost keyword before the last label, or -1. */
   private static int lastKeyword(List<String> labels) {
     for (int i = labels.size() - 2; i >= 0; i--) {
-      if (Kind.of(labels.get(i)) != null) {
+      if (Keyword.of(labels.get(i)) != null) {
         return i;
       }
     }

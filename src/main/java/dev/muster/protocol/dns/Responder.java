@@ -28,7 +28,7 @@ import org.xbill.DNS.Type;
  */
 final class Responder {
   /** The query types with their own metrics tag, which bounds its cardinality. */
-  private static final Set<Integer> COUNTED =
+  private static final Set<Integer> TAGGED_TYPES =
       Set.of(
           Type.A, Type.AAAA, Type.SRV, Type.TXT, Type.SOA, Type.NS, Type.CNAME, Type.ANY, Type.PTR);
 
@@ -37,19 +37,19 @@ final class Responder {
   private final DnsSettings settings;
 
   /** The longest domain comes first. Muster's own wins if both are the same. */
-  private final List<Authority> zones = new ArrayList<>();
+  private final List<AuthoritativeZone> zones = new ArrayList<>();
 
-  Responder(DnsSettings settings, DoubleSupplier chance) {
+  Responder(DnsSettings settings, DoubleSupplier random) {
     this.settings = settings;
-    zones.add(new Zone(settings, chance));
+    zones.add(new MusterZone(settings, random));
     DnsSettings.Consul consul = settings.consul();
     if (consul != null) {
-      zones.add(new ConsulZone(settings, consul, chance));
+      zones.add(new ConsulZone(settings, consul, random));
     }
     zones.sort(Comparator.comparingInt(zone -> -zone.domain().labels()));
   }
 
-  private Optional<Authority> zoneOf(Name name) {
+  private Optional<AuthoritativeZone> zoneOf(Name name) {
     return zones.stream().filter(zone -> name.subdomain(zone.domain())).findFirst();
   }
 
@@ -67,7 +67,7 @@ final class Responder {
       if (question == null) {
         return "none";
       }
-      return COUNTED.contains(question.getType()) ? Type.string(question.getType()) : "other";
+      return TAGGED_TYPES.contains(question.getType()) ? Type.string(question.getType()) : "other";
     }
   }
 
@@ -110,13 +110,13 @@ final class Responder {
     }
     OPTRecord opt = opts.isEmpty() ? null : (OPTRecord) opts.get(0);
     if (opt != null && udp) {
-      int taken = Math.max(opt.getPayloadSize(), DnsLimits.UDP_PAYLOAD_MIN);
-      bytesMax = Math.min(taken, settings.udpPayloadMax());
+      int advertised = Math.max(opt.getPayloadSize(), DnsLimits.UDP_PAYLOAD_MIN);
+      bytesMax = Math.min(advertised, settings.udpPayloadMax());
     }
-    return new Query(header, question, opt, refusal(question, opt), bytesMax);
+    return new Query(header, question, opt, validate(question, opt), bytesMax);
   }
 
-  private int refusal(Record question, @Nullable OPTRecord opt) {
+  private int validate(Record question, @Nullable OPTRecord opt) {
     if (opt != null && opt.getVersion() != EDNS_VERSION) {
       return Rcode.BADVERS;
     }
@@ -136,21 +136,21 @@ final class Responder {
         && zoneOf(question.getName()).orElseThrow().isSlow(snapshot, question.getName());
   }
 
-  Reply answer(Query query, Snapshot snapshot) {
+  Reply respond(Query query, Snapshot snapshot) {
     Record question = query.question;
     if (question == null || query.rcode != Rcode.NOERROR) {
-      return refuse(query, query.rcode);
+      return reject(query, query.rcode);
     }
     Name name = question.getName();
-    Authority zone = zoneOf(name).orElseThrow();
-    Zone.Found found = zone.find(snapshot, name, question.getType());
+    AuthoritativeZone zone = zoneOf(name).orElseThrow();
+    MusterZone.LookupResult found = zone.find(snapshot, name, question.getType());
     List<Record> authority =
-        found.answers().isEmpty() ? List.of(zone.authority(snapshot)) : List.of();
+        found.answers().isEmpty() ? List.of(zone.soaRecord(snapshot)) : List.of();
     return fit(query, found, authority);
   }
 
   /** Returns an error response without records. */
-  Reply refuse(Query query, int rcode) {
+  Reply reject(Query query, int rcode) {
     return new Reply(
         Bytes.wrap(message(query, rcode, List.of(), List.of(), List.of(), false).toWire()),
         Rcode.string(rcode));
@@ -160,7 +160,7 @@ final class Responder {
    * Fits a response into its size limit. Drops the additional records first, which the resolver can
    * query separately. Then drops answer records and sets TC, so that it retries over TCP.
    */
-  private Reply fit(Query query, Zone.Found found, List<Record> authority) {
+  private Reply fit(Query query, MusterZone.LookupResult found, List<Record> authority) {
     String rcode = Rcode.string(found.rcode());
     List<Record> answers = found.answers();
     byte[] bytes =
@@ -184,9 +184,9 @@ final class Responder {
     return new Reply(Bytes.wrap(bytes), rcode);
   }
 
-  private byte[] truncated(Query query, Zone.Found found, int count) {
-    List<Record> some = found.answers().subList(0, count);
-    return message(query, found.rcode(), some, List.of(), List.of(), true).toWire();
+  private byte[] truncated(Query query, MusterZone.LookupResult found, int count) {
+    List<Record> prefix = found.answers().subList(0, count);
+    return message(query, found.rcode(), prefix, List.of(), List.of(), true).toWire();
   }
 
   private Message message(

@@ -24,17 +24,17 @@ final class TcpQueries {
 
   static void read(NetSocket socket, QueryHandler handler) {
     TcpQueries queries = new TcpQueries(socket, handler);
-    socket.exceptionHandler(broken -> socket.close());
-    queries.parser.exceptionHandler(broken -> socket.close());
-    queries.parser.handler(queries::came);
+    socket.exceptionHandler(failure -> socket.close());
+    queries.parser.exceptionHandler(failure -> socket.close());
+    queries.parser.handler(queries::onRecord);
   }
 
-  private void came(Buffer part) {
+  private void onRecord(Buffer part) {
     if (!atLength) {
       atLength = true;
       parser.fixedSizeMode(LENGTH_BYTES);
       parser.pause();
-      if (!handler.answer(part.getBytes(), false, this::send)) {
+      if (!handler.respond(part.getBytes(), false, this::send)) {
         socket.close(); // Not a query.
       }
       return;

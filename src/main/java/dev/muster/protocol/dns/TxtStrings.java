@@ -1,7 +1,7 @@
 package dev.muster.protocol.dns;
 
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.Port;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.Port;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ final class TxtStrings {
   private TxtStrings() {}
 
   /** Returns the strings in zone file syntax, with special bytes escaped as {@code \DDD}. */
-  static List<String> of(Endpoint endpoint) {
+  static List<String> of(DnsEndpoint endpoint) {
     TxtStrings texts = new TxtStrings();
     Instance instance = endpoint.instance();
     texts.add("id", endpoint.id());

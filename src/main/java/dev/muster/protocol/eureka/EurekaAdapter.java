@@ -14,7 +14,10 @@ import java.util.List;
 @Singleton
 class EurekaAdapter extends HttpAdapter {
   EurekaAdapter(
-      EurekaConfig config, Support support, Queries queries, Registrations registrations) {
+      EurekaConfig config,
+      Support support,
+      EurekaQueries queries,
+      EurekaRegistrations registrations) {
     super("eureka", "/eureka/", config, support);
     for (String base : List.of("", "v2/")) {
       String instance = base + "apps/{app}/{id}";

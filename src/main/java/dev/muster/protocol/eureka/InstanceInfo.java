@@ -13,35 +13,35 @@ import java.util.TreeMap;
  * @param dataCenter the metadata of an Amazon data center
  */
 record InstanceInfo(
-    Map<Field, String> fields, Map<String, String> metadata, Map<String, String> dataCenter) {
+    Map<EurekaField, String> fields, Map<String, String> metadata, Map<String, String> dataCenter) {
   /** Names a Java class in Eureka's JSON. It is never a metadata key. */
   static final String TYPE_MARKER = "@class";
 
-  private static final Map<Field, String> DEFAULTS =
+  private static final Map<EurekaField, String> DEFAULTS =
       Map.of(
-          Field.STATUS,
-          Status.UP.name(),
-          Field.OVERRIDE,
-          Status.UNKNOWN.name(),
-          Field.PORT,
+          EurekaField.STATUS,
+          EurekaStatus.UP.name(),
+          EurekaField.OVERRIDE,
+          EurekaStatus.UNKNOWN.name(),
+          EurekaField.PORT,
           "7001",
-          Field.PORT_ENABLED,
+          EurekaField.PORT_ENABLED,
           "true",
-          Field.SECURE_PORT,
+          EurekaField.SECURE_PORT,
           "7002",
-          Field.SECURE_PORT_ENABLED,
+          EurekaField.SECURE_PORT_ENABLED,
           "false",
-          Field.COUNTRY_ID,
+          EurekaField.COUNTRY_ID,
           "1",
-          Field.DATA_CENTER,
+          EurekaField.DATA_CENTER,
           "MyOwn",
-          Field.RENEWAL_SECONDS,
+          EurekaField.RENEWAL_SECONDS,
           "30",
-          Field.LEASE_SECONDS,
+          EurekaField.LEASE_SECONDS,
           "90");
 
   /** Returns a mutable copy of the values that Eureka assumes for missing fields. */
-  static Map<Field, String> defaults() {
+  static Map<EurekaField, String> defaults() {
     return new EnumMap<>(DEFAULTS);
   }
 
@@ -60,14 +60,15 @@ record InstanceInfo(
       throw MusterException.invalidField("app", "must match the application in the URL");
     }
     Map<String, String> dataCenter =
-        scalar(json, Field.DATA_CENTER.path).equals("Amazon")
+        scalar(json, EurekaField.DATA_CENTER.path).equals("Amazon")
             ? metadata(json.path("dataCenterInfo"))
             : Map.of();
-    Map<Field, String> fields = defaults();
-    fields.put(Field.INSTANCE_ID, dataCenter.getOrDefault("instance-id", scalar(json, "hostName")));
-    fields.put(Field.DIRTY_MILLIS, "0");
-    fields.put(Field.OVERRIDE, scalar(json, "overriddenstatus"));
-    for (Field field : Field.values()) {
+    Map<EurekaField, String> fields = defaults();
+    fields.put(
+        EurekaField.INSTANCE_ID, dataCenter.getOrDefault("instance-id", scalar(json, "hostName")));
+    fields.put(EurekaField.DIRTY_MILLIS, "0");
+    fields.put(EurekaField.OVERRIDE, scalar(json, "overriddenstatus"));
+    for (EurekaField field : EurekaField.values()) {
       String value = scalar(json, field.path);
       if (value.isEmpty() || (value.equals("0") && field.path.startsWith("leaseInfo."))) {
         continue;
@@ -102,38 +103,38 @@ record InstanceInfo(
     return metadata;
   }
 
-  String text(Field field) {
+  String text(EurekaField field) {
     return fields.getOrDefault(field, "");
   }
 
-  int number(Field field) {
+  int number(EurekaField field) {
     return Integer.parseInt(text(field));
   }
 
-  boolean flag(Field field) {
+  boolean flag(EurekaField field) {
     return Boolean.parseBoolean(text(field));
   }
 
-  Status status(Field field) {
-    return Status.find(text(field)).orElse(Status.UNKNOWN);
+  EurekaStatus status(EurekaField field) {
+    return EurekaStatus.find(text(field)).orElse(EurekaStatus.UNKNOWN);
   }
 
   /** Returns whether the instance registered through the Eureka API. */
   boolean isFromEureka() {
-    return fields.containsKey(Field.DIRTY_MILLIS);
+    return fields.containsKey(EurekaField.DIRTY_MILLIS);
   }
 
   /** Returns when the client last changed its registration, or 0 if it did not say. */
   long dirtyMillis() {
-    return Long.parseLong(fields.getOrDefault(Field.DIRTY_MILLIS, "0"));
+    return Long.parseLong(fields.getOrDefault(EurekaField.DIRTY_MILLIS, "0"));
   }
 
   boolean isOlderThan(long otherDirtyMillis) {
     return dirtyMillis() != 0 && dirtyMillis() < otherDirtyMillis;
   }
 
-  InstanceInfo with(Field field, Status value) {
-    Map<Field, String> changed = new EnumMap<>(fields);
+  InstanceInfo with(EurekaField field, EurekaStatus value) {
+    Map<EurekaField, String> changed = new EnumMap<>(fields);
     changed.put(field, value.name());
     return new InstanceInfo(changed, metadata, dataCenter);
   }

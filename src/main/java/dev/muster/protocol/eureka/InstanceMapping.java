@@ -2,10 +2,10 @@ package dev.muster.protocol.eureka;
 
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.InstanceLimits;
-import dev.muster.discovery.Port;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceLimits;
+import dev.muster.discovery.instance.Port;
 import dev.muster.service.discovery.InstanceView;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -57,10 +57,11 @@ final class InstanceMapping {
   static Instance toMuster(InstanceKey key, InstanceInfo info, @Nullable Long ttlMillis) {
     SortedMap<String, String> metadata = new TreeMap<>(info.metadata());
     metadata.keySet().removeIf(InstanceMapping::isReserved);
-    if (info.flag(Field.SECURE_PORT_ENABLED) && metadata.putIfAbsent("secure", "true") == null) {
+    if (info.flag(EurekaField.SECURE_PORT_ENABLED)
+        && metadata.putIfAbsent("secure", "true") == null) {
       metadata.put(SECURE_ADDED, "true");
     }
-    Map<Field, String> derived =
+    Map<EurekaField, String> derived =
         derive(key.service(), key.id(), instance(info, metadata), ttlMillis);
     info.fields()
         .forEach(
@@ -76,12 +77,12 @@ final class InstanceMapping {
   /** Converts an instance of any protocol. Malformed {@code eureka.*} metadata is ignored. */
   static InstanceInfo toEureka(String service, InstanceView view) {
     Instance instance = view.instance();
-    Map<Field, String> fields = derive(service, view.id(), instance, view.ttlMillis());
-    for (Field field : Field.values()) {
+    Map<EurekaField, String> fields = derive(service, view.id(), instance, view.ttlMillis());
+    for (EurekaField field : EurekaField.values()) {
       String value = instance.metadata().get(field.metadataKey);
       if (value != null
           && field.syntax.accepts(value)
-          && (field != Field.INSTANCE_ID || id(value).equals(view.id()))) {
+          && (field != EurekaField.INSTANCE_ID || id(value).equals(view.id()))) {
         fields.put(field, value);
       }
     }
@@ -118,39 +119,39 @@ final class InstanceMapping {
     return key.equals(InstanceInfo.TYPE_MARKER)
         || key.equals(SECURE_ADDED)
         || key.startsWith(DATA_CENTER_PREFIX)
-        || Arrays.stream(Field.values()).anyMatch(field -> field.metadataKey.equals(key));
+        || Arrays.stream(EurekaField.values()).anyMatch(field -> field.metadataKey.equals(key));
   }
 
-  private static Map<Field, String> derive(
+  private static Map<EurekaField, String> derive(
       String service, String id, Instance instance, @Nullable Long ttlMillis) {
-    Map<Field, String> fields = InstanceInfo.defaults();
-    fields.put(Field.INSTANCE_ID, id);
-    fields.put(Field.HOST_NAME, instance.address());
-    fields.put(Field.IP_ADDRESS, instance.address());
-    fields.put(Field.VIP, service);
-    fields.put(Field.SECURE_VIP, service);
+    Map<EurekaField, String> fields = InstanceInfo.defaults();
+    fields.put(EurekaField.INSTANCE_ID, id);
+    fields.put(EurekaField.HOST_NAME, instance.address());
+    fields.put(EurekaField.IP_ADDRESS, instance.address());
+    fields.put(EurekaField.VIP, service);
+    fields.put(EurekaField.SECURE_VIP, service);
     Integer secure = instance.port("https");
     if (secure == null && Boolean.parseBoolean(instance.metadata().get("secure"))) {
       secure = instance.port();
     }
     int plain = Objects.requireNonNullElse(instance.port("http"), instance.port());
-    fields.put(Field.PORT, Integer.toString(plain));
-    fields.put(Field.PORT_ENABLED, Boolean.toString(secure == null || secure != plain));
-    fields.put(Field.SECURE_PORT, secure == null ? "443" : secure.toString());
-    fields.put(Field.SECURE_PORT_ENABLED, Boolean.toString(secure != null));
+    fields.put(EurekaField.PORT, Integer.toString(plain));
+    fields.put(EurekaField.PORT_ENABLED, Boolean.toString(secure == null || secure != plain));
+    fields.put(EurekaField.SECURE_PORT, secure == null ? "443" : secure.toString());
+    fields.put(EurekaField.SECURE_PORT_ENABLED, Boolean.toString(secure != null));
     if (ttlMillis != null) {
-      fields.put(Field.LEASE_SECONDS, Long.toString(ttlMillis / 1_000));
+      fields.put(EurekaField.LEASE_SECONDS, Long.toString(ttlMillis / 1_000));
     }
     return fields;
   }
 
   private static Instance instance(InstanceInfo info, SortedMap<String, String> metadata) {
-    int port = port(info, Field.PORT);
+    int port = port(info, EurekaField.PORT);
     List<Port> ports = new ArrayList<>();
-    int secure = port(info, Field.SECURE_PORT);
-    if (info.flag(Field.SECURE_PORT_ENABLED) && secure != 0) {
+    int secure = port(info, EurekaField.SECURE_PORT);
+    if (info.flag(EurekaField.SECURE_PORT_ENABLED) && secure != 0) {
       ports.add(new Port("https", secure, "https"));
-      if (info.flag(Field.PORT_ENABLED) && port != secure && port != 0) {
+      if (info.flag(EurekaField.PORT_ENABLED) && port != secure && port != 0) {
         ports.add(new Port("http", port, "http"));
       }
       port = secure;
@@ -159,11 +160,11 @@ final class InstanceMapping {
         metadata.getOrDefault("zone", info.dataCenter().getOrDefault(AVAILABILITY_ZONE, ""));
     String version = metadata.getOrDefault("version", "");
     return new Instance(
-        Instance.usableAddress(info.text(Field.IP_ADDRESS), info.text(Field.HOST_NAME)),
+        Instance.usableAddress(info.text(EurekaField.IP_ADDRESS), info.text(EurekaField.HOST_NAME)),
         port,
         ports,
         weight(metadata),
-        Instance.isPlace(zone) ? zone : null,
+        Instance.isLocality(zone) ? zone : null,
         null,
         Instance.isVersion(version) ? version : null,
         Collections.emptySortedSet(),
@@ -171,7 +172,7 @@ final class InstanceMapping {
   }
 
   /** Returns 0 for a number that is not a port, such as the -1 of a Spring app without a server. */
-  private static int port(InstanceInfo info, Field field) {
+  private static int port(InstanceInfo info, EurekaField field) {
     int port = info.number(field);
     return port < 0 || port > DiscoveryLimits.PORT_MAX ? 0 : port;
   }

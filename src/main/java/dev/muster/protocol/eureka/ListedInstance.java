@@ -15,20 +15,20 @@ record ListedInstance(
     AppAndId key,
     long revision,
     long modifiedMillis,
-    Status status,
+    EurekaStatus status,
     String vip,
     String secureVip,
     String json) {
-  private static final List<Field> OPTIONAL =
+  private static final List<EurekaField> OPTIONAL =
       List.of(
-          Field.APP_GROUP,
-          Field.HOME_PAGE_URL,
-          Field.STATUS_PAGE_URL,
-          Field.HEALTH_CHECK_URL,
-          Field.SECURE_HEALTH_CHECK_URL,
-          Field.VIP,
-          Field.SECURE_VIP,
-          Field.ASG_NAME);
+          EurekaField.APP_GROUP,
+          EurekaField.HOME_PAGE_URL,
+          EurekaField.STATUS_PAGE_URL,
+          EurekaField.HEALTH_CHECK_URL,
+          EurekaField.SECURE_HEALTH_CHECK_URL,
+          EurekaField.VIP,
+          EurekaField.SECURE_VIP,
+          EurekaField.ASG_NAME);
   private static final String ADDED = "ADDED";
 
   record AppAndId(String app, String id) {}
@@ -36,12 +36,15 @@ record ListedInstance(
   static ListedInstance of(String service, InstanceView view) {
     InstanceInfo info = InstanceMapping.toEureka(service, view);
     var rules = StatusRules.of(info, view.isDrained() || view.instance().weight() == 0);
-    Status status = rules.listed();
-    Status override = rules.override();
+    EurekaStatus status = rules.listed();
+    EurekaStatus override = rules.override();
     if (!rules.isDraining()) {
-      status = status == Status.UP && !view.acceptsTraffic() ? Status.DOWN : status;
+      status = status == EurekaStatus.UP && !view.acceptsTraffic() ? EurekaStatus.DOWN : status;
       // Stork routes to an instance with the override UP, whatever its status is.
-      override = override == Status.UP && status == Status.UP ? Status.UP : Status.UNKNOWN;
+      override =
+          override == EurekaStatus.UP && status == EurekaStatus.UP
+              ? EurekaStatus.UP
+              : EurekaStatus.UNKNOWN;
     }
     var key = new AppAndId(InstanceMapping.app(service), view.id());
     Stat stat = view.stat();
@@ -50,9 +53,12 @@ record ListedInstance(
         stat.modifiedRevision(),
         stat.modifiedMillis(),
         status,
-        info.text(Field.VIP),
-        info.text(Field.SECURE_VIP),
-        encode(key.app, info.with(Field.STATUS, status).with(Field.OVERRIDE, override), stat));
+        info.text(EurekaField.VIP),
+        info.text(EurekaField.SECURE_VIP),
+        encode(
+            key.app,
+            info.with(EurekaField.STATUS, status).with(EurekaField.OVERRIDE, override),
+            stat));
   }
 
   /** Returns the delta entry that removes this instance from a client's cache. */
@@ -71,33 +77,33 @@ record ListedInstance(
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()
-            .put("instanceId", info.text(Field.INSTANCE_ID))
-            .put("hostName", info.text(Field.HOST_NAME))
+            .put("instanceId", info.text(EurekaField.INSTANCE_ID))
+            .put("hostName", info.text(EurekaField.HOST_NAME))
             .put("app", app)
-            .put("ipAddr", info.text(Field.IP_ADDRESS))
-            .put("status", info.text(Field.STATUS))
-            .put("overriddenStatus", info.text(Field.OVERRIDE));
+            .put("ipAddr", info.text(EurekaField.IP_ADDRESS))
+            .put("status", info.text(EurekaField.STATUS))
+            .put("overriddenStatus", info.text(EurekaField.OVERRIDE));
     json.putObject("port")
-        .put("@enabled", Boolean.toString(info.flag(Field.PORT_ENABLED)))
-        .put("$", info.number(Field.PORT));
+        .put("@enabled", Boolean.toString(info.flag(EurekaField.PORT_ENABLED)))
+        .put("$", info.number(EurekaField.PORT));
     json.putObject("securePort")
-        .put("@enabled", Boolean.toString(info.flag(Field.SECURE_PORT_ENABLED)))
-        .put("$", info.number(Field.SECURE_PORT));
-    json.put("countryId", info.number(Field.COUNTRY_ID));
-    boolean amazon = info.text(Field.DATA_CENTER).equals("Amazon");
+        .put("@enabled", Boolean.toString(info.flag(EurekaField.SECURE_PORT_ENABLED)))
+        .put("$", info.number(EurekaField.SECURE_PORT));
+    json.put("countryId", info.number(EurekaField.COUNTRY_ID));
+    boolean amazon = info.text(EurekaField.DATA_CENTER).equals("Amazon");
     ObjectNode dataCenter =
         json.putObject("dataCenterInfo")
             .put(
                 InstanceInfo.TYPE_MARKER,
                 "com.netflix.appinfo."
                     + (amazon ? "AmazonInfo" : "InstanceInfo$DefaultDataCenterInfo"))
-            .put("name", info.text(Field.DATA_CENTER));
+            .put("name", info.text(EurekaField.DATA_CENTER));
     if (amazon) {
       info.dataCenter().forEach(dataCenter.putObject("metadata")::put);
     }
     json.putObject("leaseInfo")
-        .put("renewalIntervalInSecs", info.number(Field.RENEWAL_SECONDS))
-        .put("durationInSecs", info.number(Field.LEASE_SECONDS))
+        .put("renewalIntervalInSecs", info.number(EurekaField.RENEWAL_SECONDS))
+        .put("durationInSecs", info.number(EurekaField.LEASE_SECONDS))
         .put("registrationTimestamp", stat.createdMillis())
         .put("lastRenewalTimestamp", stat.modifiedMillis())
         .put("evictionTimestamp", 0)

@@ -5,24 +5,26 @@ package dev.muster.protocol.eureka;
  * separately, because other protocols can start and cancel the drain that an override stands for.
  * An own status of {@code UNKNOWN} means that the client has to report it again.
  */
-record StatusRules(Status own, Status override) {
+record StatusRules(EurekaStatus own, EurekaStatus override) {
   /** Returns the state of a new instance. */
   static StatusRules of(InstanceInfo sent) {
-    return new StatusRules(Status.UNKNOWN, Status.UNKNOWN).register(sent);
+    return new StatusRules(EurekaStatus.UNKNOWN, EurekaStatus.UNKNOWN).register(sent);
   }
 
   /** Returns the state of a stored instance, whose drain takes precedence over its override. */
   static StatusRules of(InstanceInfo stored, boolean drained) {
-    Status override = stored.status(Field.OVERRIDE);
+    EurekaStatus override = stored.status(EurekaField.OVERRIDE);
     if (drained != isDrain(override)) {
-      override = drained ? Status.OUT_OF_SERVICE : Status.UNKNOWN;
+      override = drained ? EurekaStatus.OUT_OF_SERVICE : EurekaStatus.UNKNOWN;
     }
-    return new StatusRules(stored.status(Field.STATUS), override);
+    return new StatusRules(stored.status(EurekaField.STATUS), override);
   }
 
   /** Returns the status that consumers see. */
-  Status listed() {
-    return isDraining() && own != Status.DOWN && own != Status.STARTING ? override : own;
+  EurekaStatus listed() {
+    return isDraining() && own != EurekaStatus.DOWN && own != EurekaStatus.STARTING
+        ? override
+        : own;
   }
 
   boolean isDraining() {
@@ -31,36 +33,39 @@ record StatusRules(Status own, Status override) {
 
   /** A registration cannot switch between {@code UP} and {@code OUT_OF_SERVICE}. */
   StatusRules register(InstanceInfo sent) {
-    Status newOverride = override == Status.UNKNOWN ? sent.status(Field.OVERRIDE) : override;
-    Status reported = sent.status(Field.STATUS);
-    if (isRunning(reported) && newOverride == Status.UP) {
-      return new StatusRules(Status.UP, newOverride);
+    EurekaStatus newOverride =
+        override == EurekaStatus.UNKNOWN ? sent.status(EurekaField.OVERRIDE) : override;
+    EurekaStatus reported = sent.status(EurekaField.STATUS);
+    if (isRunning(reported) && newOverride == EurekaStatus.UP) {
+      return new StatusRules(EurekaStatus.UP, newOverride);
     }
     return new StatusRules(isRunning(reported) && isRunning(own) ? own : reported, newOverride);
   }
 
   /** Sets an override, unless the instance has that status already. */
-  StatusRules setOverride(Status value) {
+  StatusRules setOverride(EurekaStatus value) {
     if (value == listed()) {
       return this;
     }
-    Status unlessHidden = isRunning(own) && isDrain(value) ? own : Status.UNKNOWN;
-    return new StatusRules(value == Status.UP ? value : unlessHidden, value);
+    EurekaStatus unlessHidden = isRunning(own) && isDrain(value) ? own : EurekaStatus.UNKNOWN;
+    return new StatusRules(value == EurekaStatus.UP ? value : unlessHidden, value);
   }
 
-  StatusRules removeOverride(Status newStatus) {
-    return override == Status.UNKNOWN ? this : new StatusRules(newStatus, Status.UNKNOWN);
+  StatusRules removeOverride(EurekaStatus newStatus) {
+    return override == EurekaStatus.UNKNOWN
+        ? this
+        : new StatusRules(newStatus, EurekaStatus.UNKNOWN);
   }
 
   InstanceInfo applyTo(InstanceInfo info) {
-    return info.with(Field.STATUS, own).with(Field.OVERRIDE, override);
+    return info.with(EurekaField.STATUS, own).with(EurekaField.OVERRIDE, override);
   }
 
-  private static boolean isDrain(Status override) {
-    return override != Status.UP && override != Status.UNKNOWN;
+  private static boolean isDrain(EurekaStatus override) {
+    return override != EurekaStatus.UP && override != EurekaStatus.UNKNOWN;
   }
 
-  private static boolean isRunning(Status status) {
-    return status == Status.UP || status == Status.OUT_OF_SERVICE;
+  private static boolean isRunning(EurekaStatus status) {
+    return status == EurekaStatus.UP || status == EurekaStatus.OUT_OF_SERVICE;
   }
 }

@@ -1,9 +1,9 @@
 package dev.muster.protocol.http;
 
-import dev.muster.access.Admittance;
-import dev.muster.access.Holder;
-import dev.muster.access.Identity;
-import dev.muster.access.Tokens;
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.identity.Principal;
+import dev.muster.access.token.Tokens;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Caller;
@@ -28,13 +28,15 @@ public class Authenticator {
 
   private static final String BEARER = "Bearer ";
 
-  private final Admittance admittance;
+  private final AuthenticationMode authenticationMode;
   private final AuthenticationService authentication;
   private final SingleSignOn singleSignOn;
 
   Authenticator(
-      Admittance admittance, AuthenticationService authentication, SingleSignOn singleSignOn) {
-    this.admittance = admittance;
+      AuthenticationMode authenticationMode,
+      AuthenticationService authentication,
+      SingleSignOn singleSignOn) {
+    this.authenticationMode = authenticationMode;
     this.authentication = authentication;
     this.singleSignOn = singleSignOn;
   }
@@ -42,7 +44,7 @@ public class Authenticator {
   /** Returns the request's credentials, for {@link HttpProtocol#credentials}. */
   public Uni<Supplier<Identity>> credentials(RoutingContext context) {
     String header = context.request().getHeader(HttpHeaderNames.AUTHORIZATION);
-    if (header == null && admittance != Admittance.TOKENS) {
+    if (header == null && authenticationMode != AuthenticationMode.TOKENS) {
       return anonymous(context, Identity.ANYONE);
     }
     String secret = header == null ? Cookies.session(context) : bearerToken(header);
@@ -62,8 +64,8 @@ public class Authenticator {
    * Like {@link #adapterCredentials}, for a gRPC call: its token, or else its client certificate.
    */
   public Supplier<Identity> grpcCredentials(HttpServerRequest request, String token) {
-    if (admittance != Admittance.TOKENS && !token.contains(Tokens.PREFIX)) {
-      if (admittance == Admittance.THIS_MACHINE) {
+    if (authenticationMode != AuthenticationMode.TOKENS && !token.contains(Tokens.PREFIX)) {
+      if (authenticationMode == AuthenticationMode.THIS_MACHINE) {
         Origins.requireDirect(request);
       }
       return () -> Identity.ANYONE;
@@ -86,7 +88,8 @@ public class Authenticator {
   public Uni<Supplier<Identity>> adapterCredentials(RoutingContext context, String token) {
     String sent =
         token.isEmpty() ? context.request().getHeader(HttpHeaderNames.AUTHORIZATION) : token;
-    if (admittance != Admittance.TOKENS && (sent == null || !sent.contains(Tokens.PREFIX))) {
+    if (authenticationMode != AuthenticationMode.TOKENS
+        && (sent == null || !sent.contains(Tokens.PREFIX))) {
       return anonymous(context, Identity.ANYONE);
     }
     return token.isEmpty() ? credentials(context) : secret(context, token);
@@ -106,7 +109,7 @@ public class Authenticator {
   }
 
   private Uni<Supplier<Identity>> anonymous(RoutingContext context, Identity identity) {
-    if (admittance == Admittance.THIS_MACHINE) {
+    if (authenticationMode == AuthenticationMode.THIS_MACHINE) {
       Origins.requireDirect(context.request());
     }
     return ready(() -> identity);
@@ -127,16 +130,16 @@ public class Authenticator {
   }
 
   private Identity byCertificate(HttpServerRequest request) {
-    List<Holder> names = ClientCertificates.names(request);
-    Identity who = authentication.byCertificate(names);
-    if (who != Caller.UNAUTHENTICATED) {
-      return who;
+    List<Principal> names = ClientCertificates.names(request);
+    Identity identity = authentication.byCertificate(names);
+    if (identity != Caller.UNAUTHENTICATED) {
+      return identity;
     }
     String detail = "Authentication required. Send `Authorization: Bearer <token>`.";
     if (!names.isEmpty()) {
       detail +=
           " No role is assigned to the names in the client certificate: "
-              + names.stream().map(Holder::toString).collect(Collectors.joining(", ", "", "."));
+              + names.stream().map(Principal::toString).collect(Collectors.joining(", ", "", "."));
     }
     throw new MusterException(ErrorCode.TOKEN_NEEDED, detail);
   }

@@ -142,7 +142,7 @@ public final class Bodies {
             fired -> {
               request.handler(ignored -> {});
               request.pause();
-              emitter.fail(tooSlow(body.length(), timeoutMillis));
+              emitter.fail(timedOut(body.length(), timeoutMillis));
             });
     request.exceptionHandler(
         failure -> {
@@ -188,7 +188,7 @@ public final class Bodies {
     request.resume();
   }
 
-  private static MusterException tooSlow(int bytes, long timeoutMillis) {
+  private static MusterException timedOut(int bytes, long timeoutMillis) {
     return new MusterException(
             ErrorCode.BODY_TIMEOUT,
             "The request body timed out after "

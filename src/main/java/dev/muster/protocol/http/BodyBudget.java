@@ -15,18 +15,18 @@ public final class BodyBudget {
   private static final String KEY = BodyBudget.class.getName();
   private static final AtomicLong RESERVED = new AtomicLong();
 
-  private final AtomicLong held = new AtomicLong();
+  private final AtomicLong reservedBytes = new AtomicLong();
 
   /** Grows this request's reservation. An archive counts as at most half of the budget. */
   boolean reserve(RoutingContext context, long bytes) {
-    long more = Math.min(bytes, Heap.REQUEST_BODY_BYTES / 2) - held.get();
+    long more = Math.min(bytes, Heap.REQUEST_BODY_BYTES / 2) - reservedBytes.get();
     if (bytes <= EXEMPT_BYTES || more <= 0) {
       return true;
     }
     if (context.response().closed()) {
       return false;
     }
-    if (held.getAndAdd(more) == 0) {
+    if (reservedBytes.getAndAdd(more) == 0) {
       context.put(KEY, this).addEndHandler(ended -> release());
     }
     if (RESERVED.addAndGet(more) <= Heap.REQUEST_BODY_BYTES) {
@@ -45,7 +45,7 @@ public final class BodyBudget {
   }
 
   private void release() {
-    RESERVED.addAndGet(-held.getAndSet(0));
+    RESERVED.addAndGet(-reservedBytes.getAndSet(0));
   }
 
   static MusterException exhausted() {

@@ -25,7 +25,7 @@ public record CachingRenderer<T>(ResponseCache cache, String format, Function<T,
 
   @Override
   public boolean isCached(CacheKey key) {
-    return cache.knows(format + key.query(), key.source());
+    return cache.contains(format + key.query(), key.source());
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.muster.protocol.http;
 
-import dev.muster.access.ClientCertificate;
-import dev.muster.access.Holder;
+import dev.muster.access.identity.ClientCertificate;
+import dev.muster.access.identity.Principal;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import io.vertx.core.http.HttpServerRequest;
@@ -18,7 +18,7 @@ final class ClientCertificates {
    *
    * @throws MusterException if the certificate is unreadable or has expired since the handshake
    */
-  static List<Holder> names(HttpServerRequest request) {
+  static List<Principal> names(HttpServerRequest request) {
     X509Certificate certificate =
         ClientCertificate.find(request.isSSL() ? request.sslSession() : null);
     if (certificate == null) {
@@ -26,7 +26,7 @@ final class ClientCertificates {
     }
     try {
       certificate.checkValidity();
-      return ClientCertificate.names(certificate);
+      return ClientCertificate.principals(certificate);
     } catch (CertificateExpiredException | CertificateNotYetValidException invalid) {
       throw new MusterException(
           ErrorCode.INVALID_TOKEN,

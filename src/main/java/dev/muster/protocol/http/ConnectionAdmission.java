@@ -1,10 +1,10 @@
 package dev.muster.protocol.http;
 
 import dev.muster.service.watch.WaitingCalls;
-import dev.muster.store.memory.Account;
 import dev.muster.store.memory.ClientMemory;
 import dev.muster.store.memory.ClientMemory.Use;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.memory.MemoryAccount;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -47,7 +47,7 @@ final class ConnectionAdmission {
   private final ClientMemory memory;
 
   /** The reserve's connections that have not sent a request yet, oldest first. */
-  private final Set<Admission> silent = new LinkedHashSet<>();
+  private final Set<Admission> idle = new LinkedHashSet<>();
 
   ConnectionAdmission(ClientMemory memory) {
     this.memory = memory;
@@ -56,17 +56,17 @@ final class ConnectionAdmission {
   /** The memory of one connection. */
   final class Admission {
     private final Channel channel;
-    private final Account account;
-    private @Nullable Account reserve;
+    private final MemoryAccount account;
+    private @Nullable MemoryAccount reserve;
     private boolean hasRequest;
 
-    private Admission(Channel channel, Account account) {
+    private Admission(Channel channel, MemoryAccount account) {
       this.channel = channel;
       this.account = account;
     }
 
     /** Returns the account for waiting requests, which is closed on a reserve connection. */
-    Account account() {
+    MemoryAccount account() {
       return account;
     }
 
@@ -79,8 +79,8 @@ final class ConnectionAdmission {
     void requestArrived() {
       hasRequest = true;
       if (isReserve()) {
-        synchronized (silent) {
-          silent.remove(this);
+        synchronized (idle) {
+          idle.remove(this);
         }
       }
     }
@@ -102,8 +102,8 @@ final class ConnectionAdmission {
     private void release() {
       account.close();
       if (reserve != null) {
-        synchronized (silent) {
-          silent.remove(this);
+        synchronized (idle) {
+          idle.remove(this);
           reserve.close();
         }
       }
@@ -119,7 +119,8 @@ final class ConnectionAdmission {
     boolean isTls = channel.pipeline().get(SslHandler.class) != null;
     long bytes = CONNECTION_BYTES + (isTls ? TLS_BYTES : 0) + WaitingCalls.CALL_BYTES;
     var admission =
-        new Admission(channel, memory.account(Use.HTTP_CONNECTIONS, Account.WATCHES_KEPT_BYTES));
+        new Admission(
+            channel, memory.account(Use.HTTP_CONNECTIONS, MemoryAccount.WATCHES_RETAINED_BYTES));
     channel.attr(KEY).set(admission);
     if (admission.account.tryAdd(bytes)) {
       admission.account.release(WaitingCalls.CALL_BYTES); // Stays reserved for a long poll.
@@ -138,11 +139,11 @@ final class ConnectionAdmission {
    * reserve.
    */
   private boolean enterReserve(Admission admission, long bytes) {
-    Account reserve = memory.account(Use.HTTP_RESERVE);
+    MemoryAccount reserve = memory.account(Use.HTTP_RESERVE);
     admission.reserve = reserve;
-    synchronized (silent) {
+    synchronized (idle) {
       while (!reserve.tryAdd(bytes)) {
-        Iterator<Admission> oldestFirst = silent.iterator();
+        Iterator<Admission> oldestFirst = idle.iterator();
         if (!oldestFirst.hasNext()) {
           return false;
         }
@@ -150,7 +151,7 @@ final class ConnectionAdmission {
         oldest.release();
         oldest.channel.eventLoop().execute(oldest::evict);
       }
-      silent.add(admission);
+      idle.add(admission);
       return true;
     }
   }

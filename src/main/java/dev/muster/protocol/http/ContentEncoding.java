@@ -72,8 +72,8 @@ final class ContentEncoding {
         }
       }
     }
-    double wanted = gzip < 0 ? others : gzip;
-    return wanted > 0 && wanted >= identity;
+    double gzipWeight = gzip < 0 ? others : gzip;
+    return gzipWeight > 0 && gzipWeight >= identity;
   }
 
   /** Returns the weight of {@code gzip;q=0.5}: 1 if it has none, 0 if it is malformed. */
@@ -90,7 +90,7 @@ final class ContentEncoding {
 
   static byte[] gzip(byte[] plain) {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream(plain.length / 4 + 64);
-    try (GZIPOutputStream out = new Fast(compressed)) {
+    try (GZIPOutputStream out = new FastGzipStream(compressed)) {
       out.write(plain);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
@@ -99,8 +99,8 @@ final class ContentEncoding {
   }
 
   /** Twice as fast as the default, for a few per cent more bytes. */
-  private static final class Fast extends GZIPOutputStream {
-    Fast(ByteArrayOutputStream out) throws IOException {
+  private static final class FastGzipStream extends GZIPOutputStream {
+    FastGzipStream(ByteArrayOutputStream out) throws IOException {
       super(out, 8 << 10);
       def.setLevel(Deflater.BEST_SPEED + 2);
     }

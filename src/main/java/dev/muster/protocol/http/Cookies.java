@@ -24,7 +24,7 @@ public final class Cookies {
   public static void set(RoutingContext context, String session, @Nullable String device) {
     add(context, Cookie.cookie(Authenticator.COOKIE, session));
     if (device != null) {
-      add(context, Cookie.cookie(DEVICE, device).setMaxAge(AccessLimits.BROWSER_SECONDS));
+      add(context, Cookie.cookie(DEVICE, device).setMaxAge(AccessLimits.DEVICE_COOKIE_SECONDS));
     }
   }
 

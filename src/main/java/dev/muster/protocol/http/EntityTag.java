@@ -2,7 +2,7 @@ package dev.muster.protocol.http;
 
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ public final class EntityTag {
   }
 
   /** Returns the revisions in {@code If-None-Match}; empty without the header. */
-  public static List<Long> known(RoutingContext context) {
+  public static List<Long> cachedRevisions(RoutingContext context) {
     String noneMatch = Headers.single(context, HttpHeaderNames.IF_NONE_MATCH);
     if (noneMatch == null) {
       return List.of();

@@ -38,24 +38,24 @@ public final class EventStream {
   private final Context loop;
   private final ChangeStream source;
   private final Subscription subscription;
-  private final Pace pace;
+  private final Timeouts timeouts;
   private WaitingCalls.@Nullable Ticket ticket;
   private long after;
   private long timer = -1;
-  private long takenAtMillis = System.nanoTime() / 1_000_000;
-  private boolean quiet = true;
+  private long lastWritableMillis = System.nanoTime() / 1_000_000;
+  private boolean idle = true;
 
   /** Whether the client has been sent an id to resume from. */
-  private boolean told;
+  private boolean hasSentId;
 
   private boolean encoding;
-  private boolean over;
+  private boolean closed;
   private List<Event> pending = List.of();
   private int next;
   private long upTo;
   private @Nullable CompletableFuture<Changes> changes;
 
-  public EventStream(RoutingContext routing, ChangeStream source, Pace pace) {
+  public EventStream(RoutingContext routing, ChangeStream source, Timeouts timeouts) {
     this.routing = routing;
     this.response = routing.response();
     this.vertx = routing.vertx();
@@ -63,7 +63,7 @@ public final class EventStream {
     this.source = source;
     this.subscription = source.subscription();
     this.after = source.start();
-    this.pace = pace;
+    this.timeouts = timeouts;
   }
 
   /**
@@ -72,9 +72,9 @@ public final class EventStream {
    * @param bookmarkMillis the interval between bookmarks on an idle stream
    * @param stallMillis a client that reads nothing for this long is disconnected
    */
-  public record Pace(long bookmarkMillis, long stallMillis) {
-    public static final Pace DEFAULT =
-        new Pace(RequestLimits.STREAM_BOOKMARK_MILLIS, RequestLimits.STREAM_STALL_MILLIS);
+  public record Timeouts(long bookmarkMillis, long stallMillis) {
+    public static final Timeouts DEFAULT =
+        new Timeouts(RequestLimits.STREAM_BOOKMARK_MILLIS, RequestLimits.STREAM_STALL_MILLIS);
   }
 
   /** Starts with the missed changes if they are ready, or else with a bookmark. */
@@ -85,31 +85,31 @@ public final class EventStream {
     }
     response.setChunked(true);
     response.closeHandler(ignored -> end());
-    response.exceptionHandler(broken -> end());
-    WaitingCalls.Ticket taken;
+    response.exceptionHandler(failure -> end());
+    WaitingCalls.Ticket acquired;
     try {
-      taken = source.enter();
+      acquired = source.enter();
     } catch (MusterException full) {
       fail(full);
       return;
     }
-    ticket = taken;
-    taken.whenAccessChanges(() -> loop.runOnContext(changed -> isAdmitted()));
-    if (!isAdmitted()) { // Access may have been revoked since authentication.
+    ticket = acquired;
+    acquired.whenAccessChanges(() -> loop.runOnContext(changed -> checkAccess()));
+    if (!checkAccess()) { // Access may have been revoked since authentication.
       return;
     }
-    timer = vertx.setPeriodic(pace.bookmarkMillis, fired -> tick());
+    timer = vertx.setPeriodic(timeouts.bookmarkMillis, fired -> tick());
     CompletableFuture<Changes> first = source.changes(after);
     // Always write, to flush the headers: all of the first changes may be filtered out.
     write(first.isDone() ? COMMENT : bookmark(after));
-    subscription.told(after);
-    follow(first);
-    taken.whenDraining(() -> loop.runOnContext(stopping -> stop()));
+    subscription.markSent(after);
+    awaitChanges(first);
+    acquired.whenDraining(() -> loop.runOnContext(stopping -> stop()));
   }
 
   /** On shutdown, sends a bookmark if possible and closes. The client resumes on another node. */
   private void stop() {
-    if (!over) {
+    if (!closed) {
       if (next >= pending.size() && !encoding && !response.writeQueueFull()) {
         write(bookmark(after));
       }
@@ -118,27 +118,28 @@ public final class EventStream {
   }
 
   private void pull() {
-    follow(source.changes(after));
+    awaitChanges(source.changes(after));
   }
 
-  private void follow(CompletableFuture<Changes> future) {
+  private void awaitChanges(CompletableFuture<Changes> future) {
     changes = future;
     var unused =
-        future.whenComplete((what, error) -> loop.runOnContext(back -> take(future, what, error)));
+        future.whenComplete(
+            (result, error) -> loop.runOnContext(ignored -> onChanges(future, result, error)));
   }
 
-  private void take(
-      CompletableFuture<Changes> from, @Nullable Changes what, @Nullable Throwable error) {
-    if (over || from != changes) {
+  private void onChanges(
+      CompletableFuture<Changes> future, @Nullable Changes result, @Nullable Throwable error) {
+    if (closed || future != changes) {
       return;
     }
     changes = null;
-    if (what instanceof Changes.Batch batch) {
+    if (result instanceof Changes.Batch batch) {
       pending = batch.events();
       next = 0;
       upTo = batch.upTo();
       send();
-    } else if (what instanceof Changes.Compacted compacted) {
+    } else if (result instanceof Changes.Compacted compacted) {
       write("event: reset\ndata: {\"oldest\":" + compacted.oldest() + "}\n\n");
       close();
     } else {
@@ -157,9 +158,9 @@ public final class EventStream {
   private void send() {
     try {
       sendPending();
-    } catch (RuntimeException failed) {
-      if (!over) {
-        fail(failed);
+    } catch (RuntimeException failure) {
+      if (!closed) {
+        fail(failure);
       }
     }
   }
@@ -167,13 +168,13 @@ public final class EventStream {
   private void sendPending() {
     source.call().reauthorize();
     while (next < pending.size()) {
-      if (over) {
+      if (closed) {
         return;
       }
       if (response.writeQueueFull()) {
         response.drainHandler(
             drained -> {
-              takenAtMillis = System.nanoTime() / 1_000_000;
+              lastWritableMillis = System.nanoTime() / 1_000_000;
               response.drainHandler(null);
               send();
             });
@@ -182,15 +183,15 @@ public final class EventStream {
       List<Event> events = nextRevision();
       next += events.size();
       if (ChangeStream.contentBytes(events) > Workers.INLINE_BYTES_MAX) {
-        encodeElsewhere(events);
+        encodeOnWorker(events);
         return;
       }
       write(encode(events));
     }
     pending = List.of();
     after = Math.max(after, upTo);
-    subscription.told(after);
-    if (!told) {
+    subscription.markSent(after);
+    if (!hasSentId) {
       write(bookmark(after)); // All missed changes were filtered out.
     }
     pull();
@@ -205,16 +206,16 @@ public final class EventStream {
   }
 
   /** Encodes large contents on a worker, to keep the event loop free. */
-  private void encodeElsewhere(List<Event> events) {
+  private void encodeOnWorker(List<Event> events) {
     encoding = true;
     vertx
         .executeBlocking(() -> encode(events), false)
         .onComplete(
             done ->
                 loop.runOnContext(
-                    back -> {
+                    ignored -> {
                       encoding = false;
-                      if (over) {
+                      if (closed) {
                         return;
                       }
                       if (done.failed()) {
@@ -245,32 +246,32 @@ public final class EventStream {
   }
 
   /** Closes the stream if access was revoked, and returns whether it is still open. */
-  private boolean isAdmitted() {
-    if (!over && !response.writeQueueFull()) { // Otherwise checked once the queue drains.
+  private boolean checkAccess() {
+    if (!closed && !response.writeQueueFull()) { // Otherwise checked once the queue drains.
       try {
         source.call().reauthorize();
-      } catch (MusterException refused) {
-        fail(refused);
+      } catch (MusterException rejected) {
+        fail(rejected);
       }
     }
-    return !over;
+    return !closed;
   }
 
   private void tick() {
-    if (over) {
+    if (closed) {
       return;
     }
     if (response.writeQueueFull()) {
-      if (System.nanoTime() / 1_000_000 - takenAtMillis > pace.stallMillis) {
+      if (System.nanoTime() / 1_000_000 - lastWritableMillis > timeouts.stallMillis) {
         disconnect();
       }
       return;
     }
-    takenAtMillis = System.nanoTime() / 1_000_000;
-    if (!isAdmitted()) {
+    lastWritableMillis = System.nanoTime() / 1_000_000;
+    if (!checkAccess()) {
       return;
     }
-    if (quiet) {
+    if (idle) {
       long current = next >= pending.size() && !encoding ? source.bookmark(after) : -1;
       if (current >= 0) {
         after = current;
@@ -279,7 +280,7 @@ public final class EventStream {
         write(COMMENT);
       }
     }
-    quiet = true;
+    idle = true;
   }
 
   /** Closes immediately. Vert.x' own close would wait for pending writes. */
@@ -307,8 +308,8 @@ public final class EventStream {
     if (text.isEmpty()) {
       return;
     }
-    quiet = false;
-    told |= !text.equals(COMMENT);
+    idle = false;
+    hasSentId |= !text.equals(COMMENT);
     response.write(Buffer.buffer(text));
   }
 
@@ -318,12 +319,12 @@ public final class EventStream {
   }
 
   private void end() {
-    if (over) {
+    if (closed) {
       return;
     }
-    over = true;
+    closed = true;
     vertx.cancelTimer(timer);
-    subscription.leave();
+    subscription.close();
     if (ticket != null) {
       ticket.release();
     }

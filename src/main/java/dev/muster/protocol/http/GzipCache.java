@@ -22,7 +22,7 @@ final class GzipCache {
     return COMPRESSED.getIfPresent(plain);
   }
 
-  static void keep(byte[] plain, byte[] compressed) {
+  static void put(byte[] plain, byte[] compressed) {
     if (compressed.length <= RequestLimits.ENCODED_RESPONSE_BYTES_MAX) {
       COMPRESSED.put(plain, compressed);
     }

@@ -45,7 +45,7 @@ public final class Headers {
     if (value == null) {
       return -1;
     }
-    long revision = Numbers.whole(value);
+    long revision = Numbers.parseNonNegative(value);
     if (revision < 0) {
       throw new MusterException(
               ErrorCode.INVALID_HEADER,
@@ -91,7 +91,8 @@ public final class Headers {
         String.join(",", context.request().headers().getAll("Prefer")).split("[,;]", -1)) {
       String[] parts = preference.trim().toLowerCase(Locale.ROOT).split("=", 2);
       if (parts[0].trim().equals("wait")) {
-        long seconds = parts.length == 2 ? Numbers.whole(parts[1].trim().replace("\"", "")) : -1;
+        long seconds =
+            parts.length == 2 ? Numbers.parseNonNegative(parts[1].trim().replace("\"", "")) : -1;
         if (seconds < 0) {
           throw new MusterException(
                   ErrorCode.INVALID_HEADER,
@@ -137,7 +138,7 @@ public final class Headers {
    * types that depend on the stored content. RFC 9110 (12.5.1) allows ignoring the header, so it
    * only selects event streams.
    */
-  public static void setAcceptAside(RoutingContext context) {
+  public static void hideAccept(RoutingContext context) {
     MultiMap headers = context.request().headers();
     String accept = headers.get(HttpHeaderNames.ACCEPT);
     if (accept != null) {

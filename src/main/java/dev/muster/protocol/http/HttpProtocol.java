@@ -1,7 +1,7 @@
 package dev.muster.protocol.http;
 
-import dev.muster.access.Address;
-import dev.muster.access.Identity;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Address;
 import dev.muster.error.MusterException;
 import dev.muster.service.RequestLimits;
 import io.smallrye.mutiny.Uni;

@@ -60,7 +60,8 @@ public record HttpResult(
     return of(200)
         .withRevision(stream.revision())
         .withEvents(
-            context -> new EventStream(context, stream.get(), EventStream.Pace.DEFAULT).begin());
+            context ->
+                new EventStream(context, stream.get(), EventStream.Timeouts.DEFAULT).begin());
   }
 
   /** Hands the response to a writer of server-sent events, with proxy buffering switched off. */
@@ -79,7 +80,7 @@ public record HttpResult(
   }
 
   public HttpResult withHeader(String name, String value) {
-    List<String> more = plus(headers, List.of(name, value));
+    List<String> more = concat(headers, List.of(name, value));
     return new HttpResult(status, revision, etag, contentType, more, body, shared, stream);
   }
 
@@ -129,7 +130,7 @@ public record HttpResult(
         revision,
         etag,
         newContentType,
-        headers.isEmpty() ? CONTENT_HEADERS : plus(CONTENT_HEADERS, headers),
+        headers.isEmpty() ? CONTENT_HEADERS : concat(CONTENT_HEADERS, headers),
         wrap(content.array()),
         content,
         stream);
@@ -144,9 +145,9 @@ public record HttpResult(
   private static final List<String> CONTENT_HEADERS =
       List.of("X-Content-Type-Options", "nosniff", "Content-Security-Policy", "sandbox");
 
-  private static List<String> plus(List<String> some, List<String> others) {
-    List<String> all = new ArrayList<>(some);
-    all.addAll(others);
+  private static List<String> concat(List<String> first, List<String> second) {
+    List<String> all = new ArrayList<>(first);
+    all.addAll(second);
     return List.copyOf(all);
   }
 

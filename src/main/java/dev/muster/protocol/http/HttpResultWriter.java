@@ -242,7 +242,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
   private static byte[] compress(Buffer body, byte @Nullable [] shared) {
     byte[] compressed = ContentEncoding.gzip(body.getBytes());
     if (shared != null) {
-      GzipCache.keep(shared, compressed);
+      GzipCache.put(shared, compressed);
     }
     return compressed;
   }
@@ -283,13 +283,13 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
       response.putHeader(REVISION, Long.toString(result.revision()));
     }
     if (result.etag() >= 0) {
-      boolean isKnown = result.status() == 304;
+      boolean notModified = result.status() == 304;
       response.putHeader(
           HttpHeaderNames.ETAG,
-          isKnown
+          notModified
               ? EntityTag.notModifiedText(context, result.etag())
               : EntityTag.text(result.etag()));
-      if (isKnown) {
+      if (notModified) {
         response.putHeader(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT_ENCODING);
       }
     }

@@ -115,11 +115,11 @@ public final class Json {
 
   /** Jackson would otherwise detect UTF-16 and UTF-32 by their zero bytes and accept them. */
   private static void requireUtf8(byte[] json) {
-    boolean marked = json.length > 2 && json[0] == (byte) 0xEF && json[1] == (byte) 0xBB;
+    boolean hasForeignBytes = json.length > 2 && json[0] == (byte) 0xEF && json[1] == (byte) 0xBB;
     for (byte b : json) {
-      marked |= b == 0 || b == (byte) 0xFE || b == (byte) 0xFF;
+      hasForeignBytes |= b == 0 || b == (byte) 0xFE || b == (byte) 0xFF;
     }
-    if (marked) {
+    if (hasForeignBytes) {
       throw new MusterException(
           ErrorCode.INVALID_JSON, "The request body must be UTF-8 JSON without a byte-order mark.");
     }
@@ -127,11 +127,11 @@ public final class Json {
 
   /** Converts a decoding failure to an error that names the field but no Java class. */
   public static MusterException problem(IOException error) {
-    if (error instanceof SurrogateCheck.BrokenException broken) {
-      String field = field(broken);
+    if (error instanceof SurrogateCheck.UnpairedSurrogateException unpaired) {
+      String field = field(unpaired);
       return new MusterException(
               ErrorCode.INVALID_FIELD,
-              "The field '" + field + "' is invalid: " + broken.getOriginalMessage() + ".")
+              "The field '" + field + "' is invalid: " + unpaired.getOriginalMessage() + ".")
           .with("field", field);
     }
     if (error instanceof UnrecognizedPropertyException unknown) {
@@ -159,12 +159,12 @@ public final class Json {
       if (!field.isEmpty()) {
         return new MusterException(
                 ErrorCode.INVALID_FIELD,
-                "The field '" + field + "' must be " + needed(mapping) + ".")
+                "The field '" + field + "' must be " + expectedType(mapping) + ".")
             .with("field", field);
       }
     }
     if (error instanceof JsonProcessingException processing) {
-      String where =
+      String location =
           processing.getLocation() == null || processing.getLocation().getLineNr() < 1
               ? ""
               : " (line "
@@ -172,7 +172,7 @@ public final class Json {
                   + ", column "
                   + processing.getLocation().getColumnNr()
                   + ")";
-      return new MusterException(ErrorCode.INVALID_JSON, firstLine(processing) + where);
+      return new MusterException(ErrorCode.INVALID_JSON, firstLine(processing) + location);
     }
     return new MusterException(ErrorCode.INVALID_JSON, "The request body is not valid UTF-8 JSON.");
   }
@@ -187,12 +187,13 @@ public final class Json {
         text.append(text.isEmpty() ? "" : ".").append(step.getFieldName());
       }
     }
-    return SurrogateCheck.repaired(text.toString());
+    return SurrogateCheck.sanitize(text.toString());
   }
 
   /** Describes the field's expected type. */
-  private static String needed(JsonMappingException error) {
-    Class<?> type = error instanceof MismatchedInputException wrong ? wrong.getTargetType() : null;
+  private static String expectedType(JsonMappingException error) {
+    Class<?> type =
+        error instanceof MismatchedInputException mismatch ? mismatch.getTargetType() : null;
     if (error.getCause() instanceof InputCoercionException tooLarge) {
       type = tooLarge.getTargetType();
     }
@@ -220,7 +221,7 @@ public final class Json {
   /** Returns the first line of Jackson's message, unless it exposes class names. */
   private static String firstLine(JsonProcessingException error) {
     String line =
-        SurrogateCheck.repaired(error.getOriginalMessage()).lines().findFirst().orElse("malformed");
+        SurrogateCheck.sanitize(error.getOriginalMessage()).lines().findFirst().orElse("malformed");
     line = SOURCE.matcher(line).replaceAll("line $1, column $2");
     return line.contains("dev.muster") || line.contains("java.")
         ? "The JSON does not have the expected structure"

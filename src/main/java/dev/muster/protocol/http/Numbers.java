@@ -5,7 +5,7 @@ public final class Numbers {
   private Numbers() {}
 
   /** Returns the number, or -1 if it is malformed or overflows. */
-  public static long whole(String text) {
+  public static long parseNonNegative(String text) {
     if (text.isEmpty() || text.length() > 19) {
       return -1;
     }

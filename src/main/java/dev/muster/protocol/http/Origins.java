@@ -30,7 +30,7 @@ final class Origins {
   /** Prevents DNS rebinding, in which another site points its own name at this node. */
   static void requireLocalHost(HttpServerRequest request) {
     String host = request.getHeader(HttpHeaderNames.HOST);
-    if (host != null && !isOfThisMachine(host)) {
+    if (host != null && !isLocalHostName(host)) {
       throw new MusterException(
               ErrorCode.FOREIGN_HOST,
               "Host '"
@@ -49,11 +49,11 @@ final class Origins {
       return; // The browser hides the response from the other site.
     }
     String site = request.getHeader("Sec-Fetch-Site");
-    boolean own =
+    boolean sameOrigin =
         site == null
             ? originMatchesHost(context)
             : site.equals("same-origin") || site.equals("none");
-    if (!own) {
+    if (!sameOrigin) {
       throw new MusterException(
           ErrorCode.FOREIGN_ORIGIN,
           "Cross-origin requests are not allowed. A proxy in front of Muster must preserve the"
@@ -103,7 +103,7 @@ final class Origins {
    * Returns whether the host is outside public DNS: an IP address, localhost or a name without
    * dots.
    */
-  static boolean isOfThisMachine(String host) {
+  static boolean isLocalHostName(String host) {
     if (host.startsWith("[")) {
       return true;
     }

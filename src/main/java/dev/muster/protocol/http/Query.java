@@ -73,9 +73,9 @@ public final class Query {
   /**
    * Reads one parameter early. Unlike {@link #of}, this ignores unknown and repeated parameters.
    */
-  public static String peek(@Nullable String raw, String name, String otherwise) {
+  public static String peek(@Nullable String raw, String name, String defaultValue) {
     if (raw == null || raw.isEmpty()) {
-      return otherwise;
+      return defaultValue;
     }
     for (String pair : raw.split("&", -1)) {
       int equals = pair.indexOf('=');
@@ -83,7 +83,7 @@ public final class Query {
         return equals < 0 ? "" : decode(pair.substring(equals + 1));
       }
     }
-    return otherwise;
+    return defaultValue;
   }
 
   /** Returns the raw query for {@link #peek}, or null if it is empty or malformed. */
@@ -103,8 +103,8 @@ public final class Query {
     return Collections.unmodifiableMap(values);
   }
 
-  public String text(String name, String otherwise) {
-    return values.getOrDefault(name, otherwise);
+  public String text(String name, String defaultValue) {
+    return values.getOrDefault(name, defaultValue);
   }
 
   /** Parses a boolean: {@code ?force}, {@code ?force=true} or {@code ?force=false}. */
@@ -120,12 +120,12 @@ public final class Query {
   }
 
   /** Parses an integer within inclusive bounds. */
-  public long number(String name, long otherwise, long min, long max) {
+  public long number(String name, long defaultValue, long min, long max) {
     String value = values.get(name);
     if (value == null) {
-      return otherwise;
+      return defaultValue;
     }
-    long number = Numbers.whole(value);
+    long number = Numbers.parseNonNegative(value);
     if (number < min || number > max) {
       throw MusterException.invalidParameter(name, "must be an integer from " + min + " to " + max);
     }

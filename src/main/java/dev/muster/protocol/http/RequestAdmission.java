@@ -1,7 +1,7 @@
 package dev.muster.protocol.http;
 
 import dev.muster.error.ErrorCode;
-import dev.muster.store.memory.Account;
+import dev.muster.store.memory.MemoryAccount;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
@@ -41,7 +41,7 @@ final class RequestAdmission extends ChannelDuplexHandler {
   private static final long LINGER_MILLIS = 200;
 
   private final ConnectionAdmission.Admission connection;
-  private final Account account;
+  private final MemoryAccount account;
 
   /** The cost of each request that has no complete response yet. */
   private final Deque<Long> costs = new ArrayDeque<>(1);
@@ -54,7 +54,7 @@ final class RequestAdmission extends ChannelDuplexHandler {
   private boolean isRejected;
   private boolean isReadingBody;
 
-  RequestAdmission(ConnectionAdmission.Admission connection, Account account) {
+  RequestAdmission(ConnectionAdmission.Admission connection, MemoryAccount account) {
     this.connection = connection;
     this.account = account;
   }

@@ -1,7 +1,7 @@
 package dev.muster.protocol.http;
 
-import dev.muster.access.Address;
-import dev.muster.access.Admittance;
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.permission.Address;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -45,18 +45,18 @@ public class RequestGate {
   private static final int QUARKUS_AUTHENTICATION_PRIORITY = 200;
 
   private final List<HttpProtocol> protocols;
-  private final Admittance admittance;
+  private final AuthenticationMode authenticationMode;
   private final Policy policy;
   private final TrustedProxies proxies;
 
   RequestGate(
       @All List<HttpProtocol> protocols,
-      Admittance admittance,
+      AuthenticationMode authenticationMode,
       Policy policy,
       TrustedProxies proxies) {
     this.protocols =
         protocols.stream().sorted(Comparator.comparing(HttpProtocol::basePath).reversed()).toList();
-    this.admittance = admittance;
+    this.authenticationMode = authenticationMode;
     this.policy = policy;
     this.proxies = proxies;
   }
@@ -126,9 +126,9 @@ public class RequestGate {
     Address subject = protocol.subject(context);
     Call call = HttpCalls.begin(policy, context);
     if (subject != null) {
-      call.about(subject);
+      call.withAuditSubject(subject);
     }
-    if (admittance == Admittance.THIS_MACHINE) {
+    if (authenticationMode == AuthenticationMode.THIS_MACHINE) {
       Origins.requireLocalHost(context.request());
     }
     Origins.requireSameOrigin(context);

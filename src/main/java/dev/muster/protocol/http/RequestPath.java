@@ -112,7 +112,7 @@ public record RequestPath(List<String> segments) {
       i += 2;
     }
     try {
-      return visible(StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString());
+      return requireVisible(StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString());
 
     } catch (CharacterCodingException e) {
       throw new MusterException(ErrorCode.INVALID_UTF8, "the decoded path is not valid UTF-8");
@@ -123,7 +123,7 @@ public record RequestPath(List<String> segments) {
    * Rejects format characters (including bidi overrides), line separators and fillers. They are
    * invisible, so different names could look identical.
    */
-  private static String visible(String segment) {
+  private static String requireVisible(String segment) {
     segment
         .codePoints()
         .filter(RequestPath::isInvisible)

@@ -54,7 +54,7 @@ public class ResponseCache {
   }
 
   /** Returns whether the response is cached at this moment. */
-  public boolean knows(String key, Object source) {
+  public boolean contains(String key, Object source) {
     return find(key, source) != null;
   }
 

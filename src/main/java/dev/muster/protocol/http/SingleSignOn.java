@@ -1,6 +1,6 @@
 package dev.muster.protocol.http;
 
-import dev.muster.access.Holder;
+import dev.muster.access.identity.Principal;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import io.quarkus.oidc.runtime.OidcAuthenticationMechanism;
@@ -62,7 +62,7 @@ public class SingleSignOn {
    *
    * @param names the username and groups once the flow is complete, and empty before
    */
-  public record Step(HttpResult redirect, List<Holder> names) {}
+  public record Step(HttpResult redirect, List<Principal> names) {}
 
   boolean isEnabled() {
     return enabled;
@@ -77,7 +77,7 @@ public class SingleSignOn {
   }
 
   /** Verifies the request's token or session. The supplier returns its names until it expires. */
-  Uni<Supplier<List<Holder>>> verify(RoutingContext context) {
+  Uni<Supplier<List<Principal>>> verify(RoutingContext context) {
     return authenticate(context)
         .onItem()
         .ifNull()
@@ -86,7 +86,7 @@ public class SingleSignOn {
         .transform(SingleSignOn::error)
         .map(
             identity -> {
-              List<Holder> names = names(identity);
+              List<Principal> names = names(identity);
               long expiresSeconds =
                   identity.getPrincipal() instanceof JsonWebToken token
                       ? token.getExpirationTime()
@@ -150,12 +150,12 @@ public class SingleSignOn {
     return new Step(redirect.withHeader("Cache-Control", "no-store"), names(identity));
   }
 
-  private static List<Holder> names(SecurityIdentity identity) {
+  private static List<Principal> names(SecurityIdentity identity) {
     return Stream.concat(
-            Stream.of(new Holder(Holder.Kind.SSO, identity.getPrincipal().getName())),
+            Stream.of(new Principal(Principal.Kind.SSO, identity.getPrincipal().getName())),
             identity.getRoles().stream()
                 .sorted()
-                .map(group -> new Holder(Holder.Kind.GROUP, group)))
+                .map(group -> new Principal(Principal.Kind.GROUP, group)))
         .toList();
   }
 

@@ -66,7 +66,7 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
     if (last >= before
         && out.get(last) instanceof HttpRequest request
         && request.decoderResult().isFailure()) {
-      out.set(last, placeholder(request, why(request)));
+      out.set(last, placeholder(request, errorCode(request)));
       out.add(LastHttpContent.EMPTY_LAST_CONTENT);
     }
   }
@@ -83,11 +83,11 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
               && message.protocolVersion().equals(HttpVersion.HTTP_1_1)
               && !headers.contains(HttpHeaderNames.CONTENT_LENGTH);
       if (!plainChunks) {
-        throw new RefusedException(ErrorCode.AMBIGUOUS_LENGTH);
+        throw new RejectedException(ErrorCode.AMBIGUOUS_LENGTH);
       }
     }
     if (headers.getAll(HttpHeaderNames.HOST).size() > 1) {
-      throw new RefusedException(ErrorCode.INVALID_HEADER);
+      throw new RejectedException(ErrorCode.INVALID_HEADER);
     }
     return super.isContentAlwaysEmpty(message);
   }
@@ -101,7 +101,7 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
     return new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, "/", headers);
   }
 
-  private static ErrorCode why(HttpRequest request) {
+  private static ErrorCode errorCode(HttpRequest request) {
     Throwable cause = request.decoderResult().cause();
     if (cause instanceof TooLongHttpLineException) {
       return ErrorCode.URI_TOO_LONG;
@@ -109,21 +109,22 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
     if (cause instanceof TooLongHttpHeaderException) {
       return ErrorCode.HEADERS_TOO_LARGE;
     }
-    if (cause instanceof RefusedException refused) {
-      return refused.code;
+    if (cause instanceof RejectedException rejected) {
+      return rejected.code;
     }
     List<String> lengths = request.headers().getAll(HttpHeaderNames.CONTENT_LENGTH);
-    return lengths.size() > 1 || lengths.stream().anyMatch(length -> Numbers.whole(length) < 0)
+    return lengths.size() > 1
+            || lengths.stream().anyMatch(length -> Numbers.parseNonNegative(length) < 0)
         ? ErrorCode.INVALID_CONTENT_LENGTH
         : ErrorCode.MALFORMED_REQUEST;
   }
 
-  private static final class RefusedException extends IllegalArgumentException {
+  private static final class RejectedException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
     private final ErrorCode code;
 
-    RefusedException(ErrorCode code) {
+    RejectedException(ErrorCode code) {
       this.code = code;
     }
   }

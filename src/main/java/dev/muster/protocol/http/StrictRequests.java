@@ -43,15 +43,15 @@ public final class StrictRequests extends ChannelInitializerExtension {
 
   /** Adjusts and captures the server's options. */
   @Singleton
-  public static class Limits implements HttpServerOptionsCustomizer {
+  public static class OptionsCustomizer implements HttpServerOptionsCustomizer {
     @Override
-    public void customizeHttpServer(HttpServerOptions ofServer) {
-      customize(ofServer);
+    public void customizeHttpServer(HttpServerOptions server) {
+      customize(server);
     }
 
     @Override
-    public void customizeHttpsServer(HttpServerOptions ofServer) {
-      customize(ofServer);
+    public void customizeHttpsServer(HttpServerOptions server) {
+      customize(server);
     }
 
     private static void customize(HttpServerOptions server) {
@@ -72,16 +72,16 @@ public final class StrictRequests extends ChannelInitializerExtension {
             new ChannelInitializer<>() {
               @Override
               protected void initChannel(Channel channel) {
-                channel.pipeline().addLast(new Replacement());
+                channel.pipeline().addLast(new DecoderInstaller());
               }
             });
   }
 
   /** Replaces the decoder immediately or, if there is none yet, on the first read. */
-  private static final class Replacement extends ChannelInboundHandlerAdapter {
+  private static final class DecoderInstaller extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-      if (replaced(context.pipeline())) {
+      if (replaceDecoder(context.pipeline())) {
         context.pipeline().remove(this);
         return;
       }
@@ -91,19 +91,19 @@ public final class StrictRequests extends ChannelInitializerExtension {
         var unused =
             tls.handshakeFuture()
                 .addListener(
-                    done -> context.executor().execute(() -> replaced(context.pipeline())));
+                    done -> context.executor().execute(() -> replaceDecoder(context.pipeline())));
       }
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
       ChannelPipeline pipeline = context.pipeline();
-      replaced(pipeline);
+      replaceDecoder(pipeline);
       pipeline.remove(this);
       context.fireChannelRead(bytes);
     }
 
-    private static boolean replaced(ChannelPipeline pipeline) {
+    private static boolean replaceDecoder(ChannelPipeline pipeline) {
       HttpServerOptions limits = options;
       ChannelHandler decoder = pipeline.get(DECODER);
       if (limits == null

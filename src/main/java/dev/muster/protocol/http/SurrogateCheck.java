@@ -20,10 +20,10 @@ public final class SurrogateCheck {
   private SurrogateCheck() {}
 
   /** An unpaired surrogate in a string or key. Carries the field's path. */
-  static final class BrokenException extends JsonMappingException {
+  static final class UnpairedSurrogateException extends JsonMappingException {
     private static final long serialVersionUID = 1L;
 
-    BrokenException(@Nullable JsonParser parser, int index, char half) {
+    UnpairedSurrogateException(@Nullable JsonParser parser, int index, char half) {
       super(
           parser,
           "character U+%04X at position %d is an unpaired surrogate".formatted((int) half, index));
@@ -37,17 +37,17 @@ public final class SurrogateCheck {
   }
 
   /** Replaces unpaired surrogates with {@code ?}, for error messages. */
-  public static String repaired(String text) {
+  public static String sanitize(String text) {
     return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
   }
 
-  static String check(String text, @Nullable JsonParser parser) throws BrokenException {
+  static String check(String text, @Nullable JsonParser parser) throws UnpairedSurrogateException {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (Character.isSurrogate(c)) {
         boolean pair = i + 1 < text.length() && Character.isSurrogatePair(c, text.charAt(i + 1));
         if (!pair) {
-          throw new BrokenException(parser, i, c);
+          throw new UnpairedSurrogateException(parser, i, c);
         }
         i++;
       }

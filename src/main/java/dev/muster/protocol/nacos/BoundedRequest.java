@@ -16,14 +16,14 @@ final class BoundedRequest extends HttpServerRequestWrapper {
   /** Requests up to this size, such as health checks and registrations, are never rejected. */
   private static final int EXEMPT_BYTES = 16 << 10;
 
-  private final AtomicLong reservedByAll;
-  private long received;
-  private long reserved;
+  private final AtomicLong totalReservedBytes;
+  private long receivedBytes;
+  private long reservedBytes;
   private boolean closed;
 
-  BoundedRequest(Vertx vertx, HttpServerRequest request, AtomicLong reservedByAll) {
+  BoundedRequest(Vertx vertx, HttpServerRequest request, AtomicLong totalReservedBytes) {
     super((HttpServerRequestInternal) request);
-    this.reservedByAll = reservedByAll;
+    this.totalReservedBytes = totalReservedBytes;
     long timer =
         vertx.setTimer(RequestLimits.BODY_TIMEOUT_MILLIS, fired -> abort(GrpcError.CANCELLED));
     request
@@ -32,7 +32,7 @@ final class BoundedRequest extends HttpServerRequestWrapper {
             ended -> {
               closed = true;
               vertx.cancelTimer(timer);
-              reservedByAll.addAndGet(-reserved);
+              totalReservedBytes.addAndGet(-reservedBytes);
             });
   }
 
@@ -49,12 +49,12 @@ final class BoundedRequest extends HttpServerRequestWrapper {
   }
 
   private boolean reserve(int bytes) {
-    received += bytes;
-    if (received <= EXEMPT_BYTES) {
+    receivedBytes += bytes;
+    if (receivedBytes <= EXEMPT_BYTES) {
       return true;
     }
-    reserved += bytes;
-    return reservedByAll.addAndGet(bytes) <= Heap.REQUEST_BODY_BYTES;
+    reservedBytes += bytes;
+    return totalReservedBytes.addAndGet(bytes) <= Heap.REQUEST_BODY_BYTES;
   }
 
   private void abort(GrpcError error) {

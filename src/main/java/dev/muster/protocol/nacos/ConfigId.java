@@ -1,6 +1,6 @@
 package dev.muster.protocol.nacos;
 
-import dev.muster.config.transfer.NacosItems;
+import dev.muster.config.transfer.archive.NacosItems;
 import dev.muster.service.config.ItemKey;
 import java.util.Map;
 
@@ -9,7 +9,7 @@ import java.util.Map;
  * as the client sent it.
  */
 record ConfigId(String tenant, String group, String dataId, ItemKey key) {
-  static ConfigId of(Fields fields) {
+  static ConfigId of(NacosFields fields) {
     String dataId = fields.required("dataId");
     return new ConfigId(
         fields.tenant(),

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
-import dev.muster.config.transfer.NacosItems;
+import dev.muster.config.transfer.archive.NacosItems;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -23,7 +23,7 @@ import dev.muster.service.namespace.DefaultNamespaces;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Path;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -73,9 +73,9 @@ class ConfigOperations {
    *
    * @param revisions the current revision of each configuration that the client may read
    */
-  record Comparison(List<ConfigId> changed, Map<ConfigId, Long> revisions) {}
+  record HashComparison(List<ConfigId> changed, Map<ConfigId, Long> revisions) {}
 
-  Uni<Versioned<ConfigText>> get(Call call, Fields request) {
+  Uni<Versioned<ConfigText>> get(Call call, NacosFields request) {
     ItemKey key = ConfigId.of(request).key();
     return configs
         .get(call, key, ReadOptions.LOCAL, new Tracking("", true))
@@ -92,7 +92,7 @@ class ConfigOperations {
    * Publishes a configuration, on the condition that it has the hash {@code casMd5} if one is
    * given.
    */
-  Uni<?> publish(Call call, Fields request, Fields options, String casMd5) {
+  Uni<?> publish(Call call, NacosFields request, NacosFields options, String casMd5) {
     ItemKey key = ConfigId.of(request).key();
     requireNoGrayRelease(options::text);
     if (!options.text("encryptedDataKey").isEmpty()) {
@@ -129,7 +129,7 @@ class ConfigOperations {
   }
 
   /** Removes a configuration. Succeeds if it does not exist. */
-  Uni<?> remove(Call call, Fields request) {
+  Uni<?> remove(Call call, NacosFields request) {
     requireNoGrayRelease(request::text);
     if (request.flag("beta", false)) {
       throw grayRelease("beta");
@@ -141,14 +141,14 @@ class ConfigOperations {
   }
 
   /** Finds the configurations whose content does not have the entry's {@code md5}. */
-  Uni<Comparison> compare(Call call, List<Fields> entries) {
+  Uni<HashComparison> compare(Call call, List<NacosFields> entries) {
     Map<ConfigId, String> known = new LinkedHashMap<>();
     entries.forEach(entry -> known.put(ConfigId.of(entry), entry.text("md5")));
     return hashes
         .hash(call, known.keySet().stream().map(ConfigId::key).toList(), ReadOptions.LOCAL)
         .map(
             current -> {
-              var result = new Comparison(new ArrayList<>(), new HashMap<>());
+              var result = new HashComparison(new ArrayList<>(), new HashMap<>());
               known.forEach(
                   (id, md5) -> {
                     ContentHash hash = current.get().get(id.key());
@@ -209,7 +209,7 @@ class ConfigOperations {
    * since any other caller is about to be denied.
    */
   private static String contentType(Call call, ItemKey key, String declared, byte[] content) {
-    return call.may(null, key.address())
+    return call.isAllowed(null, key.address())
         ? NacosItems.contentType(declared, key.name(), content)
         : Content.TYPE_DEFAULT;
   }

@@ -47,8 +47,8 @@ class ConfigRoutes {
   void addTo(Routes routes) {
     for (String path : List.of("v1/cs/configs", "v2/cs/config", "v3/admin/cs/config")) {
       routes.post(
-          path, Action.CONFIG_PUT, HttpApi.form(HttpApi.CONFIG_FORM_BYTES_MAX, this::publish));
-      routes.delete(path, Action.CONFIG_DELETE, HttpApi.form(this::remove));
+          path, Action.CONFIG_PUT, NacosHttp.form(NacosHttp.CONFIG_FORM_BYTES_MAX, this::publish));
+      routes.delete(path, Action.CONFIG_DELETE, NacosHttp.form(this::remove));
     }
     routes.get("v1/cs/configs", Action.READ, this::getOrSearch);
     routes.get("v3/admin/cs/config/list", Action.READ, this::search);
@@ -58,7 +58,7 @@ class ConfigRoutes {
     routes.post(
         "v1/cs/configs/listener",
         Action.READ,
-        HttpApi.form(RequestLimits.POLL_BODY_BYTES_MAX, this::listen));
+        NacosHttp.form(RequestLimits.POLL_BODY_BYTES_MAX, this::listen));
   }
 
   private Uni<HttpResult> getOrSearch(Exchange exchange) {
@@ -70,12 +70,12 @@ class ConfigRoutes {
 
   private Uni<HttpResult> search(Exchange exchange) {
     boolean wildcards = !exchange.parameter("search", "blur").equals("accurate");
-    return HttpApi.respond(
-        exchange, search.search(exchange.call(), Fields.of(exchange), wildcards));
+    return NacosHttp.respond(
+        exchange, search.search(exchange.call(), NacosFields.of(exchange), wildcards));
   }
 
   private Uni<HttpResult> detail(Exchange exchange) {
-    ConfigId id = ConfigId.of(Fields.of(exchange));
+    ConfigId id = ConfigId.of(NacosFields.of(exchange));
     return get(
         exchange,
         text -> {
@@ -102,30 +102,30 @@ class ConfigRoutes {
       }
     }
     return configs
-        .get(exchange.call(), Fields.of(exchange))
+        .get(exchange.call(), NacosFields.of(exchange))
         .flatMap(
             result ->
                 Workers.run(
                     result.large(),
                     () ->
-                        HttpApi.ok(exchange, body.apply(result.get()))
+                        NacosHttp.ok(exchange, body.apply(result.get()))
                             .withHeader("Config-Type", result.get().type())
                             .withHeader("Content-MD5", result.get().md5())
                             .withHeader("Cache-Control", "no-store")));
   }
 
-  private Uni<HttpResult> publish(Exchange exchange, Fields fields) {
+  private Uni<HttpResult> publish(Exchange exchange, NacosFields fields) {
     ConfigOperations.requireNoGrayRelease(exchange::header);
     return configs
         .publish(exchange.call(), fields, fields, fields.text("casMd5", exchange.header("casMd5")))
-        .replaceWith(HttpApi.ok(exchange, true));
+        .replaceWith(NacosHttp.ok(exchange, true));
   }
 
-  private Uni<HttpResult> remove(Exchange exchange, Fields fields) {
-    return configs.remove(exchange.call(), fields).replaceWith(HttpApi.ok(exchange, true));
+  private Uni<HttpResult> remove(Exchange exchange, NacosFields fields) {
+    return configs.remove(exchange.call(), fields).replaceWith(NacosHttp.ok(exchange, true));
   }
 
-  private Uni<HttpResult> listen(Exchange exchange, Fields fields) {
+  private Uni<HttpResult> listen(Exchange exchange, NacosFields fields) {
     Duration timeout = timeout(exchange);
     return configs
         .compare(exchange.call(), decodeEntries(fields))
@@ -138,7 +138,7 @@ class ConfigRoutes {
                         .map(changed -> List.copyOf(changed.keySet())))
         .map(
             changed ->
-                HttpApi.ok(
+                NacosHttp.ok(
                     exchange,
                     URLEncoder.encode(
                         changed.stream()
@@ -164,8 +164,8 @@ class ConfigRoutes {
                 Long.parseLong(header) - MARGIN_MILLIS, RequestLimits.WAIT_SECONDS_MAX * 1_000L)));
   }
 
-  private static List<Fields> decodeEntries(Fields request) {
-    List<Fields> entries = new ArrayList<>();
+  private static List<NacosFields> decodeEntries(NacosFields request) {
+    List<NacosFields> entries = new ArrayList<>();
     for (String entry :
         request.required(LISTENING).split(ENTRY_SEPARATOR, Watchlist.ITEMS_MAX + 1)) {
       if (entry.isEmpty()) {
@@ -184,7 +184,7 @@ class ConfigRoutes {
               .put("group", parts[1])
               .put("md5", parts[2])
               .put("tenant", parts.length > 3 ? parts[3] : "");
-      entries.add(new Fields(json, request.defaultNamespace()));
+      entries.add(new NacosFields(json, request.defaultNamespace()));
     }
     return entries;
   }

@@ -3,7 +3,7 @@ package dev.muster.protocol.nacos;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.config.item.Content;
-import dev.muster.config.transfer.NacosItems;
+import dev.muster.config.transfer.archive.NacosItems;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -48,13 +48,13 @@ class ConfigSearch {
    *
    * @param wildcards whether {@code *} in a data ID or group matches any text
    */
-  Uni<Versioned<Map<String, Object>>> search(Call call, Fields request, boolean wildcards) {
+  Uni<Versioned<Map<String, Object>>> search(Call call, NacosFields request, boolean wildcards) {
     for (String filter : List.of("config_tags", "configTags", "types", "configDetail")) {
       if (!request.text(filter).isEmpty()) {
         throw MusterException.invalidParameter(filter, "is not supported");
       }
     }
-    Page page = Page.of(request);
+    NacosPage page = NacosPage.of(request);
     String namespace = request.namespace();
     Predicate<String> dataId = matcher(request.text("dataId"), wildcards);
     Predicate<String> group = matcher(request.text("group", request.text("groupName")), wildcards);
@@ -75,7 +75,7 @@ class ConfigSearch {
   }
 
   private static Versioned<Map<String, Object>> encode(
-      Page page, int total, List<Item> items, String tenant) {
+      NacosPage page, int total, List<Item> items, String tenant) {
     Map<String, Object> json =
         Map.of(
             "totalCount", total,

@@ -39,7 +39,7 @@ class ConsoleRoutes {
           HttpMethod.GET,
           base + "/liveness",
           Action.BROWSE,
-          exchange -> exchange.constant(HttpApi.ok(exchange, ok)));
+          exchange -> exchange.constant(NacosHttp.ok(exchange, ok)));
       routes.unauthenticated(
           HttpMethod.GET, base + "/readiness", Action.BROWSE, exchange -> readiness(exchange, ok));
     }
@@ -49,15 +49,17 @@ class ConsoleRoutes {
         Action.BROWSE,
         exchange ->
             exchange.constant(
-                HttpApi.ok(exchange, Map.of("status", readiness.isReady() ? "UP" : "DOWN"))));
+                NacosHttp.ok(exchange, Map.of("status", readiness.isReady() ? "UP" : "DOWN"))));
     routes.get(
         "v1/console/namespaces",
         Action.BROWSE,
         exchange ->
-            list(exchange).map(list -> HttpApi.ok(exchange, Map.of("code", 200, "data", list))));
+            list(exchange).map(list -> NacosHttp.ok(exchange, Map.of("code", 200, "data", list))));
     for (String path : List.of("v2/console/namespace/list", "v3/admin/core/namespace/list")) {
       routes.get(
-          path, Action.BROWSE, exchange -> list(exchange).map(list -> HttpApi.ok(exchange, list)));
+          path,
+          Action.BROWSE,
+          exchange -> list(exchange).map(list -> NacosHttp.ok(exchange, list)));
     }
   }
 
@@ -65,7 +67,7 @@ class ConsoleRoutes {
     if (!readiness.isReady()) {
       throw new MusterException(ErrorCode.UNAVAILABLE, "This node is not ready.");
     }
-    return exchange.constant(HttpApi.ok(exchange, ok));
+    return exchange.constant(NacosHttp.ok(exchange, ok));
   }
 
   private Uni<List<Map<String, Object>>> list(Exchange exchange) {

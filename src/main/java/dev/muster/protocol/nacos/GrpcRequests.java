@@ -1,12 +1,12 @@
 package dev.muster.protocol.nacos;
 
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.muster.access.Address;
+import dev.muster.access.permission.Address;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.Presence;
-import dev.muster.discovery.Safeguards;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.Safeguards;
+import dev.muster.discovery.registration.Presence;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.nacos.ConfigOperations.ConfigText;
 import dev.muster.protocol.nacos.NamingOperations.InstanceQuery;
@@ -52,7 +52,7 @@ class GrpcRequests {
   private final InstanceWrites writes;
   private final Map<String, Route> routes = new HashMap<>();
 
-  private record Request(Connection connection, Call call, Fields fields) {}
+  private record Request(NacosConnection connection, Call call, NacosFields fields) {}
 
   private record Route(String responseType, Action action, Handler handler) {}
 
@@ -90,9 +90,13 @@ class GrpcRequests {
 
   /** Returns the encoded response, which reports any failure. */
   Uni<Buffer> handle(
-      Connection connection, HttpServerRequest http, Buffer message, BooleanSupplier nodeReady) {
+      NacosConnection connection,
+      HttpServerRequest http,
+      Buffer message,
+      BooleanSupplier nodeReady) {
     connection.markActive();
-    return Workers.run(message.length() > Workers.INLINE_BYTES_MAX, () -> Payload.decode(message))
+    return Workers.run(
+            message.length() > Workers.INLINE_BYTES_MAX, () -> NacosPayload.decode(message))
         .flatMap(
             payload -> {
               Route route = routes.get(payload.type());
@@ -105,7 +109,8 @@ class GrpcRequests {
   }
 
   /** Responds to the messages that carry no credentials and disclose no data. */
-  private static Buffer control(Connection connection, Payload payload, BooleanSupplier nodeReady) {
+  private static Buffer control(
+      NacosConnection connection, NacosPayload payload, BooleanSupplier nodeReady) {
     String id = payload.requestId();
     if (payload.type().equals("ServerCheckRequest")) {
       return nodeReady.getAsBoolean()
@@ -124,9 +129,9 @@ class GrpcRequests {
   }
 
   private Uni<Buffer> run(
-      Route route, Connection connection, HttpServerRequest http, Payload payload) {
+      Route route, NacosConnection connection, HttpServerRequest http, NacosPayload payload) {
     Call call = connection.unauthenticatedCall();
-    Fields fields = new Fields(payload.body(), defaultNamespace);
+    NacosFields fields = new NacosFields(payload.body(), defaultNamespace);
     String id = payload.requestId();
     var result =
         Uni.createFrom()
@@ -143,7 +148,7 @@ class GrpcRequests {
               MusterException error = Errors.of(cause);
               // Clients retry only after an ErrorResponse. A registration is safe to retry.
               boolean retry = route.action == Action.INSTANCE_PUT && error.status() == UNAVAILABLE;
-              return call.about(Address.of("nacos"))
+              return call.withAuditSubject(Address.of("nacos"))
                   .reject(route.action, error)
                   .replaceWith(failure(retry ? ERROR : route.responseType, id, error));
             });
@@ -153,7 +158,7 @@ class GrpcRequests {
    * Creates the default namespace on first use. Listen requests are skipped: they have no namespace
    * of their own, and can wait for one to be created.
    */
-  private Uni<Void> ensureNamespace(Call call, Fields fields) {
+  private Uni<Void> ensureNamespace(Call call, NacosFields fields) {
     return fields.namespace().equals(defaultNamespace) && !fields.json().has("configListenContexts")
         ? namespaces.ensure(call, defaultNamespace)
         : Uni.createFrom().voidItem();
@@ -164,7 +169,7 @@ class GrpcRequests {
   }
 
   private Uni<Versioned<Map<String, Object>>> publishConfig(Request request) {
-    Fields fields = request.fields;
+    NacosFields fields = request.fields;
     return configs
         .publish(request.call, fields, fields.object("additionMap"), fields.text("casMd5"))
         .replaceWith(EMPTY);
@@ -175,8 +180,8 @@ class GrpcRequests {
   }
 
   private static Uni<Versioned<Map<String, Object>>> listen(Request request) {
-    List<Fields> entries = request.fields.list("configListenContexts", Watchlist.ITEMS_MAX);
-    Watches watches = request.connection.watches();
+    List<NacosFields> entries = request.fields.list("configListenContexts", Watchlist.ITEMS_MAX);
+    NacosWatches watches = request.connection.watches();
     if (!request.fields.flag("listen", true)) {
       watches.unlisten(entries);
       return Uni.createFrom().item(EMPTY);
@@ -191,7 +196,7 @@ class GrpcRequests {
 
   /** As in Nacos, a registration replaces the connection's previous instances of that service. */
   private Uni<Versioned<Map<String, Object>>> instance(Request request) {
-    Fields instance = request.fields.object("instance");
+    NacosFields instance = request.fields.object("instance");
     return instance.flag("ephemeral", true)
         ? replace(request, isRegistration(request) ? List.of(instance) : List.of())
         : persistentInstance(request);
@@ -201,7 +206,7 @@ class GrpcRequests {
     return replace(request, request.fields.list("instances", DiscoveryLimits.BULK_MAX));
   }
 
-  private Uni<Versioned<Map<String, Object>>> replace(Request request, List<Fields> entries) {
+  private Uni<Versioned<Map<String, Object>>> replace(Request request, List<NacosFields> entries) {
     ServiceId service = ServiceId.of(request.fields);
     Map<InstanceKey, Overridable> instances = new LinkedHashMap<>();
     entries.forEach(
@@ -218,7 +223,7 @@ class GrpcRequests {
 
   private Uni<Versioned<Map<String, Object>>> persistentInstance(Request request) {
     ServiceId service = ServiceId.of(request.fields);
-    Fields instance = request.fields.object("instance");
+    NacosFields instance = request.fields.object("instance");
     return echoType(
         request,
         isRegistration(request)
@@ -275,7 +280,7 @@ class GrpcRequests {
   private static Buffer success(String type, String id, Map<String, Object> fields) {
     Map<String, Object> body = new HashMap<>(fields);
     body.putAll(Map.of("requestId", id, "success", true, "resultCode", SUCCESS, "errorCode", 0));
-    return Payload.encode(type, body);
+    return NacosPayload.encode(type, body);
   }
 
   private static Buffer failure(String type, String id, MusterException error) {
@@ -283,7 +288,7 @@ class GrpcRequests {
   }
 
   private static Buffer failure(String type, String id, int code, String message) {
-    return Payload.encode(
+    return NacosPayload.encode(
         type,
         Map.of(
             "requestId",

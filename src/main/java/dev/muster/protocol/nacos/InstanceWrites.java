@@ -1,10 +1,10 @@
 package dev.muster.protocol.nacos;
 
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.Presence;
-import dev.muster.discovery.Safeguards;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.Safeguards;
+import dev.muster.discovery.registration.Presence;
 import dev.muster.error.ErrorCode;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -50,7 +50,7 @@ class InstanceWrites {
   }
 
   /** Registers an instance, which moves it if it was in another cluster. */
-  Uni<?> register(Call call, ServiceId service, Fields instance, Presence presence) {
+  Uni<?> register(Call call, ServiceId service, NacosFields instance, Presence presence) {
     InstanceKey key = NacosInstances.key(service, instance);
     Overridable decoded = NacosInstances.decode(instance, safeguards);
     return namespaces
@@ -60,7 +60,7 @@ class InstanceWrites {
   }
 
   /** Renews a lease and returns the instance. A heartbeat also clears {@code healthy=false}. */
-  Uni<Instance> renew(Call call, ServiceId service, Fields instance) {
+  Uni<Instance> renew(Call call, ServiceId service, NacosFields instance) {
     return updates
         .renew(call, NacosInstances.key(service, instance))
         .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
@@ -88,13 +88,13 @@ class InstanceWrites {
   }
 
   /** Removes an instance. Succeeds if it does not exist. */
-  Uni<?> deregister(Call call, ServiceId service, Fields instance) {
+  Uni<?> deregister(Call call, ServiceId service, NacosFields instance) {
     return remove(call, NacosInstances.key(service, instance))
         .call(() -> removeFromOtherClusters(call, service, instance));
   }
 
   /** Changes the override of the instance that the request names. */
-  Uni<?> override(Call call, Fields request, OverrideEdit edit) {
+  Uni<?> override(Call call, NacosFields request, OverrideEdit edit) {
     ServiceId service = ServiceId.of(request);
     return overrides.edit(
         call,
@@ -105,7 +105,7 @@ class InstanceWrites {
   }
 
   /** Changes the overrides of the listed instances that exist, or of all. Returns those changed. */
-  Uni<List<InstanceView>> overrideAll(Call call, Fields request, OverrideEdit edit) {
+  Uni<List<InstanceView>> overrideAll(Call call, NacosFields request, OverrideEdit edit) {
     ServiceId service = ServiceId.of(request);
     Set<String> listed =
         request.text("instances").isEmpty()
@@ -134,7 +134,7 @@ class InstanceWrites {
                     edit.auditFacts()));
   }
 
-  private Uni<?> removeFromOtherClusters(Call call, ServiceId service, Fields instance) {
+  private Uni<?> removeFromOtherClusters(Call call, ServiceId service, NacosFields instance) {
     return inOtherClusters(call, service, instance)
         .onItem()
         .transformToMulti(keys -> Multi.createFrom().iterable(keys))
@@ -143,7 +143,8 @@ class InstanceWrites {
         .asList();
   }
 
-  private Uni<List<InstanceKey>> inOtherClusters(Call call, ServiceId service, Fields instance) {
+  private Uni<List<InstanceKey>> inOtherClusters(
+      Call call, ServiceId service, NacosFields instance) {
     String id = NacosInstances.key(service, instance).id();
     String endpoint = NacosInstances.endpoint(instance);
     String host = endpoint.substring(0, endpoint.lastIndexOf(':'));

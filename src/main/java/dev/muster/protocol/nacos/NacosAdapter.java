@@ -1,9 +1,9 @@
 package dev.muster.protocol.nacos;
 
-import dev.muster.access.Address;
-import dev.muster.access.Admittance;
-import dev.muster.access.Identity;
-import dev.muster.access.Tokens;
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Address;
+import dev.muster.access.token.Tokens;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
@@ -26,33 +26,33 @@ class NacosAdapter extends HttpAdapter {
   /** How long clients wait before they log in again. The token itself keeps its own expiry. */
   private static final int LOGIN_SECONDS = 18_000;
 
-  private final Admittance admittance;
+  private final AuthenticationMode authenticationMode;
   private final SignInService signIns;
 
   NacosAdapter(
       NacosConfig config,
       Support support,
-      Admittance admittance,
+      AuthenticationMode authenticationMode,
       SignInService signIns,
       ConfigRoutes configs,
       NamingRoutes naming,
       ServiceRoutes services,
       ConsoleRoutes console) {
     super("nacos", "/nacos/", config, support);
-    this.admittance = admittance;
+    this.authenticationMode = authenticationMode;
     this.signIns = signIns;
     configs.addTo(routes);
     naming.addTo(routes);
     services.addTo(routes);
     console.addTo(routes);
     for (String path : List.of("v1/auth/login", "v1/auth/users/login", "v3/auth/user/login")) {
-      routes.unauthenticated(HttpMethod.POST, path, Action.SIGN_IN, HttpApi.form(this::login));
+      routes.unauthenticated(HttpMethod.POST, path, Action.SIGN_IN, NacosHttp.form(this::login));
     }
   }
 
   @Override
   public int bodyBytesMax(HttpServerRequest request) {
-    return HttpApi.CONFIG_FORM_BYTES_MAX;
+    return NacosHttp.CONFIG_FORM_BYTES_MAX;
   }
 
   @Override
@@ -65,26 +65,26 @@ class NacosAdapter extends HttpAdapter {
   @Override
   protected Uni<Supplier<Identity>> credentials(Exchange exchange) {
     boolean mayBeInForm =
-        admittance == Admittance.TOKENS
+        authenticationMode == AuthenticationMode.TOKENS
             && token(exchange).isEmpty()
             && exchange.header("Authorization").isEmpty()
             && exchange.header("Content-Type").startsWith("application/x-www-form-urlencoded");
     return mayBeInForm
-        ? HttpApi.readForm(exchange, HttpApi.CONFIG_FORM_BYTES_MAX)
+        ? NacosHttp.readForm(exchange, NacosHttp.CONFIG_FORM_BYTES_MAX)
             .chain(() -> super.credentials(exchange))
         : super.credentials(exchange);
   }
 
   @Override
   protected String namespace(Exchange exchange) {
-    return Fields.of(exchange).namespace();
+    return NacosFields.of(exchange).namespace();
   }
 
   @Override
   protected HttpResult encode(RoutingContext context, MusterException error) {
     // The Node.js client treats a 404 as success.
     boolean write = !List.of(HttpMethod.GET, HttpMethod.HEAD).contains(context.request().method());
-    return HttpApi.error(
+    return NacosHttp.error(
         context,
         write && error.code() == ErrorCode.UNKNOWN_NAMESPACE ? 400 : NacosErrors.status(error),
         error);
@@ -93,17 +93,17 @@ class NacosAdapter extends HttpAdapter {
   /**
    * Verifies the password as a token, and returns it. A node without authentication accepts any.
    */
-  private Uni<HttpResult> login(Exchange exchange, Fields fields) {
+  private Uni<HttpResult> login(Exchange exchange, NacosFields fields) {
     String password = fields.text("password");
-    if (admittance != Admittance.TOKENS && !password.contains(Tokens.PREFIX)) {
+    if (authenticationMode != AuthenticationMode.TOKENS && !password.contains(Tokens.PREFIX)) {
       return exchange.constant(loggedIn(fields, "anonymous"));
     }
     return signIns
-        .withToken(exchange.call().about(Address.of("nacos")), password)
+        .withToken(exchange.call().withAuditSubject(Address.of("nacos")), password)
         .replaceWith(loggedIn(fields, password));
   }
 
-  private static HttpResult loggedIn(Fields request, String token) {
+  private static HttpResult loggedIn(NacosFields request, String token) {
     return HttpResult.of(200)
         .withHeader("Cache-Control", "no-store")
         .withJson(

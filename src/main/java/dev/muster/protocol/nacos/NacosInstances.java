@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.Safeguards;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.Safeguards;
 import dev.muster.error.MusterException;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.Overridable;
@@ -42,7 +42,7 @@ final class NacosInstances {
   private NacosInstances() {}
 
   /** Returns the key, whose id is {@code ip:port} or {@code ip:port@cluster}. */
-  static InstanceKey key(ServiceId service, Fields fields) {
+  static InstanceKey key(ServiceId service, NacosFields fields) {
     String cluster = cluster(fields);
     return service.instance(
         endpoint(fields)
@@ -50,13 +50,13 @@ final class NacosInstances {
   }
 
   /** Returns {@code ip:port}, which begins the instance's id in any cluster. */
-  static String endpoint(Fields fields) {
+  static String endpoint(NacosFields fields) {
     String ip = ip(fields);
     // An id cannot start with a colon, as ::1 does.
     return ForeignNames.escape(ip.startsWith(":") ? "0" + ip : ip) + ":" + fields.integer("port");
   }
 
-  static Overridable decode(Fields fields, Safeguards safeguards) {
+  static Overridable decode(NacosFields fields, Safeguards safeguards) {
     String address = Instance.usableAddress(ip(fields));
     SortedMap<String, String> metadata = metadata(fields);
     putUnlessDefault(metadata, CLUSTER, cluster(fields), DEFAULT_CLUSTER);
@@ -88,13 +88,13 @@ final class NacosInstances {
   }
 
   /** Returns the request's metadata without the keys that Muster uses. */
-  static SortedMap<String, String> metadata(Fields fields) {
+  static SortedMap<String, String> metadata(NacosFields fields) {
     SortedMap<String, String> metadata = fields.object("metadata").toMap();
     metadata.keySet().removeIf(NacosInstances::isReserved);
     return metadata;
   }
 
-  static String weight(Fields fields) {
+  static String weight(NacosFields fields) {
     return parseWeight(fields.text("weight", "1"))
         .orElseThrow(
             () ->
@@ -103,7 +103,7 @@ final class NacosInstances {
         .toString();
   }
 
-  static String enabled(Fields fields) {
+  static String enabled(NacosFields fields) {
     return Boolean.toString(fields.flag("enabled", fields.flag("enable", true)));
   }
 
@@ -156,7 +156,7 @@ final class NacosInstances {
         current.port(),
         current.ports(),
         rounded,
-        derive("zone", Instance::isPlace, current.zone(), current, metadata),
+        derive("zone", Instance::isLocality, current.zone(), current, metadata),
         current.region(),
         derive("version", Instance::isVersion, current.version(), current, metadata),
         current.tags(),
@@ -231,12 +231,12 @@ final class NacosInstances {
     return instance.metadata().getOrDefault(CLUSTER, DEFAULT_CLUSTER);
   }
 
-  private static String cluster(Fields fields) {
+  private static String cluster(NacosFields fields) {
     return fields.text("clusterName", fields.text("cluster", DEFAULT_CLUSTER));
   }
 
   /** Spring Cloud Alibaba registers IPv6 addresses in brackets. */
-  private static String ip(Fields fields) {
+  private static String ip(NacosFields fields) {
     String ip = fields.required("ip");
     if (!IP_SYNTAX.matcher(ip).matches()) {
       throw MusterException.invalidParameter(

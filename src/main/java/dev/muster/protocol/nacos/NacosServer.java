@@ -4,9 +4,9 @@ import dev.muster.error.MusterException;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Workers;
 import dev.muster.store.core.LimitExceededException;
-import dev.muster.store.memory.Account;
 import dev.muster.store.memory.ClientMemory;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.memory.MemoryAccount;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
@@ -61,7 +61,7 @@ public class NacosServer {
   private static final String STREAM = "/BiRequestStream/requestBiStream";
 
   private final Vertx vertx;
-  private final Connection.Support support;
+  private final NacosConnection.Dependencies support;
   private final GrpcRequests requests;
   private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -69,7 +69,7 @@ public class NacosServer {
   private final AtomicLong reservedBytes = new AtomicLong();
   private volatile boolean stopping;
 
-  NacosServer(Vertx vertx, Connection.Support support, GrpcRequests requests) {
+  NacosServer(Vertx vertx, NacosConnection.Dependencies support, GrpcRequests requests) {
     this.vertx = vertx;
     this.support = support;
     this.requests = requests;
@@ -115,11 +115,11 @@ public class NacosServer {
   /** Sends clients to other nodes. Their instances stay registered while they move. */
   void stop(@Observes ShutdownDelayInitiatedEvent event) {
     stopping = true;
-    forEachConnection(Connection::reset);
+    forEachConnection(NacosConnection::reset);
   }
 
   /** Runs an action for every connection, on that connection's event loop. */
-  void forEachConnection(Consumer<Connection> action) {
+  void forEachConnection(Consumer<NacosConnection> action) {
     listeners.forEach(listener -> listener.forEach(action));
   }
 
@@ -127,7 +127,7 @@ public class NacosServer {
   private final class Listener extends AbstractVerticle {
     private final HttpServerOptions options;
     private final BooleanSupplier ready;
-    private final Map<HttpConnection, Connection> connections = new HashMap<>();
+    private final Map<HttpConnection, NacosConnection> connections = new HashMap<>();
 
     Listener(HttpServerOptions options, BooleanSupplier ready) {
       this.options = options;
@@ -145,7 +145,7 @@ public class NacosServer {
               server -> {
                 servers.add(server);
                 listeners.add(this);
-                getVertx().setPeriodic(Connection.TICK_MILLIS, fired -> tick());
+                getVertx().setPeriodic(NacosConnection.TICK_MILLIS, fired -> tick());
               })
           .<Void>mapEmpty()
           .onComplete(started);
@@ -156,18 +156,18 @@ public class NacosServer {
       forEach(connection -> connection.tick(nodeReady));
     }
 
-    void forEach(Consumer<Connection> action) {
+    void forEach(Consumer<NacosConnection> action) {
       context.runOnContext(ignored -> List.copyOf(connections.values()).forEach(action));
     }
 
     private void accept(HttpConnection transport) {
-      Account memory = Heap.CLIENTS.account(ClientMemory.Use.NACOS_CONNECTIONS);
+      MemoryAccount memory = Heap.CLIENTS.account(ClientMemory.Use.NACOS_CONNECTIONS);
       if (connectionCount.get() >= CONNECTIONS_MAX
           || !memory.tryAdd(CONNECTION_BYTES + (options.isSsl() ? TLS_BYTES : 0))) {
         transport.close(); // The client tries another node.
         return;
       }
-      var connection = new Connection(support, transport, context, memory);
+      var connection = new NacosConnection(support, transport, context, memory);
       connections.put(transport, connection);
       connectionCount.incrementAndGet();
       transport.closeHandler(
@@ -180,7 +180,7 @@ public class NacosServer {
     }
 
     private void route(HttpServerRequest http) {
-      Connection connection = connections.get(http.connection());
+      NacosConnection connection = connections.get(http.connection());
       String encoding = http.getHeader("grpc-encoding");
       if (connection == null || !isNacosCall(http)) {
         http.response().setStatusCode(404).end("This port serves only Nacos gRPC clients.\n");
@@ -207,7 +207,9 @@ public class NacosServer {
     }
 
     private void unary(
-        Connection connection, HttpServerRequest http, GrpcServerRequest<Buffer, Buffer> call) {
+        NacosConnection connection,
+        HttpServerRequest http,
+        GrpcServerRequest<Buffer, Buffer> call) {
       call.handler(
           message -> {
             call.handler(null);
@@ -234,7 +236,7 @@ public class NacosServer {
         && (UNARY.equals(http.path()) || STREAM.equals(http.path()));
   }
 
-  private static void stream(Connection connection, GrpcServerRequest<Buffer, Buffer> call) {
+  private static void stream(NacosConnection connection, GrpcServerRequest<Buffer, Buffer> call) {
     if (!connection.attach(call.response())) {
       connection.reset();
       return;
@@ -245,7 +247,7 @@ public class NacosServer {
     call.handler(
         message -> {
           try {
-            connection.receive(Payload.decode(message));
+            connection.receive(NacosPayload.decode(message));
           } catch (MusterException | LimitExceededException malformed) {
             connection.reset();
           }

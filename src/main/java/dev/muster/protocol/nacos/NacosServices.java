@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ContainerNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.discovery.Selection;
-import dev.muster.discovery.ServiceSettings;
+import dev.muster.discovery.catalog.Selection;
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.error.MusterException;
 import dev.muster.service.discovery.ServiceView;
 import java.util.List;
@@ -26,7 +26,7 @@ final class NacosServices {
   }
 
   /** Replaces the metadata and the threshold, and keeps the settings that Nacos lacks. */
-  static ServiceSettings define(ServiceSettings current, Fields request) {
+  static ServiceSettings define(ServiceSettings current, NacosFields request) {
     if (!request.object("selector").text("expression").isEmpty()) {
       throw MusterException.invalidParameter("selector", "is not supported");
     }
@@ -106,7 +106,7 @@ final class NacosServices {
 
   private static Optional<Float> parseThreshold(String text) {
     try {
-      return Optional.of(Float.valueOf(text)).filter(share -> share >= 0 && share <= 1);
+      return Optional.of(Float.valueOf(text)).filter(ratio -> ratio >= 0 && ratio <= 1);
     } catch (NumberFormatException malformed) {
       return Optional.empty();
     }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.muster.discovery.Selection;
+import dev.muster.discovery.catalog.Selection;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.ResponseCache;
@@ -41,7 +41,7 @@ class NamingOperations {
 
   /** Selects enabled instances. {@code clusters} is a comma-separated list, or empty for all. */
   record InstanceQuery(ServiceId service, String clusters, boolean healthyOnly) {
-    static InstanceQuery of(Fields fields) {
+    static InstanceQuery of(NacosFields fields) {
       String clusters = fields.text("clusters", fields.text("cluster", fields.text("clusterName")));
       Limits.atMost("nacos.clusters", clusters.length(), CLUSTERS_CHARS_MAX, "characters");
       return new InstanceQuery(ServiceId.of(fields), clusters, fields.flag("healthyOnly", false));
@@ -127,7 +127,7 @@ class NamingOperations {
         .recoverWithItem(() -> Versioned.of(render.apply(List.of())));
   }
 
-  Uni<Versioned<JsonNode>> instance(Call call, Fields request) {
+  Uni<Versioned<JsonNode>> instance(Call call, NacosFields request) {
     ServiceId service = ServiceId.of(request);
     return catalog
         .instance(call, NacosInstances.key(service, request), ReadOptions.LOCAL)
@@ -140,12 +140,12 @@ class NamingOperations {
   }
 
   /** Returns the number of services in a group, and a page of their names as {@code listField}. */
-  Uni<Versioned<Map<String, Object>>> services(Call call, Fields request, String listField) {
+  Uni<Versioned<Map<String, Object>>> services(Call call, NacosFields request, String listField) {
     if (!request.object("selector").text("expression").isEmpty()) {
       throw MusterException.invalidParameter("selector", "is not supported");
     }
     String group = request.group();
-    Page page = Page.of(request);
+    NacosPage page = NacosPage.of(request);
     return allServices(
         call,
         request.namespace(),

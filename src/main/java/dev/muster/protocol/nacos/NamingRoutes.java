@@ -1,8 +1,8 @@
 package dev.muster.protocol.nacos;
 
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.Presence;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.registration.Presence;
 import dev.muster.error.ErrorCode;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Numbers;
@@ -45,7 +45,9 @@ class NamingRoutes {
     for (String api : List.of("v1", "v2", "v3/client", "v3/admin")) {
       String path = api + "/ns/instance";
       routes.post(
-          path, Action.INSTANCE_PUT, HttpApi.form(INSTANCE_FORM_BYTES_MAX, this::registerOrRenew));
+          path,
+          Action.INSTANCE_PUT,
+          NacosHttp.form(INSTANCE_FORM_BYTES_MAX, this::registerOrRenew));
       routes.put(path, Action.INSTANCE_UPDATE, update(OverrideEdit::put));
       routes.patch(path, Action.INSTANCE_UPDATE, update(OverrideEdit::patch));
       routes.put(path + "/partial", Action.INSTANCE_UPDATE, update(OverrideEdit::patch));
@@ -56,48 +58,49 @@ class NamingRoutes {
           Action.INSTANCE_UPDATE,
           updateAll(OverrideEdit::removeMetadata));
       routes.put(api + "/ns/health/instance", Action.INSTANCE_UPDATE, update(OverrideEdit::health));
-      routes.delete(path, Action.INSTANCE_DELETE, HttpApi.form(this::deregister));
+      routes.delete(path, Action.INSTANCE_DELETE, NacosHttp.form(this::deregister));
       routes.get(
           path,
           Action.READ,
           exchange ->
-              HttpApi.respond(exchange, naming.instance(exchange.call(), Fields.of(exchange))));
+              NacosHttp.respond(
+                  exchange, naming.instance(exchange.call(), NacosFields.of(exchange))));
       routes.get(
           path + "/list", Action.READ, exchange -> instances(exchange, api.startsWith("v3")));
     }
     routes.put(
         "v1/ns/instance/beat",
         Action.INSTANCE_PUT,
-        HttpApi.form(INSTANCE_FORM_BYTES_MAX, this::beat));
+        NacosHttp.form(INSTANCE_FORM_BYTES_MAX, this::beat));
   }
 
-  private Uni<HttpResult> registerOrRenew(Exchange exchange, Fields fields) {
+  private Uni<HttpResult> registerOrRenew(Exchange exchange, NacosFields fields) {
     ServiceId service = ServiceId.of(fields);
     Uni<?> write =
         fields.flag("heartBeat", false)
             ? writes.renew(exchange.call(), service, fields)
             : writes.register(exchange.call(), service, fields, presence(fields));
     return write
-        .replaceWith(HttpApi.ok(exchange, "ok"))
+        .replaceWith(NacosHttp.ok(exchange, "ok"))
         .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
-        .recoverWithItem(unknown -> HttpApi.error(exchange.context(), 200, Errors.of(unknown)));
+        .recoverWithItem(unknown -> NacosHttp.error(exchange.context(), 200, Errors.of(unknown)));
   }
 
-  private Routes.Handler update(Function<Fields, OverrideEdit> edit) {
-    return HttpApi.form(
+  private Routes.Handler update(Function<NacosFields, OverrideEdit> edit) {
+    return NacosHttp.form(
         (exchange, fields) ->
             writes
                 .override(exchange.call(), fields, edit.apply(fields))
-                .replaceWith(HttpApi.ok(exchange, "ok")));
+                .replaceWith(NacosHttp.ok(exchange, "ok")));
   }
 
-  private Routes.Handler updateAll(Function<Fields, OverrideEdit> edit) {
-    return HttpApi.form(
+  private Routes.Handler updateAll(Function<NacosFields, OverrideEdit> edit) {
+    return NacosHttp.form(
         (exchange, fields) ->
             writes
                 .overrideAll(exchange.call(), fields, edit.apply(fields))
                 .map(views -> views.stream().map(NamingRoutes::describe).toList())
-                .map(updated -> HttpApi.ok(exchange, Map.of("updated", updated))));
+                .map(updated -> NacosHttp.ok(exchange, Map.of("updated", updated))));
   }
 
   private static String describe(InstanceView view) {
@@ -111,17 +114,17 @@ class NamingRoutes {
         view.session() == null ? "persist" : "ephemeral");
   }
 
-  private Uni<HttpResult> deregister(Exchange exchange, Fields fields) {
+  private Uni<HttpResult> deregister(Exchange exchange, NacosFields fields) {
     return writes
         .deregister(exchange.call(), ServiceId.of(fields), fields)
-        .replaceWith(HttpApi.ok(exchange, "ok"));
+        .replaceWith(NacosHttp.ok(exchange, "ok"));
   }
 
   /** Renews a lease. A heartbeat that describes its instance also registers it if it is unknown. */
-  private Uni<HttpResult> beat(Exchange exchange, Fields fields) {
+  private Uni<HttpResult> beat(Exchange exchange, NacosFields fields) {
     ServiceId service = ServiceId.of(fields);
     boolean light = fields.object("beat").json().isEmpty();
-    Fields beat =
+    NacosFields beat =
         light ? fields : fields.object("beat").withDefault("cluster", fields.text("clusterName"));
     return writes
         .renew(exchange.call(), service, beat)
@@ -139,8 +142,9 @@ class NamingRoutes {
 
   private static HttpResult beatResponse(
       Exchange exchange, int code, Map<String, String> metadata) {
-    long interval = Numbers.whole(metadata.getOrDefault("preserved.heart.beat.interval", ""));
-    return HttpApi.ok(
+    long interval =
+        Numbers.parseNonNegative(metadata.getOrDefault("preserved.heart.beat.interval", ""));
+    return NacosHttp.ok(
         exchange,
         Map.of(
             "code",
@@ -152,8 +156,8 @@ class NamingRoutes {
   }
 
   private Uni<HttpResult> instances(Exchange exchange, boolean hostsOnly) {
-    InstanceQuery query = InstanceQuery.of(Fields.of(exchange));
-    return HttpApi.respond(
+    InstanceQuery query = InstanceQuery.of(NacosFields.of(exchange));
+    return NacosHttp.respond(
         exchange,
         naming
             .hosts(exchange.call(), query)
@@ -166,11 +170,11 @@ class NamingRoutes {
                                 : query.serviceInfo(query.service().groupedName(), hosts))));
   }
 
-  private static Presence presence(Fields instance) {
+  private static Presence presence(NacosFields instance) {
     if (!instance.flag("ephemeral", true)) {
       return new Presence.Persistent();
     }
-    Fields metadata = instance.object("metadata");
+    NacosFields metadata = instance.object("metadata");
     long ttl =
         Math.max(
             DiscoveryLimits.TTL_MILLIS_MIN,

@@ -1,7 +1,7 @@
 package dev.muster.protocol.nacos;
 
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceOverrides;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.registration.InstanceOverrides;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -12,45 +12,48 @@ import org.jspecify.annotations.Nullable;
  * An operator's update of an instance. Its weight, {@code enabled} and metadata take precedence
  * over the values that the client registers.
  *
- * @param discards selects the keys to remove from the previous override
- * @param sets the values to add, by metadata key
+ * @param removedKeys selects the keys to remove from the previous override
+ * @param addedValues the values to add, by metadata key
  * @param healthy the health to set on the instance itself, until it next registers
  */
-record OverrideEdit(Predicate<String> discards, Map<String, String> sets, @Nullable Boolean healthy)
+record OverrideEdit(
+    Predicate<String> removedKeys, Map<String, String> addedValues, @Nullable Boolean healthy)
     implements InstanceOverrides.Edit {
-  private static final Set<String> TRAFFIC = Set.of(NacosInstances.WEIGHT, NacosInstances.ENABLED);
+  private static final Set<String> TRAFFIC_KEYS =
+      Set.of(NacosInstances.WEIGHT, NacosInstances.ENABLED);
 
   /** Replaces the whole override. As in Nacos, the defaults are weight 1 and enabled. */
-  static OverrideEdit put(Fields request) {
-    Map<String, String> sets = NacosInstances.metadata(request);
-    sets.put(NacosInstances.WEIGHT, NacosInstances.weight(request));
-    sets.put(NacosInstances.ENABLED, NacosInstances.enabled(request));
-    return new OverrideEdit(key -> true, sets, healthy(request));
+  static OverrideEdit put(NacosFields request) {
+    Map<String, String> addedValues = NacosInstances.metadata(request);
+    addedValues.put(NacosInstances.WEIGHT, NacosInstances.weight(request));
+    addedValues.put(NacosInstances.ENABLED, NacosInstances.enabled(request));
+    return new OverrideEdit(key -> true, addedValues, healthy(request));
   }
 
   /** Replaces only the parts of the override that the request has. */
-  static OverrideEdit patch(Fields request) {
-    Map<String, String> sets = new TreeMap<>(put(request).sets);
+  static OverrideEdit patch(NacosFields request) {
+    Map<String, String> addedValues = new TreeMap<>(put(request).addedValues);
     if (request.text("weight").isEmpty()) {
-      sets.remove(NacosInstances.WEIGHT);
+      addedValues.remove(NacosInstances.WEIGHT);
     }
     if (request.text("enabled", request.text("enable")).isEmpty()) {
-      sets.remove(NacosInstances.ENABLED);
+      addedValues.remove(NacosInstances.ENABLED);
     }
     boolean hasMetadata = !request.text("metadata").isEmpty();
-    return new OverrideEdit(key -> hasMetadata && !TRAFFIC.contains(key), sets, healthy(request));
+    return new OverrideEdit(
+        key -> hasMetadata && !TRAFFIC_KEYS.contains(key), addedValues, healthy(request));
   }
 
-  static OverrideEdit addMetadata(Fields request) {
+  static OverrideEdit addMetadata(NacosFields request) {
     request.required("metadata");
     return new OverrideEdit(key -> false, NacosInstances.metadata(request), null);
   }
 
-  static OverrideEdit removeMetadata(Fields request) {
-    return new OverrideEdit(addMetadata(request).sets::containsKey, Map.of(), null);
+  static OverrideEdit removeMetadata(NacosFields request) {
+    return new OverrideEdit(addMetadata(request).addedValues::containsKey, Map.of(), null);
   }
 
-  static OverrideEdit health(Fields request) {
+  static OverrideEdit health(NacosFields request) {
     request.required("healthy");
     return new OverrideEdit(key -> false, Map.of(), healthy(request));
   }
@@ -58,8 +61,8 @@ record OverrideEdit(Predicate<String> discards, Map<String, String> sets, @Nulla
   @Override
   public Map<String, String> change(Map<String, String> previous) {
     Map<String, String> override = new TreeMap<>(previous);
-    override.keySet().removeIf(discards);
-    override.putAll(sets);
+    override.keySet().removeIf(removedKeys);
+    override.putAll(addedValues);
     return override;
   }
 
@@ -73,7 +76,7 @@ record OverrideEdit(Predicate<String> discards, Map<String, String> sets, @Nulla
   /** Returns the changed fields for the audit log, without metadata values. */
   Map<String, String> auditFacts() {
     Map<String, String> facts = new TreeMap<>();
-    sets.forEach(
+    addedValues.forEach(
         (key, value) -> {
           switch (key) {
             case NacosInstances.WEIGHT -> facts.put("weight", value);
@@ -87,7 +90,7 @@ record OverrideEdit(Predicate<String> discards, Map<String, String> sets, @Nulla
     return facts;
   }
 
-  private static @Nullable Boolean healthy(Fields request) {
+  private static @Nullable Boolean healthy(NacosFields request) {
     return request.text("healthy").isEmpty() ? null : request.flag("healthy", true);
   }
 }

@@ -1,8 +1,8 @@
 package dev.muster.protocol.nacos;
 
-import dev.muster.config.transfer.NacosItems;
+import dev.muster.config.transfer.archive.NacosItems;
 import dev.muster.discovery.ForeignNames;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.discovery.ServiceKey;
 import dev.muster.service.discovery.ServiceView;
 
@@ -10,7 +10,7 @@ import dev.muster.service.discovery.ServiceView;
 record ServiceId(String namespace, String group, String name) {
   private static final String SEPARATOR = "@@";
 
-  static ServiceId of(Fields fields) {
+  static ServiceId of(NacosFields fields) {
     return parse(fields.namespace(), fields.group(), fields.required("serviceName"));
   }
 

@@ -1,7 +1,7 @@
 package dev.muster.protocol.nacos;
 
-import dev.muster.discovery.Selection;
-import dev.muster.discovery.ServiceSettings;
+import dev.muster.discovery.catalog.Selection;
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
@@ -41,9 +41,9 @@ class ServiceRoutes {
       routes
           .get(path + "/list", Action.READ, exchange -> names(exchange, v1 ? "doms" : "services"))
           .get(path, Action.READ, exchange -> detail(exchange, v1))
-          .post(path, Action.SERVICE_PUT, HttpApi.form(this::create))
-          .put(path, Action.SERVICE_PUT, HttpApi.form(this::update))
-          .delete(path, Action.SERVICE_DELETE, HttpApi.form(this::delete));
+          .post(path, Action.SERVICE_PUT, NacosHttp.form(this::create))
+          .put(path, Action.SERVICE_PUT, NacosHttp.form(this::update))
+          .delete(path, Action.SERVICE_DELETE, NacosHttp.form(this::delete));
     }
     routes
         .get("v1/ns/catalog/services", Action.READ, this::catalog)
@@ -51,13 +51,13 @@ class ServiceRoutes {
   }
 
   private Uni<HttpResult> names(Exchange exchange, String listField) {
-    return HttpApi.respond(
-        exchange, naming.services(exchange.call(), Fields.of(exchange), listField));
+    return NacosHttp.respond(
+        exchange, naming.services(exchange.call(), NacosFields.of(exchange), listField));
   }
 
   private Uni<HttpResult> detail(Exchange exchange, boolean v1) {
-    Fields fields = Fields.of(exchange);
-    return HttpApi.respond(
+    NacosFields fields = NacosFields.of(exchange);
+    return NacosHttp.respond(
         exchange,
         naming.service(
             exchange.call(),
@@ -65,7 +65,7 @@ class ServiceRoutes {
             view -> NacosServices.detail(requireExists(view), fields.tenant(), v1)));
   }
 
-  private Uni<HttpResult> create(Exchange exchange, Fields fields) {
+  private Uni<HttpResult> create(Exchange exchange, NacosFields fields) {
     ServiceKey key = ServiceId.of(fields).key();
     ServiceSettings defined = NacosServices.define(ServiceSettings.DEFAULT, fields);
     return namespaces
@@ -75,10 +75,10 @@ class ServiceRoutes {
         .transform(
             exists ->
                 MusterException.invalidParameter("serviceName", "names a service that exists"))
-        .replaceWith(HttpApi.ok(exchange, "ok"));
+        .replaceWith(NacosHttp.ok(exchange, "ok"));
   }
 
-  private Uni<HttpResult> update(Exchange exchange, Fields fields) {
+  private Uni<HttpResult> update(Exchange exchange, NacosFields fields) {
     ServiceKey key = ServiceId.of(fields).key();
     return settings
         .get(exchange.call(), key, ReadOptions.LINEARIZABLE)
@@ -89,10 +89,10 @@ class ServiceRoutes {
                     key,
                     NacosServices.define(current.get(), fields),
                     current.version()))
-        .replaceWith(HttpApi.ok(exchange, "ok"));
+        .replaceWith(NacosHttp.ok(exchange, "ok"));
   }
 
-  private Uni<HttpResult> delete(Exchange exchange, Fields fields) {
+  private Uni<HttpResult> delete(Exchange exchange, NacosFields fields) {
     ServiceId service = ServiceId.of(fields);
     return naming
         .service(exchange.call(), service, ServiceView::size)
@@ -104,15 +104,15 @@ class ServiceRoutes {
               }
               return settings.reset(exchange.call(), service.key(), null);
             })
-        .replaceWith(HttpApi.ok(exchange, "ok"));
+        .replaceWith(NacosHttp.ok(exchange, "ok"));
   }
 
   private Uni<HttpResult> catalog(Exchange exchange) {
-    Fields fields = Fields.of(exchange);
+    NacosFields fields = NacosFields.of(exchange);
     if (fields.flag("withInstances", false)) {
       throw MusterException.invalidParameter("withInstances", "is not supported");
     }
-    Page page = Page.of(fields);
+    NacosPage page = NacosPage.of(fields);
     String name = fields.text("serviceNameParam");
     String group = fields.text("groupNameParam");
     boolean nonEmpty = fields.flag("hasIpCount", false);
@@ -123,7 +123,7 @@ class ServiceRoutes {
               && id.group().contains(group)
               && (!nonEmpty || view.size() > 0);
         };
-    return HttpApi.respond(
+    return NacosHttp.respond(
         exchange,
         naming.allServices(
             exchange.call(),
@@ -140,11 +140,11 @@ class ServiceRoutes {
    * Lists a service's instances. Unlike the list that consumers read, it includes disabled ones.
    */
   private Uni<HttpResult> catalogInstances(Exchange exchange) {
-    Fields fields = Fields.of(exchange);
+    NacosFields fields = NacosFields.of(exchange);
     ServiceId service = ServiceId.of(fields);
-    Page page = Page.of(fields);
+    NacosPage page = NacosPage.of(fields);
     String cluster = fields.text("clusterName");
-    return HttpApi.respond(
+    return NacosHttp.respond(
         exchange,
         naming.service(
             exchange.call(),

@@ -1,7 +1,7 @@
 package dev.muster.protocol.rest;
 
-import dev.muster.access.Address;
-import dev.muster.access.Identity;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Address;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -79,7 +79,7 @@ public class RestProtocol implements HttpProtocol {
   @Override
   public void dispatch(RoutingContext context) {
     if (context.request().method() != HttpMethod.OPTIONS) {
-      Headers.setAcceptAside(context);
+      Headers.hideAccept(context);
       context.next();
       return;
     }

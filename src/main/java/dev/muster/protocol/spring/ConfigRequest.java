@@ -1,8 +1,8 @@
 package dev.muster.protocol.spring;
 
-import dev.muster.config.effective.Client;
-import dev.muster.config.effective.ConfigServerRules;
-import dev.muster.config.effective.EffectiveLimits;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.ConfigServerRules;
+import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.secret.TextCipher;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -45,11 +45,12 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
   }
 
   /** Validates the request and returns the configuration that it selects. */
-  Client select(Exchange exchange, SpringConfig config, TextCipher cipher) {
+  ClientSpec select(Exchange exchange, SpringConfig config, TextCipher cipher) {
     List<String> apps = split("application", name, APPS_MAX);
     List<String> requested = split("profile", profiles, EffectiveLimits.PROFILES_MAX);
-    if (!requested.stream().allMatch(Client::isProfile)) {
-      throw MusterException.invalidParameter("profile", "must be names of " + Client.PROFILE_RULE);
+    if (!requested.stream().allMatch(ClientSpec::isProfile)) {
+      throw MusterException.invalidParameter(
+          "profile", "must be names of " + ClientSpec.PROFILE_RULE);
     }
     if (name.contains("*")) {
       throw MusterException.invalidParameter("application", "must not contain '*'");
@@ -57,13 +58,13 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
     String namespace = namespace(exchange.namespace(), config);
     apps.forEach(app -> new ItemKey(namespace, app).path()); // Validates the names.
     int last = apps.size() - 1;
-    return new Client(
+    return new ClientSpec(
         namespace,
         apps.get(last),
         requested,
         labels(exchange),
         List.of(),
-        Client.EXTENSIONS,
+        ClientSpec.EXTENSIONS,
         apps.subList(0, last),
         new ConfigServerRules(searchPaths(config, apps, requested), cipher));
   }

@@ -1,10 +1,10 @@
 package dev.muster.protocol.spring;
 
-import dev.muster.config.effective.Layer;
-import dev.muster.config.effective.Layers;
-import dev.muster.config.effective.SpringEnvironment;
+import dev.muster.config.effective.layer.Layer;
+import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.merge.SpringEnvironment;
 import dev.muster.format.Property;
-import dev.muster.format.Property.Kind;
+import dev.muster.format.Property.ValueKind;
 import dev.muster.protocol.http.Json;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
@@ -52,7 +52,7 @@ record EnvironmentEncoder(ConfigRequest request, String namespace, boolean withO
       if (isMarked) {
         marker = " (profile" + profile.group() + ")";
       }
-      String name = !isMarked && layer.why().equals(Layer.INCLUDED) ? plain + marker : plain;
+      String name = !isMarked && layer.reason().equals(Layer.INCLUDED) ? plain + marker : plain;
       Map<String, Object> values = values(layer);
       if (!values.isEmpty()) {
         sources.removeIf(lower -> name.equals(lower.get("name"))); // It was included twice.
@@ -67,7 +67,7 @@ record EnvironmentEncoder(ConfigRequest request, String namespace, boolean withO
    * one source per name. A hyphen in the namespace could be mistaken for a profile.
    */
   private String name(Layer layer) {
-    if (layer.why().equals(SpringEnvironment.OVERRIDES)) {
+    if (layer.reason().equals(SpringEnvironment.OVERRIDES)) {
       return SpringEnvironment.OVERRIDES;
     }
     return "muster:"
@@ -83,7 +83,7 @@ record EnvironmentEncoder(ConfigRequest request, String namespace, boolean withO
         .properties()
         .forEach(
             (key, property) -> {
-              if (property.kind() != Kind.EMPTY_MAPPING) {
+              if (property.kind() != ValueKind.EMPTY_MAPPING) {
                 values.put(key, withOrigins ? withOrigin(property) : value(property));
               }
             });

@@ -2,7 +2,7 @@ package dev.muster.protocol.spring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.config.effective.SpringEnvironment;
+import dev.muster.config.effective.merge.SpringEnvironment;
 import dev.muster.format.Property;
 import dev.muster.format.edit.PropertyText;
 import java.util.Map;
@@ -34,11 +34,13 @@ record MergedView(String extension, boolean resolves) {
   /** Config Server resolves the finished text, so a result stays quoted in JSON but not in YAML. */
   private Property typed(Property property, SpringEnvironment environment) {
     if (!resolves || !property.value().contains("${")) {
-      return property.kind() == Property.Kind.EMPTY_SEQUENCE ? property.withText("") : property;
+      return property.kind() == Property.ValueKind.EMPTY_SEQUENCE
+          ? property.withText("")
+          : property;
     }
     String text = environment.resolve(property.value());
     return extension.equals("json")
         ? property.withText(text)
-        : new Property(property.key(), text, Property.Kind.ofLiteral(text), 0, 0);
+        : new Property(property.key(), text, Property.ValueKind.ofLiteral(text), 0, 0);
   }
 }

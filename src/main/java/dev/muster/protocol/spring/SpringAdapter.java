@@ -1,8 +1,8 @@
 package dev.muster.protocol.spring;
 
-import dev.muster.config.effective.Client;
-import dev.muster.config.effective.Effective;
-import dev.muster.config.effective.SpringEnvironment;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.merge.EffectiveConfig;
+import dev.muster.config.effective.merge.SpringEnvironment;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.TextCipher;
 import dev.muster.error.ErrorCode;
@@ -96,7 +96,7 @@ public class SpringAdapter extends HttpAdapter {
 
   private Uni<HttpResult> environment(Exchange exchange, @Nullable String label) {
     ConfigRequest request = ConfigRequest.of(exchange, label);
-    Client client = select(exchange, request);
+    ClientSpec client = select(exchange, request);
     boolean v2 = exchange.header("Accept").contains(V2);
     var encoder = new EnvironmentEncoder(request, client.namespace(), v2);
     return resolve(
@@ -110,7 +110,7 @@ public class SpringAdapter extends HttpAdapter {
   }
 
   private Uni<HttpResult> view(Exchange exchange, @Nullable String label, String extension) {
-    Client client = select(exchange, ConfigRequest.ofView(exchange, label));
+    ClientSpec client = select(exchange, ConfigRequest.ofView(exchange, label));
     var view = new MergedView(extension, resolvesPlaceholders(exchange));
     return resolve(
         exchange,
@@ -120,12 +120,15 @@ public class SpringAdapter extends HttpAdapter {
             cache, view.toString(), effective -> view.encode(withOverrides(effective))));
   }
 
-  private SpringEnvironment withOverrides(Effective effective) {
+  private SpringEnvironment withOverrides(EffectiveConfig effective) {
     return new SpringEnvironment(effective.layers().layers(), config.overrides());
   }
 
   private Uni<HttpResult> resolve(
-      Exchange exchange, Client client, String type, Renderer<Effective, byte[]> renderer) {
+      Exchange exchange,
+      ClientSpec client,
+      String type,
+      Renderer<EffectiveConfig, byte[]> renderer) {
     AppQuery query = new AppQuery(client, false, false);
     Tracking tracking = new Tracking("", !exchange.isHead());
     return latest(
@@ -135,7 +138,7 @@ public class SpringAdapter extends HttpAdapter {
   }
 
   private Uni<HttpResult> file(Exchange exchange, @Nullable String label, String path) {
-    Client client = select(exchange, ConfigRequest.of(exchange, label));
+    ClientSpec client = select(exchange, ConfigRequest.of(exchange, label));
     boolean binary = exchange.header("Accept").startsWith(Content.TYPE_DEFAULT);
     boolean resolve = resolvesPlaceholders(exchange);
     List<String> searchPaths = Objects.requireNonNull(client.configServer()).searchPaths();
@@ -168,7 +171,7 @@ public class SpringAdapter extends HttpAdapter {
             });
   }
 
-  private Uni<HttpResult> text(Exchange exchange, Client client, String text, boolean resolve) {
+  private Uni<HttpResult> text(Exchange exchange, ClientSpec client, String text, boolean resolve) {
     Uni<String> body =
         resolve && text.contains("${")
             ? configurations.interpolate(exchange.call(), client, config.overrides(), text)
@@ -195,8 +198,8 @@ public class SpringAdapter extends HttpAdapter {
         folders.stream().flatMap(folder -> names.stream().map(folder::concat)).toList());
   }
 
-  private Client select(Exchange exchange, ConfigRequest request) {
-    Client client = request.select(exchange, config, cipher);
+  private ClientSpec select(Exchange exchange, ConfigRequest request) {
+    ClientSpec client = request.select(exchange, config, cipher);
     exchange.identify(
         String.join(".", client.apps()), exchange.call().caller().address(), Map.of());
     return client;

@@ -20,7 +20,7 @@ final class AuthRequests {
   private static final Logger LOG = Logger.getLogger(AuthRequests.class);
 
   private final ServerContext server;
-  private final Connection connection;
+  private final ZooKeeperClientConnection connection;
   private final Responder responder;
   private final @Nullable SaslAuthenticator sasl;
   private final @Nullable SaslExchange exchange;
@@ -29,7 +29,7 @@ final class AuthRequests {
     void respond(int xid, int error, @Nullable Record body);
   }
 
-  AuthRequests(ServerContext server, Connection connection, Responder responder) {
+  AuthRequests(ServerContext server, ZooKeeperClientConnection connection, Responder responder) {
     this.server = server;
     this.connection = connection;
     this.responder = responder;

@@ -1,8 +1,8 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.store.memory.Account;
 import dev.muster.store.memory.ClientMemory;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.memory.MemoryAccount;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -14,14 +14,14 @@ final class BufferMemory implements AutoCloseable {
   /** The memory overhead of an outstanding request, excluding its data. */
   private static final long REQUEST_BYTES = 512;
 
-  private final Account account = Heap.CLIENTS.account(ClientMemory.Use.ZOOKEEPER_BUFFERS);
+  private final MemoryAccount account = Heap.CLIENTS.account(ClientMemory.Use.ZOOKEEPER_BUFFERS);
 
   /** The frame lengths of the outstanding requests, oldest first. */
   private final Deque<Integer> frames = new ArrayDeque<>(1);
 
   private long frameBytes;
 
-  void received(int frameLength) {
+  void addRequest(int frameLength) {
     frames.add(frameLength);
     frameBytes += frameLength;
   }
@@ -38,7 +38,7 @@ final class BufferMemory implements AutoCloseable {
    * Updates the connection's memory reservation, and returns false if the node's budget is
    * exceeded.
    */
-  boolean fits(int outstanding, long bufferBytes) {
+  boolean tryReserve(int outstanding, long bufferBytes) {
     return account.tryResize(Math.max(0, requestBytes(outstanding) + bufferBytes - EXEMPT_BYTES));
   }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     words</a>
  */
 final class FourLetterWords {
-  private static final String EVERY = "*";
+  private static final String WILDCARD = "*";
 
   /** Tools expect a known ZooKeeper version. */
   private static final String VERSION = "3.9.0-muster-" + Version.CURRENT;
@@ -45,25 +45,25 @@ final class FourLetterWords {
 
   /** Returns whether this is a valid allowlist entry. */
   static boolean isKnown(String word) {
-    return KNOWN.contains(word) || word.equals(EVERY);
+    return KNOWN.contains(word) || word.equals(WILDCARD);
   }
 
   /** Returns the command's output, or null if the bytes should be read as a frame length. */
-  @Nullable String answer(String word) {
+  @Nullable String execute(String word) {
     if (!KNOWN.contains(word)) {
       return null;
     }
     Set<String> allowed = server.settings().words();
     // Clients of a read-only server use isro to find a writable one.
-    boolean isNeeded = word.equals("isro") && server.settings().readOnlyMode();
-    if (!isNeeded && !allowed.contains(word) && !allowed.contains(EVERY)) {
+    boolean alwaysAllowed = word.equals("isro") && server.settings().readOnlyMode();
+    if (!alwaysAllowed && !allowed.contains(word) && !allowed.contains(WILDCARD)) {
       return word + " is not executed because it is not in the whitelist.\n";
     }
     return switch (word) {
       case "ruok" -> "imok";
       case "isro" -> server.isReadOnly() ? "ro" : "rw";
-      case "srvr" -> version() + server();
-      case "stat" -> version() + "Clients:\n" + connections(false) + "\n" + server();
+      case "srvr" -> version() + serverSummary();
+      case "stat" -> version() + "Clients:\n" + connections(false) + "\n" + serverSummary();
       case "cons" -> connections(true) + "\n";
       case "mntr" -> monitor();
       case "conf" -> configuration();
@@ -100,29 +100,32 @@ final class FourLetterWords {
     return status.isLeader() ? "leader" : "follower";
   }
 
-  private String server() {
+  private String serverSummary() {
     ServerStats stats = server.stats();
     ZnodeSnapshot state = server.view().snapshot();
     return String.format(
             Locale.ROOT,
             "Latency min/avg/max: %d/%.4f/%d\n",
-            stats.leastMillis(),
-            stats.averageMillis(),
-            stats.mostMillis())
+            stats.minLatencyMillis(),
+            stats.averageLatencyMillis(),
+            stats.maxLatencyMillis())
         + "Received: %d\nSent: %d\nConnections: %d\nOutstanding: %d\n"
             .formatted(
-                stats.requests(), stats.answers(), server.connections().size(), stats.outstanding())
+                stats.requests(),
+                stats.responses(),
+                server.connections().size(),
+                stats.outstanding())
         + "Zxid: 0x%x\nMode: %s\nNode count: %d\n"
             .formatted(state.revision(), mode(), state.totals().nodes());
   }
 
   private String connections(boolean withSessions) {
     StringBuilder text = new StringBuilder();
-    for (Connection connection : server.connections()) {
+    for (ZooKeeperClientConnection connection : server.connections()) {
       ZnodeSession session = connection.session();
       text.append(" /").append(connection.remote()).append("[1](");
       long received = connection.received();
-      long sent = Math.min(received, connection.sent());
+      long sent = Math.min(received, connection.responseCount());
       text.append("queued=%d,recved=%d,sent=%d".formatted(received - sent, received, sent));
       if (withSessions && session != null) {
         text.append(",sid=0x%x,to=%d".formatted(session.id(), session.timeoutMillis()));
@@ -139,11 +142,11 @@ final class FourLetterWords {
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("version", VERSION);
     values.put("server_state", mode());
-    values.put("min_latency", stats.leastMillis());
-    values.put("avg_latency", stats.averageMillis());
-    values.put("max_latency", stats.mostMillis());
+    values.put("min_latency", stats.minLatencyMillis());
+    values.put("avg_latency", stats.averageLatencyMillis());
+    values.put("max_latency", stats.maxLatencyMillis());
     values.put("packets_received", stats.requests());
-    values.put("packets_sent", stats.answers());
+    values.put("packets_sent", stats.responses());
     values.put("num_alive_connections", server.connections().size());
     values.put("outstanding_requests", stats.outstanding());
     values.put("znode_count", totals.nodes());
@@ -205,7 +208,7 @@ final class FourLetterWords {
     return "clientPort=%d\ntickTime=%d\nmaxClientCnxns=%d\n"
             .formatted(settings.port(), settings.tickMillis(), settings.connectionsPerAddressMax())
         + "minSessionTimeout=%d\nmaxSessionTimeout=%d\n"
-            .formatted(settings.negotiate(0), settings.negotiate(Integer.MAX_VALUE));
+            .formatted(settings.negotiateTimeout(0), settings.negotiateTimeout(Integer.MAX_VALUE));
   }
 
   private static String environment() {
@@ -225,9 +228,9 @@ final class FourLetterWords {
   private static String bySession(Map<Long, ? extends Iterable<String>> paths, String suffix) {
     StringBuilder text = new StringBuilder();
     paths.forEach(
-        (session, own) -> {
+        (session, sessionPaths) -> {
           text.append("0x%x%s\n".formatted(session, suffix));
-          own.forEach(path -> text.append('\t').append(path).append('\n'));
+          sessionPaths.forEach(path -> text.append('\t').append(path).append('\n'));
         });
     return text.toString();
   }

@@ -9,32 +9,32 @@ import org.jspecify.annotations.Nullable;
 /** Splits a connection's input into length-prefixed frames. Not thread-safe. */
 final class FrameReader {
   private static final int INITIAL_BYTES = 1 << 10;
-  private static final int KEPT_BYTES = 4 << 10;
+  private static final int RETAINED_BYTES_MAX = 4 << 10;
 
-  private final int bytesMax;
+  private final int frameBytesMax;
   private byte[] buffer = new byte[INITIAL_BYTES];
   private int start;
   private int end;
 
-  FrameReader(int bytesMax) {
-    this.bytesMax = bytesMax;
+  FrameReader(int frameBytesMax) {
+    this.frameBytesMax = frameBytesMax;
   }
 
-  void add(Buffer arrived) {
-    int length = arrived.length();
+  void add(Buffer data) {
+    int length = data.length();
     if (end + length > buffer.length) {
-      int waiting = end - start;
-      byte[] roomy = buffer;
-      int needed = waiting + length;
+      int buffered = end - start;
+      byte[] target = buffer;
+      int needed = buffered + length;
       if (needed > buffer.length || needed < buffer.length / 4) {
-        roomy = new byte[Math.max(needed + waiting / 2, INITIAL_BYTES)];
+        target = new byte[Math.max(needed + buffered / 2, INITIAL_BYTES)];
       }
-      System.arraycopy(buffer, start, roomy, 0, waiting);
-      buffer = roomy;
+      System.arraycopy(buffer, start, target, 0, buffered);
+      buffer = target;
       start = 0;
-      end = waiting;
+      end = buffered;
     }
-    arrived.getBytes(buffer, end);
+    data.getBytes(buffer, end);
     end += length;
   }
 
@@ -43,7 +43,7 @@ final class FrameReader {
   }
 
   /** Peeks at the next four bytes, or returns null if fewer are buffered. */
-  byte @Nullable [] firstFour() {
+  byte @Nullable [] peekFourBytes() {
     return end - start < Integer.BYTES
         ? null
         : Arrays.copyOfRange(buffer, start, start + Integer.BYTES);
@@ -62,16 +62,16 @@ final class FrameReader {
     for (int i = 0; i < Integer.BYTES; i++) {
       length = (length << 8) | (buffer[start + i] & 0xFF);
     }
-    if (length < 0 || length > bytesMax) {
+    if (length < 0 || length > frameBytesMax) {
       throw new IOException(
-          "Invalid frame length " + length + ". The maximum is " + bytesMax + " bytes.");
+          "Invalid frame length " + length + ". The maximum is " + frameBytesMax + " bytes.");
     }
     if (end - start - Integer.BYTES < length) {
       return null;
     }
     ByteArrayInputStream frame = new ByteArrayInputStream(buffer, start + Integer.BYTES, length);
     start += Integer.BYTES + length;
-    if (start == end && buffer.length > KEPT_BYTES) {
+    if (start == end && buffer.length > RETAINED_BYTES_MAX) {
       buffer = new byte[INITIAL_BYTES];
       start = 0;
       end = 0;

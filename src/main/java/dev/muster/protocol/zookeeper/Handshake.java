@@ -13,17 +13,17 @@ import org.apache.jute.Record;
 /**
  * A client's first frame, which opens or resumes a session.
  *
- * @param seen the client's last zxid; the client is never served an older state
+ * @param lastZxidSeen the client's last zxid; the client is never served an older state
  * @param session 0 for a new session
- * @param knowsReadOnly whether the frame has the read-only flag, which very old clients omit
+ * @param hasReadOnlyFlag whether the frame has the read-only flag, which very old clients omit
  * @param canBeReadOnly whether the client accepts a read-only server
  */
 record Handshake(
-    long seen,
+    long lastZxidSeen,
     int timeoutMillis,
     long session,
     Bytes password,
-    boolean knowsReadOnly,
+    boolean hasReadOnlyFlag,
     boolean canBeReadOnly) {
   static Handshake read(ByteArrayInputStream frame) throws IOException {
     BinaryInputArchive in = BinaryInputArchive.getArchive(frame);
@@ -32,30 +32,30 @@ record Handshake(
       throw new IOException(
           "Unsupported protocol version " + version + ". Only version 0 is supported.");
     }
-    long seen = in.readLong("lastZxidSeen");
+    long lastZxidSeen = in.readLong("lastZxidSeen");
     int timeout = in.readInt("timeOut");
     long session = in.readLong("sessionId");
     byte[] password = in.readBuffer("passwd");
-    boolean knowsReadOnly = frame.available() > 0;
+    boolean hasReadOnlyFlag = frame.available() > 0;
     return new Handshake(
-        seen,
+        lastZxidSeen,
         timeout,
         session,
         password == null ? Bytes.NONE : Bytes.wrap(password),
-        knowsReadOnly,
-        knowsReadOnly && in.readBool("readOnly"));
+        hasReadOnlyFlag,
+        hasReadOnlyFlag && in.readBool("readOnly"));
   }
 
   byte[] response(ZnodeSession opened, boolean isReadOnly) {
-    return Outbox.encode(
-        new Sent() {
+    return OutputBuffer.encode(
+        new WriteOnlyRecord() {
           @Override
           public void serialize(OutputArchive out, String tag) throws IOException {
             out.writeInt(0, "protocolVersion");
             out.writeInt(opened.timeoutMillis(), "timeOut");
             out.writeLong(opened.id(), "sessionId");
             out.writeBuffer(opened.password().array(), "passwd");
-            if (knowsReadOnly) {
+            if (hasReadOnlyFlag) {
               out.writeBool(isReadOnly, "readOnly");
             }
           }
@@ -63,7 +63,7 @@ record Handshake(
   }
 
   /** A record that is only written. */
-  private abstract static class Sent implements Record {
+  private abstract static class WriteOnlyRecord implements Record {
     @Override
     public void deserialize(org.apache.jute.InputArchive in, String tag) {
       throw new UnsupportedOperationException("The server does not deserialize responses.");
@@ -77,16 +77,16 @@ record Handshake(
       return CompletableFuture.failedFuture(new IOException("The session requires a quorum."));
     }
     ZnodeSessions sessions = server.znodes().sessions();
-    int timeout = server.settings().negotiate(timeoutMillis);
+    int timeout = server.settings().negotiateTimeout(timeoutMillis);
     return sessions
-        .catchUp(seen)
+        .catchUp(lastZxidSeen)
         .thenCompose(
             caughtUp -> {
               if (session != 0) {
                 return sessions.resume(session, password, timeout);
               }
               return isReadOnly
-                  ? sessions.openReadOnly(timeout, seen)
+                  ? sessions.openReadOnly(timeout, lastZxidSeen)
                   : sessions.open(timeout, address);
             });
   }

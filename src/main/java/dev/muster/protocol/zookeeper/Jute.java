@@ -3,7 +3,7 @@ package dev.muster.protocol.zookeeper;
 import dev.muster.service.znode.KeeperCode;
 import dev.muster.service.znode.ZnodeStat;
 import dev.muster.store.core.Acl;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import java.io.IOException;
 import java.util.List;
 import org.apache.jute.InputArchive;
@@ -43,7 +43,7 @@ final class Jute {
         2 * stat.childrenCreated()
             - node.children(), // cversion counts both creations and deletions.
         stat.attributesVersion(),
-        stat.life() instanceof Life.Ephemeral ephemeral ? ephemeral.session() : 0,
+        stat.lifetime() instanceof NodeLifetime.Ephemeral ephemeral ? ephemeral.session() : 0,
         node.dataLength(),
         node.children(),
         stat.childrenRevision());
@@ -55,7 +55,8 @@ final class Jute {
 
   private static Acl.Rule rule(ACL entry) {
     Id id = entry.getId();
-    return new Acl.Rule(entry.getPerms(), new Acl.Who(text(id.getScheme()), text(id.getId())));
+    return new Acl.Rule(
+        entry.getPerms(), new Acl.Principal(text(id.getScheme()), text(id.getId())));
   }
 
   /** Kazoo sends an empty string as null. */
@@ -64,16 +65,16 @@ final class Jute {
   }
 
   static ACL acl(Acl.Rule rule) {
-    return new ACL(rule.permissions(), new Id(rule.who().scheme(), rule.who().id()));
+    return new ACL(rule.permissions(), new Id(rule.principal().scheme(), rule.principal().id()));
   }
 
-  static Record whoAmI(List<Acl.Who> ids) {
+  static Record whoAmI(List<Acl.Principal> ids) {
     return new WhoAmIResponse(
         ids.stream().map(id -> new ClientInfo(id.scheme(), id.id())).toList());
   }
 
   static byte[] event(int type, String path, long zxid) {
-    return Outbox.encode(
+    return OutputBuffer.encode(
         new ReplyHeader(NOTIFICATION_XID, zxid, KeeperCode.OK),
         new WatcherEvent(type, CONNECTED, path));
   }

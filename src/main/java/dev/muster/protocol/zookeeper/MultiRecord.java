@@ -33,13 +33,13 @@ final class MultiRecord {
    * @param writes true to allow only writes, false to allow only reads
    * @throws IOException if an operation is malformed or not allowed
    */
-  static List<Operation> read(InputArchive in, boolean writes) throws IOException {
-    List<Operation> operations = new ArrayList<>();
+  static List<ZooKeeperOperation> read(InputArchive in, boolean writes) throws IOException {
+    List<ZooKeeperOperation> operations = new ArrayList<>();
     MultiHeader header = new MultiHeader();
     header.deserialize(in, "header");
     while (!header.getDone()) {
-      Operation next = Operation.readOneOfSeveral(header.getType(), in);
-      if (Operation.isWrite(next.type()) != writes) {
+      ZooKeeperOperation next = ZooKeeperOperation.readMultiPart(header.getType(), in);
+      if (ZooKeeperOperation.isWrite(next.type()) != writes) {
         throw new IOException(
             "Operation " + header.getType() + " mixes reads and writes in a multi request.");
       }

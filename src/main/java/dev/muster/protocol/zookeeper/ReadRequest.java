@@ -32,7 +32,7 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
   static @Nullable ReadRequest decode(int type, InputArchive in) throws IOException {
     return switch (type) {
       case OpCode.EXISTS -> exists(Jute.read(new ExistsRequest(), in));
-      case OpCode.GET_DATA, OpCode.GET_CHILDREN -> of(Operation.read(type, in));
+      case OpCode.GET_DATA, OpCode.GET_CHILDREN -> of(ZooKeeperOperation.read(type, in));
       case OpCode.GET_CHILDREN_2 -> {
         var request = Jute.read(new GetChildren2Request(), in);
         yield new ReadRequest(request.getWatch(), reader -> children(reader, request));
@@ -52,7 +52,7 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
             false, reader -> new GetEphemeralsResponse(reader.ephemerals(prefix.strip())));
       }
       case OpCode.MULTI_READ -> {
-        List<Operation> all = MultiRecord.read(in, false);
+        List<ZooKeeperOperation> all = MultiRecord.read(in, false);
         yield new ReadRequest(
             all.stream().anyMatch(each -> of(each).watches()), reader -> multi(reader, all));
       }
@@ -66,7 +66,7 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
         watch, reader -> new ExistsResponse(Jute.stat(reader.exists(request.getPath(), watch))));
   }
 
-  private static ReadRequest of(Operation operation) {
+  private static ReadRequest of(ZooKeeperOperation operation) {
     if (operation.request() instanceof GetDataRequest request) {
       return new ReadRequest(request.getWatch(), reader -> data(reader, request));
     }
@@ -93,11 +93,11 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
     return new GetACLResponse(acl.value().stream().map(Jute::acl).toList(), Jute.stat(acl.stat()));
   }
 
-  private static Record multi(ZnodeReader reader, List<Operation> operations) {
+  private static Record multi(ZnodeReader reader, List<ZooKeeperOperation> operations) {
     List<MultiRecord.Result> results = new ArrayList<>();
     long bytes = 0;
-    for (Operation each : operations) {
-      if (bytes > ZooKeeperLimits.SEVERAL_READS_BYTES_MAX) {
+    for (ZooKeeperOperation each : operations) {
+      if (bytes > ZooKeeperLimits.MULTI_READ_BYTES_MAX) {
         throw new ZnodeException(KeeperCode.BAD_ARGUMENTS);
       }
       try {

@@ -17,12 +17,13 @@ final class ServerContext {
 
   private final ServerStats stats = new ServerStats();
   private final FourLetterWords words;
-  private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+  private final Set<ZooKeeperClientConnection> connections = ConcurrentHashMap.newKeySet();
 
   private volatile boolean isReadOnly;
 
   /** The current connection of each session on this node. */
-  private final Map<Long, Connection> holders = new ConcurrentHashMap<>();
+  private final Map<Long, ZooKeeperClientConnection> connectionsBySession =
+      new ConcurrentHashMap<>();
 
   ServerContext(
       ZnodeService znodes,
@@ -69,7 +70,7 @@ final class ServerContext {
     isReadOnly = readOnly;
   }
 
-  Set<Connection> connections() {
+  Set<ZooKeeperClientConnection> connections() {
     return connections;
   }
 
@@ -79,17 +80,17 @@ final class ServerContext {
   }
 
   /** Binds a session to a connection, and closes its previous connection. */
-  void holds(Connection connection, long session) {
-    Connection before = holders.put(session, connection);
-    if (before != null && before != connection) {
-      before.closeSoon();
+  void bindSession(ZooKeeperClientConnection connection, long session) {
+    ZooKeeperClientConnection previous = connectionsBySession.put(session, connection);
+    if (previous != null && previous != connection) {
+      previous.closeAsync();
     }
   }
 
   /** Unregisters a closed connection. Its session remains until it times out. */
-  void left(Connection connection) {
+  void unregister(ZooKeeperClientConnection connection) {
     connections.remove(connection);
-    holders.remove(connection.sessionId(), connection);
+    connectionsBySession.remove(connection.sessionId(), connection);
     view().removeWatches(connection);
   }
 }

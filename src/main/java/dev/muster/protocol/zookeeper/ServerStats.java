@@ -12,42 +12,42 @@ final class ServerStats {
   final LongAdder authFailures = new LongAdder();
 
   private final LongAdder received = new LongAdder();
-  private final LongAdder waiting = new LongAdder();
+  private final LongAdder outstandingRequests = new LongAdder();
 
-  void received() {
+  void recordRequest() {
     received.increment();
   }
 
   /** Adjusts the number of outstanding requests by a signed amount. */
-  void outstanding(int more) {
-    waiting.add(more);
+  void outstanding(int delta) {
+    outstandingRequests.add(delta);
   }
 
   long outstanding() {
-    return waiting.sum();
+    return outstandingRequests.sum();
   }
 
   long requests() {
     return received.sum();
   }
 
-  long answers() {
+  long responses() {
     return reads.count() + updates.count();
   }
 
-  double averageMillis() {
-    return (reads.sumMillis() + updates.sumMillis()) / Math.max(1, answers());
+  double averageLatencyMillis() {
+    return (reads.sumMillis() + updates.sumMillis()) / Math.max(1, responses());
   }
 
-  long leastMillis() {
+  long minLatencyMillis() {
     return Stream.of(reads, updates)
-        .filter(kind -> kind.count() > 0)
+        .filter(summary -> summary.count() > 0)
         .mapToLong(LatencySummary::minMillis)
         .min()
         .orElse(0);
   }
 
-  long mostMillis() {
+  long maxLatencyMillis() {
     return Math.max(reads.maxMillis(), updates.maxMillis());
   }
 

@@ -64,19 +64,22 @@ final class WatchRequests {
   }
 
   private static Consumer<ClientWatches> restore(SetWatches2 request) {
-    long seen = request.getRelativeZxid();
-    Consumer<ClientWatches> each =
+    long lastZxidSeen = request.getRelativeZxid();
+    Consumer<ClientWatches> restoration =
         watches -> {
-          forEach(request.getDataWatches(), path -> watches.restore(path, WatchType.DATA, seen));
+          forEach(
+              request.getDataWatches(),
+              path -> watches.restore(path, WatchType.DATA, lastZxidSeen));
           forEach(request.getExistWatches(), watches::restoreExists);
           forEach(
-              request.getChildWatches(), path -> watches.restore(path, WatchType.CHILDREN, seen));
+              request.getChildWatches(),
+              path -> watches.restore(path, WatchType.CHILDREN, lastZxidSeen));
           forEach(request.getPersistentWatches(), path -> watches.add(path, WatchType.PERSISTENT));
           forEach(
               request.getPersistentRecursiveWatches(),
               path -> watches.add(path, WatchType.RECURSIVE));
         };
-    return watches -> watches.restoreAll(() -> each.accept(watches));
+    return watches -> watches.restoreAll(() -> restoration.accept(watches));
   }
 
   /** On the wire, both a list and its elements can be null. */

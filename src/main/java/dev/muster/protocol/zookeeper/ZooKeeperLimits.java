@@ -23,7 +23,7 @@ public final class ZooKeeperLimits {
   /**
    * The maximum size of a multi-read response, in which each read can return a node's full data.
    */
-  public static final int SEVERAL_READS_BYTES_MAX = 16 << 20;
+  public static final int MULTI_READ_BYTES_MAX = 16 << 20;
 
   /** Buffered output above which a client that is not reading is disconnected. */
   public static final int UNREAD_BYTES_MAX = 64 << 20;

@@ -39,13 +39,13 @@ public final class ZooKeeperServer implements AutoCloseable {
   private static final long TLS_BYTES = 8 << 10;
 
   private final Vertx vertx;
-  private final ServerContext shared;
+  private final ServerContext serverContext;
   private final ZooKeeperSettings settings;
-  private final Map<String, Integer> byAddress = new ConcurrentHashMap<>();
+  private final Map<String, Integer> connectionsByAddress = new ConcurrentHashMap<>();
   private final List<String> deployments = new CopyOnWriteArrayList<>();
-  private volatile @Nullable NetServer secured;
+  private volatile @Nullable NetServer tlsServer;
   private volatile @Nullable Long sweeper;
-  private long ledAtMillis;
+  private long lastLeaderSeenMillis;
 
   public ZooKeeperServer(
       Vertx vertx,
@@ -55,7 +55,7 @@ public final class ZooKeeperServer implements AutoCloseable {
       Timer fsync) {
     this.vertx = vertx;
     this.settings = settings;
-    this.shared = new ServerContext(znodes, settings, sasl, fsync);
+    this.serverContext = new ServerContext(znodes, settings, sasl, fsync);
   }
 
   /** Listens on the configured address and port. */
@@ -66,20 +66,20 @@ public final class ZooKeeperServer implements AutoCloseable {
   /**
    * Listens on an additional port, with one event loop per processor.
    *
-   * @param at may enable TLS, on at most one port
+   * @param options may enable TLS, on at most one port
    * @return the bound port, or a failure such as {@link java.net.BindException} if it is in use
    */
-  public Future<Integer> listen(NetServerOptions at) {
+  public Future<Integer> listen(NetServerOptions options) {
     if (sweeper == null) {
-      ledAtMillis = shared.nowMillis();
-      shared.view().subscribe();
-      sweeper = vertx.setPeriodic(SWEEP_MILLIS, now -> sweep());
+      lastLeaderSeenMillis = serverContext.nowMillis();
+      serverContext.view().subscribe();
+      sweeper = vertx.setPeriodic(SWEEP_MILLIS, timerId -> sweep());
     }
-    DeploymentOptions everywhere =
+    DeploymentOptions deployment =
         new DeploymentOptions().setInstances(Runtime.getRuntime().availableProcessors());
     AtomicInteger port = new AtomicInteger();
     return vertx
-        .deployVerticle(() -> new Listener(at, port), everywhere)
+        .deployVerticle(() -> new Listener(options, port), deployment)
         .map(
             id -> {
               deployments.add(id);
@@ -88,8 +88,8 @@ public final class ZooKeeperServer implements AutoCloseable {
   }
 
   /** Replaces the certificate and trust store for new TLS connections. */
-  public void renew(SSLOptions certificates) {
-    NetServer server = secured;
+  public void updateTls(SSLOptions certificates) {
+    NetServer server = tlsServer;
     if (server != null) {
       server
           .updateSSLOptions(certificates)
@@ -100,63 +100,65 @@ public final class ZooKeeperServer implements AutoCloseable {
   }
 
   public int connections() {
-    return shared.connections().size();
+    return serverContext.connections().size();
   }
 
   /** Returns the number of requests since startup or the last reset, such as by {@code srst}. */
   public long requests() {
-    return shared.stats().requests();
+    return serverContext.stats().requests();
   }
 
   /** Accepts connections on one event loop. */
   private final class Listener extends AbstractVerticle {
-    private final NetServerOptions at;
+    private final NetServerOptions options;
     private final AtomicInteger port;
 
-    private Listener(NetServerOptions at, AtomicInteger port) {
-      this.at = at;
+    private Listener(NetServerOptions options, AtomicInteger port) {
+      this.options = options;
       this.port = port;
     }
 
     @Override
     public void start(Promise<Void> started) {
-      NetServer server = vertx.createNetServer(at).connectHandler(this::connected);
+      NetServer server = vertx.createNetServer(options).connectHandler(this::accept);
       // In Vert.x, servers with the same negative port share one random port.
-      int any = at.isSsl() ? -2 : -1;
-      if (at.isSsl()) {
-        secured = server;
+      int randomPort = options.isSsl() ? -2 : -1;
+      if (options.isSsl()) {
+        tlsServer = server;
       }
       server
-          .exceptionHandler(broken -> {})
-          .listen(at.getPort() == 0 ? any : at.getPort(), at.getHost())
+          .exceptionHandler(ignored -> {})
+          .listen(options.getPort() == 0 ? randomPort : options.getPort(), options.getHost())
           .onSuccess(bound -> port.set(bound.actualPort()))
           .<Void>mapEmpty()
           .onComplete(started);
     }
 
-    private void connected(NetSocket socket) {
+    private void accept(NetSocket socket) {
       long bytes = CONNECTION_BYTES + (socket.isSsl() ? TLS_BYTES : 0);
       if (!Heap.CLIENTS.tryReserve(Use.ZOOKEEPER_CONNECTIONS, bytes)) {
-        shared.stats().rejectedConnections.increment();
+        serverContext.stats().rejectedConnections.increment();
         var unused = socket.close(); // The client tries another node.
         return;
       }
-      Connection connection = new Connection(shared, socket, context, shared.nowMillis());
+      ZooKeeperClientConnection connection =
+          new ZooKeeperClientConnection(serverContext, socket, context, serverContext.nowMillis());
       String address = connection.address();
-      int ofAddress = byAddress.merge(address, 1, Integer::sum);
-      shared.connections().add(connection);
-      socket.exceptionHandler(broken -> {}); // The close handler cleans up.
+      int addressConnections = connectionsByAddress.merge(address, 1, Integer::sum);
+      serverContext.connections().add(connection);
+      socket.exceptionHandler(ignored -> {}); // The close handler cleans up.
       socket.closeHandler(
           closed -> {
-            byAddress.computeIfPresent(address, (same, count) -> count == 1 ? null : count - 1);
+            connectionsByAddress.computeIfPresent(
+                address, (key, count) -> count == 1 ? null : count - 1);
             Heap.CLIENTS.adjust(Use.ZOOKEEPER_CONNECTIONS, -bytes);
-            connection.ended();
+            connection.onClosed();
           });
-      socket.drainHandler(taken -> connection.drained());
+      socket.drainHandler(ignored -> connection.onDrained());
       socket.handler(connection::received);
       int max = settings.connectionsPerAddressMax();
-      if (max > 0 && ofAddress > max) {
-        shared.stats().rejectedConnections.increment();
+      if (max > 0 && addressConnections > max) {
+        serverContext.stats().rejectedConnections.increment();
         connection.close();
       }
     }
@@ -164,27 +166,27 @@ public final class ZooKeeperServer implements AutoCloseable {
 
   /** Periodically advances the view, updates read-only mode and closes stale connections. */
   private void sweep() {
-    shared.view().subscribe();
-    shared.view().advance();
-    long now = shared.nowMillis();
-    if (shared.znodes().clusterStatus().leader() != null) {
-      ledAtMillis = now;
+    serverContext.view().subscribe();
+    serverContext.view().advance();
+    long now = serverContext.nowMillis();
+    if (serverContext.znodes().clusterStatus().leader() != null) {
+      lastLeaderSeenMillis = now;
     }
-    boolean isCutOff = now - ledAtMillis > ZooKeeperLimits.LEADERLESS_MILLIS_MAX;
-    shared.setReadOnly(isCutOff && settings.readOnlyMode());
+    boolean isLeaderless = now - lastLeaderSeenMillis > ZooKeeperLimits.LEADERLESS_MILLIS_MAX;
+    serverContext.setReadOnly(isLeaderless && settings.readOnlyMode());
 
-    for (Connection connection : shared.connections()) {
+    for (ZooKeeperClientConnection connection : serverContext.connections()) {
       ZnodeSession session = connection.session();
-      long silent = now - connection.heardAtMillis();
-      long allowed =
+      long idleMillis = now - connection.lastActivityMillis();
+      long idleMillisMax =
           session == null
               ? ZooKeeperLimits.HANDSHAKE_MILLIS_MAX
               : (long) session.timeoutMillis() + settings.tickMillis();
-      if (isCutOff != connection.isReadOnly()
-          || silent > allowed
+      if (isLeaderless != connection.isReadOnly()
+          || idleMillis > idleMillisMax
           || connection.caller().isRevokedOrExpired()
-          || connection.hasLostItsSession()) {
-        connection.closeSoon();
+          || connection.hasLostSession()) {
+        connection.closeAsync();
       }
     }
   }
@@ -195,12 +197,12 @@ public final class ZooKeeperServer implements AutoCloseable {
    */
   @Override
   public void close() {
-    Long sweeping = sweeper;
-    if (sweeping != null) {
-      vertx.cancelTimer(sweeping);
+    Long timer = sweeper;
+    if (timer != null) {
+      vertx.cancelTimer(timer);
     }
-    shared.view().close();
-    shared.connections().forEach(Connection::closeSoon);
+    serverContext.view().close();
+    serverContext.connections().forEach(ZooKeeperClientConnection::closeAsync);
     for (String deployed : deployments) {
       try {
         vertx
@@ -208,10 +210,10 @@ public final class ZooKeeperServer implements AutoCloseable {
             .toCompletionStage()
             .toCompletableFuture()
             .get(CLOSE_SECONDS, SECONDS);
-      } catch (InterruptedException stopped) {
+      } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
-      } catch (ExecutionException | TimeoutException gone) {
-        LOG.debugf(gone, "The event loops have already stopped");
+      } catch (ExecutionException | TimeoutException failure) {
+        LOG.debugf(failure, "The event loops have already stopped");
       }
     }
   }

@@ -54,7 +54,7 @@ public record ZooKeeperSettings(
       boolean enforcesQuotas,
       boolean readOnlyMode,
       Set<String> words) {
-    between("port", port, 0, 65_535);
+    checkRange("port", port, 0, 65_535);
     long tickMillis = tick.toMillis();
     if (tickMillis < ZooKeeperLimits.TICK_MILLIS_MIN
         || tickMillis > ZooKeeperLimits.TICK_MILLIS_MAX) {
@@ -64,12 +64,12 @@ public record ZooKeeperSettings(
                       tickMillis, ZooKeeperLimits.TICK_MILLIS_MIN, ZooKeeperLimits.TICK_MILLIS_MAX)
               + " A value without a unit is in seconds.");
     }
-    between(
+    checkRange(
         "request-bytes",
         frameBytesMax,
         ZooKeeperLimits.FRAME_BYTES_MIN,
         ZooKeeperLimits.FRAME_BYTES_MAX);
-    between("connections-per-address", connectionsPerAddressMax, 0, Integer.MAX_VALUE);
+    checkRange("connections-per-address", connectionsPerAddressMax, 0, Integer.MAX_VALUE);
     for (String word : words) {
       if (!FourLetterWords.isKnown(word)) {
         throw new IllegalArgumentException(
@@ -111,7 +111,7 @@ public record ZooKeeperSettings(
     return (int) millis;
   }
 
-  private static void between(String name, long value, long min, long max) {
+  private static void checkRange(String name, long value, long min, long max) {
     if (value < min || value > max) {
       throw new IllegalArgumentException(
           "muster.zookeeper.%s is %d, but must be %d to %d.".formatted(name, value, min, max));
@@ -119,7 +119,7 @@ public record ZooKeeperSettings(
   }
 
   /** Clamps the requested session timeout to the allowed range. */
-  int negotiate(int requestedMillis) {
+  int negotiateTimeout(int requestedMillis) {
     long shortest =
         sessionMillisMin > 0
             ? sessionMillisMin
@@ -128,8 +128,8 @@ public record ZooKeeperSettings(
         sessionMillisMax > 0
             ? sessionMillisMax
             : (long) tickMillis * ZooKeeperLimits.SESSION_TICKS_MAX;
-    long least = Math.max(shortest, Limits.SESSION_TTL_MILLIS_MIN);
-    long most = Math.max(longest, least);
-    return (int) Math.min(Math.max(requestedMillis, least), most);
+    long lowerBound = Math.max(shortest, Limits.SESSION_TTL_MILLIS_MIN);
+    long upperBound = Math.max(longest, lowerBound);
+    return (int) Math.min(Math.max(requestedMillis, lowerBound), upperBound);
   }
 }

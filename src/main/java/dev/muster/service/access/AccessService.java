@@ -1,12 +1,12 @@
 package dev.muster.service.access;
 
-import dev.muster.access.Address;
-import dev.muster.access.Admittance;
-import dev.muster.access.Authority;
-import dev.muster.access.Identity;
-import dev.muster.access.Tokens;
-import dev.muster.access.Users;
-import dev.muster.access.Verb;
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.access.role.Authorizer;
+import dev.muster.access.token.Tokens;
+import dev.muster.access.user.Users;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.ServiceOperation;
@@ -27,19 +27,19 @@ public class AccessService {
   /** Managing roles, tokens and users requires {@code admin} on this address. */
   static final Address ACCESS = Address.of("access");
 
-  private final Admittance admittance;
+  private final AuthenticationMode mode;
   private final AuthenticationService authentication;
-  private final Authority authority;
+  private final Authorizer authorizer;
   private final BlockingQueries queries;
 
   AccessService(
-      Admittance admittance,
+      AuthenticationMode mode,
       AuthenticationService authentication,
-      Authority authority,
+      Authorizer authorizer,
       BlockingQueries queries) {
-    this.admittance = admittance;
+    this.mode = mode;
     this.authentication = authentication;
-    this.authority = authority;
+    this.authorizer = authorizer;
     this.queries = queries;
   }
 
@@ -62,18 +62,18 @@ public class AccessService {
   public Uni<Versioned<AccessDecision>> check(
       Call call,
       Verb verb,
-      Address on,
+      Address address,
       @Nullable String token,
       @Nullable String user,
       ReadOptions options) {
     Function<State, AccessDecision> decide =
         state -> {
-          Identity who =
+          Identity identity =
               token != null
-                  ? Tokens.find(state, token).identity()
-                  : user != null ? Users.find(state, user).identity() : call.caller().identity();
-          Authority.Decision decision = authority.explain(state, who, verb, on);
-          return new AccessDecision(decision.allowed(), decision.why());
+                  ? Tokens.get(state, token).identity()
+                  : user != null ? Users.get(state, user).identity() : call.caller().identity();
+          Authorizer.Decision decision = authorizer.explain(state, identity, verb, address);
+          return new AccessDecision(decision.allowed(), decision.reason());
         };
     ServiceOperation operation =
         token == null && user == null
@@ -83,12 +83,12 @@ public class AccessService {
   }
 
   CallerInfo describe(Call call) {
-    Identity who = call.caller().identity();
+    Identity identity = call.caller().identity();
     return new CallerInfo(
-        who.name(),
-        who.kind().text(),
-        who.roles(),
-        admittance.name().toLowerCase(Locale.ROOT).replace('_', '-'),
-        authentication.rights(who).grants().stream().map(GrantInfo::of).toList());
+        identity.name(),
+        identity.kind().text(),
+        identity.roles(),
+        mode.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+        authentication.permissions(identity).grants().stream().map(GrantInfo::of).toList());
   }
 }

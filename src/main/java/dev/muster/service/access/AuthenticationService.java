@@ -1,12 +1,12 @@
 package dev.muster.service.access;
 
-import dev.muster.access.Authority;
-import dev.muster.access.Holder;
-import dev.muster.access.Holders;
-import dev.muster.access.Identity;
-import dev.muster.access.Rights;
-import dev.muster.access.SignIns;
-import dev.muster.access.Tokens;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.identity.Principal;
+import dev.muster.access.role.Authorizer;
+import dev.muster.access.role.EffectivePermissions;
+import dev.muster.access.role.RoleBindings;
+import dev.muster.access.token.Tokens;
+import dev.muster.access.user.SignIns;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -26,16 +26,20 @@ public class AuthenticationService {
   private final ReplicatedStore store;
   private final Tokens tokens;
   private final SignIns signIns;
-  private final Holders holders;
-  private final Authority authority;
+  private final RoleBindings bindings;
+  private final Authorizer authorizer;
 
   public AuthenticationService(
-      ReplicatedStore store, Tokens tokens, SignIns signIns, Holders holders, Authority authority) {
+      ReplicatedStore store,
+      Tokens tokens,
+      SignIns signIns,
+      RoleBindings bindings,
+      Authorizer authorizer) {
     this.store = store;
     this.tokens = tokens;
     this.signIns = signIns;
-    this.holders = holders;
-    this.authority = authority;
+    this.bindings = bindings;
+    this.authorizer = authorizer;
   }
 
   /**
@@ -55,7 +59,7 @@ public class AuthenticationService {
   public Identity bySecret(String secret, long seenRevision) {
     boolean behind = store.local().revision() < seenRevision;
     try {
-      return SignIns.isSecret(secret)
+      return SignIns.isSessionSecret(secret)
           ? signIns.authenticate(secret)
           : tokens.authenticate(secret).identity();
     } catch (MusterException invalid) {
@@ -76,35 +80,37 @@ public class AuthenticationService {
    * Identifies a client by the names in its verified certificate. Returns {@link
    * Caller#UNAUTHENTICATED} if no role is assigned to any of them.
    */
-  public Identity byCertificate(List<Holder> names) {
-    List<String> roles = holders.roles(store.local(), names);
+  public Identity byCertificate(List<Principal> principals) {
+    List<String> roles = bindings.roles(store.local(), principals);
     return roles.isEmpty()
         ? Caller.UNAUTHENTICATED
-        : new Identity(Identity.Kind.CERTIFICATE, names.get(0).toString(), roles);
+        : new Identity(Identity.Kind.CERTIFICATE, principals.get(0).toString(), roles);
   }
 
   /**
    * Identifies a person by the names that the identity provider reported: the username, then the
    * groups.
    */
-  public Identity bySingleSignOn(List<Holder> names) {
-    List<String> roles = holders.roles(store.local(), names);
+  public Identity bySingleSignOn(List<Principal> principals) {
+    List<String> roles = bindings.roles(store.local(), principals);
     return new Identity(
         Identity.Kind.SINGLE_SIGN_ON,
-        names.get(0).toString(),
+        principals.get(0).toString(),
         roles,
-        roles.isEmpty() ? names : List.of());
+        roles.isEmpty() ? principals : List.of());
   }
 
-  /** Adds the roles that are bound to a principal, such as {@link Holder#ANY_ZOOKEEPER_CLIENT}. */
-  public Identity withRolesOf(Identity who, Holder holder) {
-    List<String> roles = new ArrayList<>(who.roles());
-    roles.addAll(holders.roles(store.local(), List.of(holder)));
-    return new Identity(who.kind(), who.name(), roles);
+  /**
+   * Adds the roles that are bound to a principal, such as {@link Principal#ANY_ZOOKEEPER_CLIENT}.
+   */
+  public Identity withRolesOf(Identity identity, Principal principal) {
+    List<String> roles = new ArrayList<>(identity.roles());
+    roles.addAll(bindings.roles(store.local(), List.of(principal)));
+    return new Identity(identity.kind(), identity.name(), roles);
   }
 
   /** Returns an identity's current grants. */
-  public Rights rights(Identity who) {
-    return authority.rights(store.local(), who);
+  public EffectivePermissions permissions(Identity identity) {
+    return authorizer.permissions(store.local(), identity);
   }
 }

@@ -1,7 +1,7 @@
 package dev.muster.service.access;
 
-import dev.muster.access.Grant;
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Grant;
+import dev.muster.access.permission.Verb;
 import java.util.List;
 
 /** Verbs that are granted on an address and everything below it. */

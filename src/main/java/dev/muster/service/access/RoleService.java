@@ -2,10 +2,10 @@ package dev.muster.service.access;
 
 import static dev.muster.service.access.AccessService.ACCESS;
 
-import dev.muster.access.Grant;
-import dev.muster.access.Holder;
-import dev.muster.access.Role;
-import dev.muster.access.Roles;
+import dev.muster.access.identity.Principal;
+import dev.muster.access.permission.Grant;
+import dev.muster.access.role.Role;
+import dev.muster.access.role.Roles;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
@@ -13,7 +13,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -29,7 +29,7 @@ public class RoleService {
    * The size of one audit detail. Any single grant fits, and two details fit into a node's
    * attributes.
    */
-  private static final int FACT_CHARS_MAX = 1_200;
+  private static final int DETAIL_CHARS_MAX = 1_200;
 
   private final Roles roles;
   private final BlockingQueries queries;
@@ -63,17 +63,19 @@ public class RoleService {
   }
 
   public Uni<Versioned<RoleInfo>> put(Call call, Role role, Precondition precondition) {
-    Map<String, String> facts =
+    Map<String, String> details =
         Map.of(
             "grants",
-            abbreviate(role.grants().stream().map(Grant::line).toList()),
+            abbreviate(role.grants().stream().map(Grant::toLine).toList()),
             "holders",
-            abbreviate(holders(role)));
+            abbreviate(principals(role)));
     return call.perform(Action.ROLE_PUT, ACCESS)
         .submit(
             () ->
                 roles.put(
-                    role, precondition, call.act(Action.ROLE_PUT, SUBJECT + role.name(), facts)),
+                    role,
+                    precondition,
+                    call.recordAuditDetails(Action.ROLE_PUT, SUBJECT + role.name(), details)),
             written ->
                 Versioned.at(written.revision(), info(role, written.revision()))
                     .withVersion(written.revision())
@@ -85,7 +87,9 @@ public class RoleService {
         .submit(
             () ->
                 roles.delete(
-                    name, precondition, call.act(Action.ROLE_DELETE, SUBJECT + name, Map.of())),
+                    name,
+                    precondition,
+                    call.recordAuditDetails(Action.ROLE_DELETE, SUBJECT + name, Map.of())),
             revision -> Deleted.at(revision, name));
   }
 
@@ -98,19 +102,19 @@ public class RoleService {
         role.name(),
         role.description(),
         role.grants().stream().map(GrantInfo::of).toList(),
-        holders(role),
+        principals(role),
         Role.BUILT_IN.contains(role),
         revision);
   }
 
-  private static List<String> holders(Role role) {
-    return role.holders().stream().map(Holder::toString).toList();
+  private static List<String> principals(Role role) {
+    return role.principals().stream().map(Principal::toString).toList();
   }
 
   private static String abbreviate(List<String> entries) {
     StringBuilder text = new StringBuilder();
     for (String entry : entries) {
-      if (text.length() + entry.length() > FACT_CHARS_MAX) {
+      if (text.length() + entry.length() > DETAIL_CHARS_MAX) {
         return text + "...";
       }
       text.append(text.isEmpty() ? "" : "; ").append(entry);

@@ -1,9 +1,9 @@
 package dev.muster.service.access;
 
-import dev.muster.access.Holder;
-import dev.muster.access.Identity;
-import dev.muster.access.SignIns;
-import dev.muster.audit.Act;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.identity.Principal;
+import dev.muster.access.user.SignIns;
+import dev.muster.audit.AuditedOperation;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -63,8 +63,8 @@ public class SignInService {
         .submit(
             () -> {
               // An unknown name is not audited: it may be a password typed into the wrong field.
-              if (signIns.knows(name)) {
-                call.act(Action.SIGN_IN, "access/session", Map.of("user", name));
+              if (signIns.userExists(name)) {
+                call.recordAuditDetails(Action.SIGN_IN, "access/session", Map.of("user", name));
               }
               return signIns.signIn(attempt(call, name, password, device));
             },
@@ -77,12 +77,12 @@ public class SignInService {
    * @param verifiedNames returns the person's names after the last step, and none before
    */
   public <T> Uni<Versioned<T>> withProvider(
-      Call call, Supplier<Uni<T>> step, Function<T, List<Holder>> verifiedNames) {
+      Call call, Supplier<Uni<T>> step, Function<T, List<Principal>> verifiedNames) {
     return call.perform(Action.SIGN_ON)
         .run(() -> step.get().map(Versioned::of))
         .flatMap(
             result -> {
-              List<Holder> names = verifiedNames.apply(result.get());
+              List<Principal> names = verifiedNames.apply(result.get());
               Uni<Versioned<T>> done = Uni.createFrom().item(result);
               return names.isEmpty()
                   ? done
@@ -95,18 +95,20 @@ public class SignInService {
   /** Changes the caller's password, and replaces all their sessions with a new one. */
   public Uni<Versioned<SignedIn>> changePassword(
       Call call, String oldPassword, String newPassword, @Nullable String device) {
-    Identity who = call.caller().identity();
+    Identity identity = call.caller().identity();
     return call.perform(Action.USER_PASSWORD)
         .submit(
             () -> {
-              if (who.kind() != Identity.Kind.USER) {
+              if (identity.kind() != Identity.Kind.USER) {
                 throw new MusterException(
                     ErrorCode.NO_PASSWORD,
                     "You must be signed in with a username and password to change your password.");
               }
-              Act act = call.act(Action.USER_PASSWORD, UserService.SUBJECT + who.name(), Map.of());
+              AuditedOperation event =
+                  call.recordAuditDetails(
+                      Action.USER_PASSWORD, UserService.SUBJECT + identity.name(), Map.of());
               return signIns.changePassword(
-                  attempt(call, who.name(), oldPassword, device), newPassword, act);
+                  attempt(call, identity.name(), oldPassword, device), newPassword, event);
             },
             result -> signedIn(call, result));
   }
@@ -123,8 +125,8 @@ public class SignInService {
   }
 
   private Versioned<SignedIn> signedIn(Call call, SignIns.SignedIn result) {
-    call.authenticate(result::who);
+    call.authenticate(result::identity);
     return Versioned.at(
-        result.revision(), new SignedIn(access.describe(call), result.secret(), result.browser()));
+        result.revision(), new SignedIn(access.describe(call), result.secret(), result.device()));
   }
 }

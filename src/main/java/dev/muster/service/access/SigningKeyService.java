@@ -1,7 +1,7 @@
 package dev.muster.service.access;
 
-import dev.muster.access.Identity;
-import dev.muster.access.Tokens;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.token.Tokens;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
@@ -76,9 +76,9 @@ public class SigningKeyService {
   private String read(ItemKey keys) {
     State state = store.local();
     Node item = Configs.find(state, keys.namespace(), keys.name());
-    return item == null || !Content.of(item).isSealed()
+    return item == null || !Content.of(item).isEncrypted()
         ? ""
-        : secrets.open(state, keys.namespace(), keys.name(), item.data()).utf8();
+        : secrets.decrypt(state, keys.namespace(), keys.name(), item.data()).utf8();
   }
 
   private static String tokenName(byte[] key) {

@@ -1,7 +1,7 @@
 package dev.muster.service.access;
 
 import dev.muster.access.AccessLimits;
-import dev.muster.access.Secret;
+import dev.muster.access.token.BearerSecret;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -13,13 +13,13 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Step;
-import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
@@ -48,11 +48,11 @@ public class SsoSessionService {
 
   private static final String PREFIX = "muster-sso_";
 
-  private final Steps steps;
+  private final OptimisticWriter steps;
   private final SecureRandom random = new SecureRandom();
   private final BlockingQueries queries;
 
-  SsoSessionService(Steps steps, BlockingQueries queries) {
+  SsoSessionService(OptimisticWriter steps, BlockingQueries queries) {
     this.steps = steps;
     this.queries = queries;
   }
@@ -60,7 +60,7 @@ public class SsoSessionService {
   /** Returns a new secret for the user who has this subject id at the identity provider. */
   public String newSecret(String subject) {
     String user = UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8)).toString();
-    return Secret.create(PREFIX, user, random).text();
+    return BearerSecret.create(PREFIX, user, random).text();
   }
 
   /**
@@ -76,12 +76,12 @@ public class SsoSessionService {
             state -> {
               Node sessions = state.tree().find(user);
               List<Change> changes = new ArrayList<>();
-              changes.add(new Change.Ensure(PATH, Life.persistent()));
-              changes.add(new Change.Ensure(user, Life.container()));
+              changes.add(new Change.Ensure(PATH, NodeLifetime.persistent()));
+              changes.add(new Change.Ensure(user, NodeLifetime.container()));
               if (state.tree().find(path) != null) {
                 changes.add(new Change.Delete(path));
               } else if (sessions != null
-                  && sessions.children().size() >= AccessLimits.SIGN_INS_OF_USER_MAX) {
+                  && sessions.children().size() >= AccessLimits.SESSIONS_PER_USER_MAX) {
                 changes.add(new Change.Delete(user.child(oldest(sessions))));
               }
               changes.add(
@@ -89,13 +89,13 @@ public class SsoSessionService {
                       path,
                       Bytes.utf8(content),
                       TreePMap.empty(),
-                      new Life.Ttl(ttl.toMillis()),
+                      new NodeLifetime.Ttl(ttl.toMillis()),
                       false));
               Guard unchanged =
                   sessions == null
                       ? new Guard.Absent(user)
                       : new Guard.Unchanged(user, sessions.stat().subtreeRevision());
-              return new Step.Submit<>(
+              return new WriteDecision.Submit<>(
                   new Command.Transact(List.of(unchanged), changes), Reply.Done::revision);
             }));
   }
@@ -123,8 +123,8 @@ public class SsoSessionService {
             path.parent(),
             state ->
                 state.tree().find(path) == null
-                    ? new Step.Tell<>(false)
-                    : new Step.Submit<>(delete, done -> true));
+                    ? new WriteDecision.Return<>(false)
+                    : new WriteDecision.Submit<>(delete, done -> true));
     return await(deleted).replaceWithVoid();
   }
 
@@ -143,7 +143,7 @@ public class SsoSessionService {
   }
 
   private static @Nullable Path path(String text) {
-    Secret secret = Secret.parse(PREFIX, text);
+    BearerSecret secret = BearerSecret.parse(PREFIX, text);
     return secret == null ? null : PATH.child(secret.name()).child(secret.digest());
   }
 

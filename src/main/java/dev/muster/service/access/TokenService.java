@@ -2,8 +2,8 @@ package dev.muster.service.access;
 
 import static dev.muster.service.access.AccessService.ACCESS;
 
-import dev.muster.access.Token;
-import dev.muster.access.Tokens;
+import dev.muster.access.token.Token;
+import dev.muster.access.token.Tokens;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -51,11 +51,14 @@ public class TokenService {
         .run(() -> queries.read(call, options, state -> page(state, cursor)));
   }
 
-  public Uni<Versioned<NewToken>> create(Call call, Tokens.Wish spec) {
-    Map<String, String> facts = Map.of("roles", String.join(",", spec.roles()));
+  public Uni<Versioned<NewToken>> create(Call call, Tokens.Spec spec) {
+    Map<String, String> details = Map.of("roles", String.join(",", spec.roles()));
     return call.perform(Action.TOKEN_CREATE, ACCESS)
         .submit(
-            () -> tokens.create(spec, call.act(Action.TOKEN_CREATE, SUBJECT + spec.name(), facts)),
+            () ->
+                tokens.create(
+                    spec,
+                    call.recordAuditDetails(Action.TOKEN_CREATE, SUBJECT + spec.name(), details)),
             created -> {
               call.markSecretRevealed();
               var token = new NewToken(spec.name(), created.text(), created.revision());
@@ -66,7 +69,9 @@ public class TokenService {
   public Uni<Versioned<Deleted>> delete(Call call, String name) {
     return call.perform(Action.TOKEN_DELETE, ACCESS)
         .submit(
-            () -> tokens.delete(name, call.act(Action.TOKEN_DELETE, SUBJECT + name, Map.of())),
+            () ->
+                tokens.delete(
+                    name, call.recordAuditDetails(Action.TOKEN_DELETE, SUBJECT + name, Map.of())),
             revision -> Deleted.at(revision, name));
   }
 

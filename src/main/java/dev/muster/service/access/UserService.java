@@ -2,9 +2,9 @@ package dev.muster.service.access;
 
 import static dev.muster.service.access.AccessService.ACCESS;
 
-import dev.muster.access.User;
-import dev.muster.access.Users;
-import dev.muster.audit.Act;
+import dev.muster.access.user.User;
+import dev.muster.access.user.Users;
+import dev.muster.audit.AuditedOperation;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -13,7 +13,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -56,14 +56,14 @@ public class UserService {
 
   public Uni<Versioned<UserInfo>> get(Call call, String name, ReadOptions options) {
     return call.perform(Action.ADMIN_READ, ACCESS)
-        .run(() -> queries.read(call, options, state -> info(Users.find(state, name))))
+        .run(() -> queries.read(call, options, state -> info(Users.get(state, name))))
         .map(user -> user.withVersion(user.get().revision()));
   }
 
-  public Uni<Versioned<WrittenUser>> put(Call call, Users.Wish spec, Precondition precondition) {
+  public Uni<Versioned<WrittenUser>> put(Call call, Users.Spec spec, Precondition precondition) {
     return call.perform(Action.USER_PUT, ACCESS)
         .submit(
-            () -> users.put(spec, precondition, newPassword -> act(call, spec, newPassword)),
+            () -> users.put(spec, precondition, newPassword -> auditEvent(call, spec, newPassword)),
             written -> {
               call.markSecretRevealed();
               var user = new WrittenUser(spec.name(), written.password(), written.revision());
@@ -78,12 +78,14 @@ public class UserService {
         .submit(
             () ->
                 users.delete(
-                    name, precondition, call.act(Action.USER_DELETE, SUBJECT + name, Map.of())),
+                    name,
+                    precondition,
+                    call.recordAuditDetails(Action.USER_DELETE, SUBJECT + name, Map.of())),
             revision -> Deleted.at(revision, name));
   }
 
-  private static Act act(Call call, Users.Wish spec, boolean newPassword) {
-    return call.act(
+  private static AuditedOperation auditEvent(Call call, Users.Spec spec, boolean newPassword) {
+    return call.recordAuditDetails(
         Action.USER_PUT,
         SUBJECT + spec.name(),
         Map.of(

@@ -2,8 +2,8 @@ package dev.muster.service.agent;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.discovery.Health;
-import dev.muster.discovery.InstanceStatus;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -66,12 +66,12 @@ public final class Extras {
     return metadata.containsKey(key.stored);
   }
 
-  public String text(Key key, String otherwise) {
+  public String text(Key key, String defaultValue) {
     StringBuilder value = new StringBuilder();
     for (int part = 1; metadata.containsKey(key.part(part)); part++) {
       value.append(metadata.get(key.part(part)));
     }
-    return value.isEmpty() ? otherwise : value.toString();
+    return value.isEmpty() ? defaultValue : value.toString();
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.muster.service.agent;
 
-import dev.muster.discovery.Health;
-import dev.muster.discovery.InstanceStatus;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceStatus;
 import java.util.Map;
 
 /** The current state of a check, as Consul reports it. */
@@ -57,7 +57,7 @@ public record HealthCheck(
             ? "ttl"
             : activeTypes.getOrDefault(component.replace(InstanceStatus.CHECK, ""), "");
     if (label.hasTtl() && status.isLeaseExpired()) {
-      return status.kept() == null
+      return status.protectedBy() == null
           ? of(label, type, Health.CRITICAL, "TTL expired")
           : of(
               label,

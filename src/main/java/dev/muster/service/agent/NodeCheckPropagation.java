@@ -1,9 +1,9 @@
 package dev.muster.service.agent;
 
-import dev.muster.discovery.AgentOptions;
-import dev.muster.discovery.Health;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.InstanceStatus;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -42,7 +42,7 @@ public final class NodeCheckPropagation implements LeaderTask {
   private final ReplicatedStore store;
 
   /** By namespace, a revision at which every instance was up to date. */
-  private final Map<String, Long> settled = new HashMap<>();
+  private final Map<String, Long> upToDateAt = new HashMap<>();
 
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
   private LeaderTerm leaderTerm = new LeaderTerm(0);
@@ -59,25 +59,25 @@ public final class NodeCheckPropagation implements LeaderTask {
   }
 
   @Override
-  public void begin(LeaderTerm newTenure) {
-    leaderTerm = newTenure;
+  public void begin(LeaderTerm term) {
+    leaderTerm = term;
     sweptMillis = 0;
-    settled.clear();
+    upToDateAt.clear();
   }
 
   @Override
   public void end() {}
 
   @Override
-  public void tick(long tenureMillis) {
+  public void tick(long termMillis) {
     State state = store.local();
     Node all = state.tree().find(InstanceKey.SERVICES);
     if (all == null || !inFlight.isDone()) {
       return;
     }
-    boolean sweep = tenureMillis - sweptMillis >= SWEEP_INTERVAL_MILLIS;
-    sweptMillis = sweep ? tenureMillis : sweptMillis;
-    settled.keySet().retainAll(all.children().keySet());
+    boolean sweep = termMillis - sweptMillis >= SWEEP_INTERVAL_MILLIS;
+    sweptMillis = sweep ? termMillis : sweptMillis;
+    upToDateAt.keySet().retainAll(all.children().keySet());
     List<CompletableFuture<?>> writes = new ArrayList<>();
     all.children()
         .forEach(
@@ -85,13 +85,13 @@ public final class NodeCheckPropagation implements LeaderTask {
               if (services.child(AgentOptions.NODES_SERVICE) == null) {
                 return;
               }
-              long since = settled.getOrDefault(namespace, 0L);
+              long since = upToDateAt.getOrDefault(namespace, 0L);
               List<Change> changes =
                   services.stat().subtreeRevision() <= since
                       ? List.of()
                       : updates(state, namespace, "", since);
               if (changes.isEmpty()) {
-                settled.put(namespace, state.revision());
+                upToDateAt.put(namespace, state.revision());
               }
               for (List<Change> batch :
                   List.of(changes, sweep ? orphans(state, namespace) : List.<Change>of())) {
@@ -189,8 +189,8 @@ public final class NodeCheckPropagation implements LeaderTask {
                 status.history(),
                 status.drainingSinceMillis(),
                 status.maintenance(),
-                status.kept())
-            .in(stored.attributes());
+                status.protectedBy())
+            .writeTo(stored.attributes());
     return new Change.SetAttributes(
         entry.key().path(),
         stamp.isEmpty() ? attributes.minus(STAMP) : attributes.plus(STAMP, stamp));

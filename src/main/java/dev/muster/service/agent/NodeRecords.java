@@ -1,9 +1,9 @@
 package dev.muster.service.agent;
 
-import dev.muster.access.Address;
-import dev.muster.discovery.AgentOptions;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.access.permission.Address;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.Addresses;
 
 /**

@@ -1,14 +1,14 @@
 package dev.muster.service.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.access.Address;
-import dev.muster.discovery.AgentOptions;
+import dev.muster.access.permission.Address;
 import dev.muster.discovery.ForeignNames;
-import dev.muster.discovery.Health;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.InstanceStatus;
-import dev.muster.discovery.Selection;
+import dev.muster.discovery.catalog.Selection;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.discovery.ServiceView;
@@ -83,9 +83,9 @@ public final class ServiceEntry {
   private static Function<ServiceView, Stream<InstanceView>> candidates(
       String node, @Nullable String serviceId) {
     String prefix = InstanceIds.prefix(node);
-    String wanted = serviceId == null ? null : InstanceIds.of(node, serviceId);
+    String instanceId = serviceId == null ? null : InstanceIds.of(node, serviceId);
     return service ->
-        wanted == null ? service.withIdPrefix(prefix) : service.instance(wanted).stream();
+        instanceId == null ? service.withIdPrefix(prefix) : service.instance(instanceId).stream();
   }
 
   public static Optional<ServiceEntry> find(ServiceView service, String instanceId) {
@@ -279,7 +279,7 @@ public final class ServiceEntry {
   public Health health() {
     return Stream.concat(nodeChecks().stream(), serviceChecks().stream())
         .map(HealthCheck::status)
-        .reduce(Health.PASSING, Health::or);
+        .reduce(Health.PASSING, Health::worse);
   }
 
   public boolean isInMaintenance() {

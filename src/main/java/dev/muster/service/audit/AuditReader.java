@@ -1,11 +1,11 @@
 package dev.muster.service.audit;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.muster.audit.AllJournals;
-import dev.muster.audit.Filter;
-import dev.muster.audit.Found;
-import dev.muster.audit.Place;
-import dev.muster.audit.Wish;
+import dev.muster.audit.AuditFilter;
+import dev.muster.audit.AuditPosition;
+import dev.muster.audit.AuditQuery;
+import dev.muster.audit.AuditSearchResult;
+import dev.muster.audit.ClusterAuditLog;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
@@ -20,14 +20,15 @@ import org.jspecify.annotations.Nullable;
 /** Reads audit logs in batches, node by node and oldest first. Only one read may be in flight. */
 public final class AuditReader {
   private final Call call;
-  private final AllJournals journals;
-  private final Filter filter;
+  private final ClusterAuditLog logs;
+  private final AuditFilter filter;
   private final Deque<String> nodes;
-  private @Nullable Place position;
+  private @Nullable AuditPosition position;
 
-  public AuditReader(Call call, AllJournals journals, Filter filter, Collection<String> nodes) {
+  public AuditReader(
+      Call call, ClusterAuditLog logs, AuditFilter filter, Collection<String> nodes) {
     this.call = call;
-    this.journals = journals;
+    this.logs = logs;
     this.filter = filter;
     this.nodes = new ArrayDeque<>(nodes);
   }
@@ -47,20 +48,20 @@ public final class AuditReader {
       return CompletableFuture.failedStage(denied);
     }
     String node = nodes.element();
-    return journals
-        .of(node, new Wish(filter, false, position, RequestLimits.PAGE_ITEMS_MAX))
-        .exceptionally(failure -> new Found(List.of(silent(node)), null))
+    return logs.searchNode(
+            node, new AuditQuery(filter, false, position, RequestLimits.PAGE_ITEMS_MAX))
+        .exceptionally(failure -> new AuditSearchResult(List.of(silentMarker(node)), null))
         .thenApply(
-            found -> {
-              position = found.reached();
+            result -> {
+              position = result.resumeAfter();
               if (position == null) {
                 nodes.remove();
               }
-              return found.lines();
+              return result.lines();
             });
   }
 
-  private static String silent(String node) {
+  private static String silentMarker(String node) {
     return JsonNodeFactory.instance.objectNode().put("node", node).put("silent", true).toString();
   }
 }

@@ -1,12 +1,12 @@
 package dev.muster.service.audit;
 
-import dev.muster.access.Address;
-import dev.muster.audit.Act;
-import dev.muster.audit.AllJournals;
-import dev.muster.audit.AuditTrail;
-import dev.muster.audit.Filter;
-import dev.muster.audit.Place;
-import dev.muster.audit.Verdict;
+import dev.muster.access.permission.Address;
+import dev.muster.audit.AuditEvents;
+import dev.muster.audit.AuditFilter;
+import dev.muster.audit.AuditPosition;
+import dev.muster.audit.AuditedOperation;
+import dev.muster.audit.ChainVerification;
+import dev.muster.audit.ClusterAuditLog;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 public class AuditService {
   private static final Address AUDIT = Address.of("audit");
 
-  private final AllJournals journals;
+  private final ClusterAuditLog logs;
   private final BlockingQueries queries;
 
-  AuditService(AllJournals journals, BlockingQueries queries) {
-    this.journals = journals;
+  AuditService(ClusterAuditLog logs, BlockingQueries queries) {
+    this.logs = logs;
     this.queries = queries;
   }
 
@@ -47,11 +47,11 @@ public class AuditService {
    * The integrity of one node's log, whose records are numbered from {@code first} to {@code last}.
    */
   @Schema(name = "CheckedJournal")
-  public record CheckedJournal(
+  public record VerifiedLog(
       String node, long first, long last, boolean intact, @Nullable String fault) {}
 
   @Schema(name = "CheckedJournals")
-  public record CheckedJournals(List<CheckedJournal> nodes, Set<String> silentNodes) {}
+  public record VerifiedLogs(List<VerifiedLog> nodes, Set<String> silentNodes) {}
 
   /** A forced operation or access change, recorded in the same revision as the change. */
   public record AuditEvent(
@@ -68,36 +68,35 @@ public class AuditService {
   public record AuditEventPage(List<AuditEvent> records, @Nullable String next) {}
 
   /** Returns matching records from all nodes, newest first. */
-  public Uni<Versioned<AuditPage>> search(Call call, Filter filter, Cursor cursor) {
+  public Uni<Versioned<AuditPage>> search(Call call, AuditFilter filter, Cursor cursor) {
     return call.perform(Action.ADMIN_READ, AUDIT)
         .submit(
-            () -> journals.newest(filter, position(cursor), cursor.limit()),
-            found -> Versioned.of(page(found, cursor)));
+            () -> logs.search(filter, parsePosition(cursor), cursor.limit()),
+            found -> Versioned.of(toPage(found, cursor)));
   }
 
   /** Verifies the hash chain of every node's log. */
-  public Uni<Versioned<CheckedJournals>> verify(Call call) {
+  public Uni<Versioned<VerifiedLogs>> verify(Call call) {
     return call.perform(Action.ADMIN_READ, AUDIT)
         .submit(
-            journals::check,
-            verdicts -> {
-              List<CheckedJournal> nodes = new ArrayList<>();
-              verdicts.byNode().forEach((node, verdict) -> nodes.add(checked(node, verdict)));
-              return Versioned.of(new CheckedJournals(nodes, verdicts.silent()));
+            logs::verify,
+            results -> {
+              List<VerifiedLog> nodes = new ArrayList<>();
+              results.byNode().forEach((node, result) -> nodes.add(toVerifiedLog(node, result)));
+              return Versioned.of(new VerifiedLogs(nodes, results.silent()));
             });
   }
 
   /** Opens a reader of one node's log or, if the node is null, of all logs. */
-  public Uni<Versioned<AuditReader>> export(Call call, Filter filter, @Nullable String node) {
+  public Uni<Versioned<AuditReader>> export(Call call, AuditFilter filter, @Nullable String node) {
     return call.perform(Action.ADMIN_READ, AUDIT)
         .run(
             () -> {
-              Set<String> all = journals.nodes();
+              Set<String> all = logs.nodes();
               if (node != null && !all.contains(node)) {
                 throw MusterException.invalidParameter("node", "must be one of " + all);
               }
-              var reader =
-                  new AuditReader(call, journals, filter, node == null ? all : Set.of(node));
+              var reader = new AuditReader(call, logs, filter, node == null ? all : Set.of(node));
               return Uni.createFrom().item(Versioned.of(reader));
             });
   }
@@ -108,8 +107,8 @@ public class AuditService {
         .run(() -> queries.read(call, options, state -> eventPage(state, cursor)));
   }
 
-  private static AuditPage page(AllJournals.Page found, Cursor cursor) {
-    Place next = found.next();
+  private static AuditPage toPage(ClusterAuditLog.MergedPage found, Cursor cursor) {
+    AuditPosition next = found.next();
     return new AuditPage(
         found.lines().stream().flatMap(AuditRecord::parse).toList(),
         next == null
@@ -118,42 +117,42 @@ public class AuditService {
         List.copyOf(found.silent()));
   }
 
-  private static @Nullable Place position(Cursor cursor) {
+  private static @Nullable AuditPosition parsePosition(Cursor cursor) {
     if (cursor.after().isEmpty()) {
       return null;
     }
     if (!cursor.after().matches("(-?\\d{1,18}/){2}.*")) {
-      throw Cursor.foreign();
+      throw Cursor.invalid();
     }
     String[] parts = cursor.after().split("/", 3);
-    return new Place(Long.parseLong(parts[0]), parts[2], Long.parseLong(parts[1]));
+    return new AuditPosition(Long.parseLong(parts[0]), parts[2], Long.parseLong(parts[1]));
   }
 
-  private static CheckedJournal checked(String node, Verdict verdict) {
-    boolean intact = verdict.fault().isEmpty();
-    return new CheckedJournal(
-        node, verdict.first(), verdict.last(), intact, intact ? null : verdict.fault());
+  private static VerifiedLog toVerifiedLog(String node, ChainVerification result) {
+    boolean intact = result.fault().isEmpty();
+    return new VerifiedLog(
+        node, result.first(), result.last(), intact, intact ? null : result.fault());
   }
 
   private static AuditEventPage eventPage(State state, Cursor cursor) {
     int limit = cursor.limit();
-    List<AuditTrail.Recorded> found = AuditTrail.newest(state, cursor.after(), limit + 1);
+    List<AuditEvents.StoredEvent> found = AuditEvents.newest(state, cursor.after(), limit + 1);
     return new AuditEventPage(
-        found.stream().limit(limit).map(AuditService::event).toList(),
-        cursor.next(found, limit, AuditTrail.Recorded::id));
+        found.stream().limit(limit).map(AuditService::toEvent).toList(),
+        cursor.next(found, limit, AuditEvents.StoredEvent::id));
   }
 
-  private static AuditEvent event(AuditTrail.Recorded recorded) {
-    Act act = recorded.act();
+  private static AuditEvent toEvent(AuditEvents.StoredEvent stored) {
+    AuditedOperation operation = stored.operation();
     return new AuditEvent(
-        recorded.id(),
-        recorded.atMillis(),
-        recorded.revision(),
-        act.action(),
-        act.subject(),
-        act.author(),
-        act.message(),
-        act.from(),
-        act.facts());
+        stored.id(),
+        stored.atMillis(),
+        stored.revision(),
+        operation.action(),
+        operation.subject(),
+        operation.author(),
+        operation.message(),
+        operation.from(),
+        operation.facts());
   }
 }

@@ -1,6 +1,6 @@
 package dev.muster.service.backup;
 
-import dev.muster.access.Address;
+import dev.muster.access.permission.Address;
 import dev.muster.backup.Backup;
 import dev.muster.service.Action;
 import dev.muster.service.Call;

@@ -1,13 +1,13 @@
 package dev.muster.service.backup;
 
-import dev.muster.access.Address;
+import dev.muster.access.permission.Address;
 import dev.muster.backup.Backup;
 import dev.muster.backup.BackupFormat;
-import dev.muster.config.Namespaces;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
@@ -20,15 +20,15 @@ import dev.muster.service.ConcurrencyLimit;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
-import dev.muster.service.config.Outcomes;
+import dev.muster.service.config.WriteResults;
 import dev.muster.service.config.transfer.Transfer;
 import dev.muster.service.config.transfer.TransferOptions;
 import dev.muster.service.config.transfer.TransferService;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.replicated.Precondition;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.io.ByteArrayInputStream;
@@ -109,7 +109,7 @@ public class NamespaceRestoreService {
     Runnable prepare =
         () -> {
           if (missing) {
-            Outcomes.accepted(namespaces.put(namespace, "", new Precondition.Absent()).join());
+            WriteResults.accepted(namespaces.put(namespace, "", new Precondition.Absent()).join());
           }
         };
     Versioned<Transfer> result =
@@ -128,7 +128,7 @@ public class NamespaceRestoreService {
     return Stream.of(
             NamespaceNodes.path(namespace),
             NamespaceNodes.configs(namespace),
-            Schemas.of(namespace))
+            Schemas.path(namespace))
         .map(state.tree()::find)
         .filter(Objects::nonNull)
         .mapToLong(node -> node.stat().subtreeRevision())
@@ -144,15 +144,16 @@ public class NamespaceRestoreService {
       Bundle.Item item = decrypt(backup.state(), part.namespace(), saved.name(), saved.node());
       items.put(item.name(), keepIfUnchanged(current, part.namespace(), item));
     }
-    List<Bundle.Skipped> kept =
+    List<Bundle.SkippedFile> retainedSecrets =
         Bundle.of(current, part.namespace(), part.prefix()).skipped().stream()
             .filter(secret -> !items.containsKey(secret.file()))
             .map(
                 secret ->
-                    new Bundle.Skipped(
+                    new Bundle.SkippedFile(
                         secret.file(), "is a secret that is not in the backup, and is kept"))
             .toList();
-    return new Bundle(items, kept, notes, List.of(), "the backup of " + backup.createdAt());
+    return new Bundle(
+        items, retainedSecrets, notes, List.of(), "the backup of " + backup.createdAt());
   }
 
   /**
@@ -172,8 +173,8 @@ public class NamespaceRestoreService {
   private Bundle.Item decrypt(State state, String namespace, String name, Node node) {
     Content stored = Content.of(node);
     Content plain =
-        stored.isSealed()
-            ? stored.with(secrets.open(state, namespace, name, stored.data()), false)
+        stored.isEncrypted()
+            ? stored.withData(secrets.decrypt(state, namespace, name, stored.data()), false)
             : stored;
     return new Bundle.Item(name, plain, ItemMetadata.of(node.attributes()));
   }

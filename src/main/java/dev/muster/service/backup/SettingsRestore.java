@@ -1,11 +1,11 @@
 package dev.muster.service.backup;
 
-import dev.muster.config.schema.SchemaWriter;
+import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Schema;
-import dev.muster.config.transfer.Plan;
+import dev.muster.config.transfer.TransferPlan;
 import dev.muster.service.Errors;
-import dev.muster.service.config.Outcomes;
+import dev.muster.service.config.WriteResults;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
@@ -13,8 +13,8 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.replicated.Precondition;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -36,36 +36,38 @@ final class SettingsRestore {
     this.namespace = namespace;
   }
 
-  List<Step> plan(State current, State saved, Plan.Mode mode) {
+  List<Step> plan(State current, State saved, TransferPlan.Mode mode) {
     List<Step> steps = new ArrayList<>();
     for (Schema schema : schemasIn(current)) {
-      if (mode == Plan.Mode.MIRROR && Schemas.find(saved, namespace, schema.target()) == null) {
+      if (mode == TransferPlan.Mode.MIRROR
+          && Schemas.find(saved, namespace, schema.target()) == null) {
         steps.add(
             new Step(
                 "Deletes the schema of '" + schema.target() + "'.",
                 () ->
-                    Outcomes.accepted(
+                    WriteResults.accepted(
                         schemas.delete(namespace, schema.target(), unchanged(schema)).join())));
       }
     }
     for (Schema schema : schemasIn(saved)) {
-      Schema now = Schemas.find(current, namespace, schema.target());
-      if (now == null
-          || now.scope() != schema.scope()
-          || !now.node().data().equals(schema.node().data())) {
+      Schema existing = Schemas.find(current, namespace, schema.target());
+      if (existing == null
+          || existing.scope() != schema.scope()
+          || !existing.node().data().equals(schema.node().data())) {
         steps.add(
             new Step(
-                "Restores the schema of '" + schema.target() + "'.", () -> putSchema(schema, now)));
+                "Restores the schema of '" + schema.target() + "'.",
+                () -> putSchema(schema, existing)));
       }
     }
-    Node now = NamespaceNodes.find(current, namespace);
+    Node existing = NamespaceNodes.find(current, namespace);
     var settings = Objects.requireNonNull(NamespaceNodes.find(saved, namespace)).attributes();
-    if (now == null || !now.attributes().equals(settings)) {
+    if (existing == null || !existing.attributes().equals(settings)) {
       steps.add(
           new Step(
               "Changes the namespace's settings from %s to %s."
-                  .formatted(now == null ? "the defaults" : now.attributes(), settings),
-              () -> putSettings(settings, now)));
+                  .formatted(existing == null ? "the defaults" : existing.attributes(), settings),
+              () -> putSettings(settings, existing)));
     }
     return steps;
   }
@@ -74,8 +76,8 @@ final class SettingsRestore {
     return Schemas.page(state, namespace, "", Integer.MAX_VALUE).entries();
   }
 
-  private void putSchema(Schema schema, @Nullable Schema now) {
-    Outcomes.accepted(
+  private void putSchema(Schema schema, @Nullable Schema existing) {
+    WriteResults.accepted(
         schemas
             .put(
                 namespace,
@@ -83,17 +85,19 @@ final class SettingsRestore {
                 schema.scope(),
                 schema.node().data(),
                 true,
-                unchanged(now))
+                unchanged(existing))
             .join());
   }
 
-  private void putSettings(PSortedMap<String, String> settings, @Nullable Node now) {
+  private void putSettings(PSortedMap<String, String> settings, @Nullable Node existing) {
     var path = NamespaceNodes.path(namespace);
     List<Guard> guards =
-        now == null ? List.of() : List.of(new Guard.Modified(path, now.stat().modifiedRevision()));
+        existing == null
+            ? List.of()
+            : List.of(new Guard.Modified(path, existing.stat().modifiedRevision()));
     var write = new Command.Transact(guards, List.of(new Change.SetAttributes(path, settings)));
-    if (store.submit(write).join() instanceof Reply.Refused refused) {
-      throw Errors.of(refused);
+    if (store.submit(write).join() instanceof Reply.Rejected rejected) {
+      throw Errors.of(rejected);
     }
   }
 

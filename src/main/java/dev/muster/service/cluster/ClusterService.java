@@ -1,7 +1,7 @@
 package dev.muster.service.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.muster.access.Address;
+import dev.muster.access.permission.Address;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -9,10 +9,10 @@ import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.ClusterNodes;
-import dev.muster.store.replicated.Disk;
-import dev.muster.store.replicated.NodeFigures;
+import dev.muster.store.replicated.DiskUsage;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.peer.ClusterNodes;
+import dev.muster.store.replicated.peer.NodeReport;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.lang.management.ManagementFactory;
@@ -151,20 +151,20 @@ public class ClusterService {
   public Uni<Versioned<ClusterNodeList>> nodes(Call call, boolean withDigest) {
     return call.perform(Action.READ, CLUSTER)
         .submit(
-            () -> nodes.ask(withDigest),
-            found -> {
+            () -> nodes.collect(withDigest),
+            report -> {
               List<ClusterNode> all = new ArrayList<>();
-              found
+              report
                   .byNode()
-                  .forEach((name, node) -> all.add(describe(name, node, found.lag(node))));
+                  .forEach((name, node) -> all.add(describe(name, node, report.lag(node))));
               return Versioned.at(
-                  store.local().revision(), new ClusterNodeList(all, found.silent()));
+                  store.local().revision(), new ClusterNodeList(all, report.unresponsive()));
             });
   }
 
   private ClusterStatus statusAt(State state) {
     var raft = store.status();
-    Disk disk = store.disk();
+    DiskUsage disk = store.disk();
     List<ClusterMember> members = new ArrayList<>();
     for (var member : raft.members()) {
       String role = member.role().name().toLowerCase(Locale.ROOT);
@@ -213,9 +213,9 @@ public class ClusterService {
             store.status().node(), state.applied(), state.revision(), chain, digest.sha256()));
   }
 
-  private static ClusterNode describe(String name, NodeFigures node, @Nullable Long lag) {
-    Disk disk = node.disk();
-    NodeFigures.Digest digest = node.digest();
+  private static ClusterNode describe(String name, NodeReport node, @Nullable Long lag) {
+    DiskUsage disk = node.disk();
+    NodeReport.Digest digest = node.digest();
     return new ClusterNode(
         name,
         node.version(),

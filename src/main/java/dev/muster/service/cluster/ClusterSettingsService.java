@@ -1,17 +1,17 @@
 package dev.muster.service.cluster;
 
 import dev.muster.access.AccessLimits;
-import dev.muster.access.ClusterSettings;
-import dev.muster.access.Rate;
-import dev.muster.audit.Act;
+import dev.muster.access.ratelimit.ClusterSettings;
+import dev.muster.access.ratelimit.RequestRate;
+import dev.muster.audit.AuditedOperation;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Precondition;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.EnumMap;
@@ -44,12 +44,12 @@ public class ClusterSettingsService {
       @Schema(minimum = "1", maximum = RATE_MAX) @Nullable Long identityWrites,
       @Schema(minimum = "1", maximum = RATE_MAX) @Nullable Long namespaceReads,
       @Schema(minimum = "1", maximum = RATE_MAX) @Nullable Long namespaceWrites) {
-    public Map<Rate, Long> toMap() {
-      Map<Rate, Long> limits = new EnumMap<>(Rate.class);
-      limits.put(Rate.IDENTITY_READS, identityReads);
-      limits.put(Rate.IDENTITY_WRITES, identityWrites);
-      limits.put(Rate.NAMESPACE_READS, namespaceReads);
-      limits.put(Rate.NAMESPACE_WRITES, namespaceWrites);
+    public Map<RequestRate, Long> toMap() {
+      Map<RequestRate, Long> limits = new EnumMap<>(RequestRate.class);
+      limits.put(RequestRate.IDENTITY_READS, identityReads);
+      limits.put(RequestRate.IDENTITY_WRITES, identityWrites);
+      limits.put(RequestRate.NAMESPACE_READS, namespaceReads);
+      limits.put(RequestRate.NAMESPACE_WRITES, namespaceWrites);
       limits.values().removeIf(Objects::isNull);
       return limits;
     }
@@ -67,20 +67,20 @@ public class ClusterSettingsService {
   }
 
   public Uni<Versioned<ClusterSettingsInfo>> update(
-      Call call, ClusterSettings.Wish update, Precondition precondition) {
+      Call call, ClusterSettings.Update update, Precondition precondition) {
     return call.perform(Action.SETTINGS_PUT, ClusterService.CLUSTER)
         .submit(
-            () -> settings.put(update, precondition, act(call, update)),
+            () -> settings.put(update, precondition, recordAuditDetails(call, update)),
             revision -> describe(store.local()));
   }
 
-  private static Act act(Call call, ClusterSettings.Wish update) {
-    Map<String, String> facts = new TreeMap<>();
+  private static AuditedOperation recordAuditDetails(Call call, ClusterSettings.Update update) {
+    Map<String, String> details = new TreeMap<>();
     if (update.dataBudgetBytes() != null) {
-      facts.put("dataBudgetBytes", update.dataBudgetBytes().toString());
+      details.put("dataBudgetBytes", update.dataBudgetBytes().toString());
     }
-    update.perSecond().forEach((rate, limit) -> facts.put(rate.text(), limit.toString()));
-    return call.act(Action.SETTINGS_PUT, "cluster/settings", facts);
+    update.perSecond().forEach((rate, limit) -> details.put(rate.text(), limit.toString()));
+    return call.recordAuditDetails(Action.SETTINGS_PUT, "cluster/settings", details);
   }
 
   private static Versioned<ClusterSettingsInfo> describe(State state) {
@@ -88,10 +88,10 @@ public class ClusterSettingsService {
         new ClusterSettingsInfo(
             state.settings().dataBudgetBytes(),
             new RequestsPerSecond(
-                ClusterSettings.perSecond(state, Rate.IDENTITY_READS),
-                ClusterSettings.perSecond(state, Rate.IDENTITY_WRITES),
-                ClusterSettings.perSecond(state, Rate.NAMESPACE_READS),
-                ClusterSettings.perSecond(state, Rate.NAMESPACE_WRITES)),
+                ClusterSettings.perSecond(state, RequestRate.IDENTITY_READS),
+                ClusterSettings.perSecond(state, RequestRate.IDENTITY_WRITES),
+                ClusterSettings.perSecond(state, RequestRate.NAMESPACE_READS),
+                ClusterSettings.perSecond(state, RequestRate.NAMESPACE_WRITES)),
             state.settings().features().stream()
                 .map(feature -> feature.name().toLowerCase(Locale.ROOT))
                 .toList(),

@@ -31,9 +31,9 @@ public class Digests {
 
   /** Returns the digest of the current state or a later one. */
   public synchronized CompletableFuture<Digest> newest() {
-    Digest known = newest;
-    if (known != null && known.state() == store.local()) {
-      return CompletableFuture.completedFuture(known);
+    Digest cached = newest;
+    if (cached != null && cached.state() == store.local()) {
+      return CompletableFuture.completedFuture(cached);
     }
     CompletableFuture<Digest> waiting = next;
     if (waiting == null) {
@@ -49,9 +49,9 @@ public class Digests {
     synchronized (this) {
       next = null; // Later callers may need a newer state.
       state = store.local();
-      Digest known = newest;
-      if (known != null && known.state() == state) {
-        return known;
+      Digest cached = newest;
+      if (cached != null && cached.state() == state) {
+        return cached;
       }
     }
     Digest digest = new Digest(state, HexFormat.of().formatHex(SnapshotCodec.digest(state)));

@@ -1,6 +1,6 @@
 package dev.muster.service.cluster;
 
-import dev.muster.access.Address;
+import dev.muster.access.permission.Address;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -29,7 +29,7 @@ public class MembershipService {
    * access, as a backup does.
    */
   public Uni<Versioned<ChangedMember>> add(Call call, String name, String address, Role role) {
-    call.act(
+    call.recordAuditDetails(
         Action.CLUSTER_ADD,
         "cluster/members/" + name,
         Map.of("address", address, "role", role.name().toLowerCase(Locale.ROOT)));
@@ -39,7 +39,7 @@ public class MembershipService {
 
   /** Makes a learner a voter, and then removes the voter that it replaces, if any. */
   public Uni<Versioned<ChangedMember>> promote(Call call, String name, @Nullable String replaced) {
-    call.act(
+    call.recordAuditDetails(
         Action.CLUSTER_PROMOTE,
         "cluster/members/" + name,
         replaced == null ? Map.of() : Map.of("replaces", replaced));
@@ -56,7 +56,7 @@ public class MembershipService {
 
   /** Transfers leadership to the target, or else to any other voter, and returns the new leader. */
   public Uni<Versioned<ChangedMember>> transferLeadership(Call call, @Nullable String target) {
-    call.act(
+    call.recordAuditDetails(
         Action.CLUSTER_TRANSFER,
         "cluster/leader",
         target == null ? Map.of() : Map.of("to", target));

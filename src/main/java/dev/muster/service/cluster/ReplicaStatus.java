@@ -17,7 +17,7 @@ public class ReplicaStatus {
 
   private final ReplicatedStore store;
   private final LongSupplier clockNanos;
-  private volatile long ledNanos;
+  private volatile long lastContactNanos;
 
   @Inject
   ReplicaStatus(ReplicatedStore store, Vertx vertx) {
@@ -28,7 +28,7 @@ public class ReplicaStatus {
   public ReplicaStatus(ReplicatedStore store, LongSupplier clockNanos) {
     this.store = store;
     this.clockNanos = clockNanos;
-    this.ledNanos = clockNanos.getAsLong();
+    this.lastContactNanos = clockNanos.getAsLong();
   }
 
   /**
@@ -45,9 +45,10 @@ public class ReplicaStatus {
             .anyMatch(member -> member.name().equals(status.leader()) && member.reachable());
     long now = clockNanos.getAsLong();
     if (known) {
-      ledNanos = now;
+      lastContactNanos = now;
     }
-    return new LeaderContact(known, Duration.ofNanos(known ? 0 : Math.max(0, now - ledNanos)));
+    return new LeaderContact(
+        known, Duration.ofNanos(known ? 0 : Math.max(0, now - lastContactNanos)));
   }
 
   /** Returns whether this node knows a leader and has caught up with it. */

@@ -1,8 +1,8 @@
 package dev.muster.service.config;
 
-import dev.muster.access.Address;
-import dev.muster.access.TreeAddresses;
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.TreeAddresses;
+import dev.muster.access.permission.Verb;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.config.delivery.Watchlist.Difference;
 import dev.muster.config.item.Configs;
@@ -109,13 +109,13 @@ public class BatchPollService {
               path ->
                   Stream.of(
                       WatchPoint.node(path),
-                      WatchPoint.subtree(Rollouts.of(path.segment(1), Configs.name(path)))))
+                      WatchPoint.subtree(Rollouts.path(path.segment(1), Configs.name(path)))))
           .toList();
     }
     List<Path> namespaces = list.namespaces();
     Stream<Path> roots =
         namespaces.size() <= RequestLimits.POLL_PATHS_MAX
-            ? namespaces.stream().flatMap(path -> Stream.of(path, Rollouts.of(path.segment(1))))
+            ? namespaces.stream().flatMap(path -> Stream.of(path, Rollouts.path(path.segment(1))))
             : Stream.of(NamespaceNodes.CONFIG, Rollouts.ALL);
     return roots.map(WatchPoint::subtree).toList();
   }
@@ -145,7 +145,7 @@ public class BatchPollService {
                     list.items().forEach(this::requireRead);
                     return options.atLeast(list.newest());
                   })
-              .flatMap(fresh -> queries.state(call, fresh))
+              .flatMap(readOptions -> queries.state(call, readOptions))
               .flatMap(
                   state ->
                       compare(state).map(found -> respondOrWait(state, found, options.timeout()))));
@@ -174,8 +174,8 @@ public class BatchPollService {
               () -> {
                 Subscription subscription = tracker.poll(call, "", list);
                 return result
-                    .invoke(sent -> subscription.told(sent.revision()))
-                    .eventually(subscription::leave);
+                    .invoke(sent -> subscription.markSent(sent.revision()))
+                    .eventually(subscription::close);
               });
     }
 
@@ -185,8 +185,8 @@ public class BatchPollService {
     }
 
     @Override
-    protected void retain(WaitingCalls.Ticket entered) {
-      entered.retain(list.sameItems(), list.bytes());
+    protected void retain(WaitingCalls.Ticket ticket) {
+      ticket.retain(list.pathsIdentity(), list.bytes());
     }
 
     @Override
@@ -197,9 +197,9 @@ public class BatchPollService {
     @Override
     protected void changed(WatchPoint point, Changes changes) {
       if (point.scope() == Scope.SUBTREE
-          && !Rollouts.isAt(point.path())
+          && !Rollouts.isRolloutPath(point.path())
           && changes instanceof Changes.Batch batch
-          && !list.concerns(batch)) {
+          && !list.isAffectedBy(batch)) {
         watch(point, batch.upTo());
         return;
       }
@@ -312,7 +312,7 @@ public class BatchPollService {
           change.name(),
           change.revision(),
           null,
-          change.ofRollout() ? true : null,
+          change.isCanary() ? true : null,
           content.type(),
           content.data().length(),
           payload.content(),

@@ -1,6 +1,6 @@
 package dev.muster.service.config;
 
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Verb;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.ConfigPages;
@@ -30,8 +30,8 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.subscription.Followed;
 import dev.muster.subscription.Subscription;
+import dev.muster.subscription.WatchTargets;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -97,7 +97,7 @@ public class ConfigService {
                 Rollouts.select(
                     state, key.namespace(), key.name(), published, call.caller().recipient());
             Content stored = Content.of(selected);
-            if (stored.isSealed()) {
+            if (stored.isEncrypted()) {
               SecretAccess.requireReveal(call, key);
             }
             long version = selected.stat().modifiedRevision();
@@ -111,12 +111,12 @@ public class ConfigService {
                       }
                       return new ConfigView(content, selected != published);
                     })
-                .slowIf(stored.isSealed());
+                .slowIf(stored.isEncrypted());
           }
 
           @Override
           public List<WatchPoint> dependencies() {
-            return List.of(WatchPoint.subtree(Rollouts.of(key.namespace(), key.name())));
+            return List.of(WatchPoint.subtree(Rollouts.path(key.namespace(), key.name())));
           }
         };
     return call.perform(Action.READ, key.address())
@@ -130,7 +130,7 @@ public class ConfigService {
                         call,
                         tracking.view(),
                         options,
-                        known -> Followed.item(path.toString(), known)),
+                        known -> WatchTargets.item(path.toString(), known)),
                     query));
   }
 
@@ -160,7 +160,7 @@ public class ConfigService {
       Call call,
       ItemKey key,
       ReadOptions options,
-      String which,
+      String description,
       Function<State, @Nullable Release> finder) {
     return read(
         call,
@@ -171,19 +171,19 @@ public class ConfigService {
           if (release == null || release.action() == Releases.Action.DELETED) {
             String reason =
                 release == null
-                    ? "has no retained release " + which
+                    ? "has no retained release " + description
                     : "was deleted by release " + release.number();
             throw new MusterException(
                     ErrorCode.UNKNOWN_RELEASE, "Item '" + key.name() + "' " + reason + ".")
                 .at(state.revision());
           }
-          if (release.held().isSealed()) {
+          if (release.itemContent().isEncrypted()) {
             call.require(Verb.REVEAL, key.address());
           }
           Content content =
               options.known().contains(release.revision())
                   ? null
-                  : secrets.open(call, state, key, release.held());
+                  : secrets.open(call, state, key, release.itemContent());
           return Versioned.at(state.revision(), new ReleaseContent(release.number(), content))
               .withVersion(release.revision());
         });

@@ -21,8 +21,8 @@ import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.subscription.Followed;
-import dev.muster.subscription.Kind;
+import dev.muster.subscription.WatchKind;
+import dev.muster.subscription.WatchTargets;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.function.Predicate;
@@ -61,7 +61,7 @@ public class ConfigStreamService {
                     call,
                     WatchPoint.node(key.path()),
                     key.name()::equals,
-                    Followed.item(key.path().toString(), options.after),
+                    WatchTargets.item(key.path().toString(), options.after),
                     options));
   }
 
@@ -83,7 +83,7 @@ public class ConfigStreamService {
       Call call,
       WatchPoint point,
       Predicate<String> watched,
-      @Nullable Followed target,
+      @Nullable WatchTargets target,
       StreamOptions options) {
     String namespace = point.path().segment(1);
     Audience.Recipient recipient = call.caller().recipient();
@@ -94,7 +94,7 @@ public class ConfigStreamService {
                 recipient.isIdentified()
                     ? new CanaryFeed(store, feed, namespace, watched, recipient, options.after)
                     : feed)
-        .trackedBy(tracker.subscribe(call, Kind.STREAM, options.view, target))
+        .trackedBy(tracker.subscribe(call, WatchKind.STREAM, options.view, target))
         .open(
             options.read, options.after, state -> NamespaceChecks.requireExists(state, namespace));
   }
@@ -102,11 +102,13 @@ public class ConfigStreamService {
   private @Nullable StreamEvent describe(
       Call call, String namespace, Predicate<String> watched, Event event, StreamOptions options) {
     String name =
-        Rollouts.isAt(event.path()) ? Rollouts.item(event.path()) : Configs.name(event.path());
+        Rollouts.isRolloutPath(event.path())
+            ? Rollouts.item(event.path())
+            : Configs.name(event.path());
     if (name.isEmpty() || !watched.test(name)) {
       return null;
     }
-    return switch (Configs.happening(event)) {
+    return switch (Configs.classify(event)) {
       case PUT -> new StreamEvent("put", put(call, namespace, name, event, options));
       case DELETED -> new StreamEvent("delete", new ItemDeleted(name, event.revision()));
       case NOTHING -> null;
@@ -116,7 +118,7 @@ public class ConfigStreamService {
   private Object put(Call call, String namespace, String name, Event event, StreamOptions options) {
     Node node = event.node();
     Node published =
-        Rollouts.isAt(event.path()) ? Configs.find(store.local(), namespace, name) : null;
+        Rollouts.isRolloutPath(event.path()) ? Configs.find(store.local(), namespace, name) : null;
     if (options.withContent && !ItemMetadata.isSecret(node.attributes())) {
       tracker.delivered(call, namespace, name, 0, node.stat().modifiedRevision());
     }

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.muster.access.Address;
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.Rollouts;
@@ -106,7 +106,7 @@ public class ContentHashService {
     Node selected =
         Rollouts.select(state, key.namespace(), key.name(), published, call.caller().recipient());
     Content stored = Content.of(selected);
-    if (stored.isSealed()) {
+    if (stored.isEncrypted()) {
       SecretAccess.requireReveal(call, key);
     }
     return cache.get(

@@ -9,10 +9,10 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.PlainText;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.subscription.Followed;
-import dev.muster.subscription.Kind;
-import dev.muster.subscription.Subscribers;
 import dev.muster.subscription.Subscription;
+import dev.muster.subscription.SubscriptionRegistry;
+import dev.muster.subscription.WatchKind;
+import dev.muster.subscription.WatchTargets;
 import jakarta.inject.Singleton;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** Records which clients watch which items, and the revisions that they received. */
 @Singleton
 public class DeliveryTracker {
-  private final Subscribers registry;
+  private final SubscriptionRegistry registry;
   private final DeliveryRecorder deliveries;
   private final SharedPaths sharedPaths = new SharedPaths();
 
-  DeliveryTracker(Subscribers registry, DeliveryRecorder deliveries) {
+  DeliveryTracker(SubscriptionRegistry registry, DeliveryRecorder deliveries) {
     this.registry = registry;
     this.deliveries = deliveries;
   }
@@ -35,7 +35,7 @@ public class DeliveryTracker {
   public void delivered(Call call, String namespace, String item, long previous, long revision) {
     String client = call.caller().clientId();
     if (client != null) {
-      deliveries.sent(namespace, item, client, previous, revision);
+      deliveries.recordSent(namespace, item, client, previous, revision);
     }
   }
 
@@ -43,7 +43,7 @@ public class DeliveryTracker {
   public void failed(Call call, String namespace, String item, long revision, String reason) {
     String client = call.caller().clientId();
     if (client != null) {
-      var unused = deliveries.said(namespace, item, client, revision, reason);
+      var unused = deliveries.recordReport(namespace, item, client, revision, reason);
     }
   }
 
@@ -54,50 +54,55 @@ public class DeliveryTracker {
 
   /** Subscribes a poll to many items. The caller must close the subscription. */
   public Subscription poll(Call call, String view, Watchlist list) {
-    return subscribe(call, Kind.POLL, view, new WatchedItems(list));
+    return subscribe(call, WatchKind.POLL, view, new WatchedItems(list));
   }
 
   /** Subscribes a read, unless it is neither conditional nor waiting. */
   Subscription poll(
-      Call call, String view, ReadOptions options, LongFunction<@Nullable Followed> target) {
+      Call call, String view, ReadOptions options, LongFunction<@Nullable WatchTargets> targets) {
     return options.known().isEmpty() && options.timeout().isZero()
         ? Subscription.NONE
         : subscribe(
             call,
-            Kind.POLL,
+            WatchKind.POLL,
             view,
-            target.apply(options.known().stream().reduce(Followed.UNSAID, Math::max)));
+            targets.apply(
+                options.known().stream().reduce(WatchTargets.UNKNOWN_REVISION, Math::max)));
   }
 
   /** Returns the items with a prefix, or null if no item name can have it. */
-  static @Nullable Followed prefix(String namespace, String prefix, long revision) {
-    return PlainText.firstFault(prefix).isPresent()
+  static @Nullable WatchTargets prefix(String namespace, String prefix, long revision) {
+    return PlainText.firstInvalidIndex(prefix).isPresent()
         ? null
-        : Followed.prefix(NamespaceNodes.configs(namespace) + "/" + prefix, revision);
+        : WatchTargets.prefix(NamespaceNodes.configs(namespace) + "/" + prefix, revision);
   }
 
-  Subscription subscribe(Call call, Kind kind, String view, @Nullable Followed target) {
-    if (target == null) {
+  Subscription subscribe(Call call, WatchKind kind, String view, @Nullable WatchTargets targets) {
+    if (targets == null) {
       return Subscription.NONE;
     }
     String client = call.caller().clientId();
-    if (client != null && kind == Kind.POLL && !target.isPrefix() && deliveries.isTurnOf(client)) {
-      renewReports(client, target);
+    if (client != null
+        && kind == WatchKind.POLL
+        && !targets.isPrefix()
+        && deliveries.isRenewalDue(client)) {
+      renewReports(client, targets);
     }
-    return registry.watchConfig(call.caller().client(), kind, view, target);
+    return registry.watchConfig(call.caller().client(), kind, view, targets);
   }
 
   /** Keeps a client's reports from expiring while its items do not change. */
-  private void renewReports(String client, Followed target) {
-    for (int i = 0; i < target.size(); i++) {
-      if (target.revision(i) > 0) {
-        Path path = Path.trusted(target.path(i));
-        deliveries.has(path.segment(1), Configs.name(path), client, target.revision(i));
+  private void renewReports(String client, WatchTargets targets) {
+    for (int i = 0; i < targets.size(); i++) {
+      if (targets.revision(i) > 0) {
+        Path path = Path.trusted(targets.path(i));
+        deliveries.confirmRevision(
+            path.segment(1), Configs.name(path), client, targets.revision(i));
       }
     }
   }
 
-  private record WatchedItems(Watchlist list) implements Followed {
+  private record WatchedItems(Watchlist list) implements WatchTargets {
     @Override
     public int size() {
       return list.size();
@@ -119,13 +124,13 @@ public class DeliveryTracker {
     }
 
     @Override
-    public Object sameItems() {
-      return list.sameItems();
+    public Object sharedPaths() {
+      return list.pathsIdentity();
     }
 
     @Override
-    public int hashOfItems() {
-      return list.hashOfItems();
+    public int pathsHash() {
+      return list.pathsHash();
     }
 
     @Override
@@ -134,7 +139,7 @@ public class DeliveryTracker {
     }
 
     @Override
-    public int weight() {
+    public int unsharedPaths() {
       return list.isShared() ? 0 : list.size();
     }
   }

@@ -38,8 +38,8 @@ public record ItemFilter(
         withContent ? RequestLimits.CONTENTS_BYTES_MAX : Long.MAX_VALUE,
         item ->
             matchesLabels(item.node()) && matchesName(item.name()) && matchesContent(item.node()),
-        new ConfigPages.Work(
-            ConfigLimits.PAGE_LOOKED_AT_MAX,
+        new ConfigPages.ScanLimit(
+            ConfigLimits.PAGE_SCAN_MAX,
             inContent == null ? Long.MAX_VALUE : RequestLimits.SEARCH_BYTES_MAX));
   }
 

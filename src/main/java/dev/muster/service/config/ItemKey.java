@@ -1,7 +1,7 @@
 package dev.muster.service.config;
 
-import dev.muster.access.Address;
-import dev.muster.config.Outcome.Refused;
+import dev.muster.access.permission.Address;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.item.Configs;
 import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
@@ -24,6 +24,6 @@ public record ItemKey(String namespace, String name) {
   }
 
   public MusterException notFound() {
-    return Outcomes.error(Refused.unknownItem(namespace, name));
+    return WriteResults.error(Rejected.unknownItem(namespace, name));
   }
 }

@@ -1,16 +1,16 @@
 package dev.muster.service.config;
 
-import dev.muster.config.Outcome;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.ItemWriter;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletionStage;
@@ -104,21 +104,22 @@ public class PublishService {
         key,
         false,
         () ->
-            call.fenced(configs, configs::over)
-                .describe(key.namespace(), key.name(), metadata, call.publication(), precondition));
+            call.fenced(configs, configs::withStore)
+                .setMetadata(
+                    key.namespace(), key.name(), metadata, call.publication(), precondition));
   }
 
   public Uni<Versioned<Deleted>> delete(Call call, ItemKey key, Precondition precondition) {
-    Supplier<CompletionStage<Outcome>> delete =
+    Supplier<CompletionStage<WriteResult>> delete =
         () ->
-            call.fenced(configs, configs::over)
+            call.fenced(configs, configs::withStore)
                 .delete(key.namespace(), key.name(), call.publication(), precondition);
     return call.perform(Action.CONFIG_DELETE, key.address())
         .run(
             () ->
                 Uni.createFrom()
                     .completionStage(delete)
-                    .flatMap(outcome -> warnings.deleted(call, key, outcome)));
+                    .flatMap(result -> warnings.deleted(call, key, result)));
   }
 
   private Uni<Versioned<ItemWritten>> write(
@@ -126,18 +127,18 @@ public class PublishService {
       Action action,
       ItemKey key,
       boolean patch,
-      Supplier<CompletionStage<Outcome>> write) {
+      Supplier<CompletionStage<WriteResult>> write) {
     return call.perform(action, key.address())
         .run(
             () ->
                 Uni.createFrom()
                     .completionStage(write)
-                    .flatMap(outcome -> warnings.written(call, key, outcome, patch)));
+                    .flatMap(result -> warnings.written(call, key, result, patch)));
   }
 
   /** Returns a writer that checks the call's fences and discloses only what the caller may see. */
   private ItemWriter writer(Call call, ItemKey key) {
-    ItemWriter fenced = call.fenced(configs, configs::over);
-    return SecretAccess.tryReveal(call, key) ? fenced.revealing() : fenced;
+    ItemWriter fenced = call.fenced(configs, configs::withStore);
+    return SecretAccess.tryReveal(call, key) ? fenced.withRevealPermission() : fenced;
   }
 }

@@ -1,7 +1,7 @@
 package dev.muster.service.config;
 
-import dev.muster.access.Verb;
-import dev.muster.config.Outcome;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.WriteResult;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.PublishCheck;
@@ -53,31 +53,32 @@ public class PublishWarnings {
   }
 
   /** Returns the result of a write with its warnings, or throws its rejection. */
-  public Uni<Versioned<ItemWritten>> written(Call call, ItemKey key, Outcome outcome) {
-    return written(call, key, outcome, false);
+  public Uni<Versioned<ItemWritten>> written(Call call, ItemKey key, WriteResult writeResult) {
+    return written(call, key, writeResult, false);
   }
 
-  Uni<Versioned<ItemWritten>> written(Call call, ItemKey key, Outcome outcome, boolean patch) {
-    Outcome.Written written = Outcomes.written(outcome);
+  Uni<Versioned<ItemWritten>> written(
+      Call call, ItemKey key, WriteResult writeResult, boolean patch) {
+    WriteResult.Written written = WriteResults.written(writeResult);
     return withWarnings(
         call,
         key,
         warnings ->
-            Outcomes.versioned(
+            WriteResults.versioned(
                 written,
                 new ItemWritten(
                     key.namespace(),
                     key.name(),
                     written.stat().modifiedRevision(),
                     written.release() == 0 ? null : written.release(),
-                    Outcomes.result(written),
+                    WriteResults.effectName(written),
                     patch ? written.inPlace() : null,
                     warnings)));
   }
 
   /** Returns the result of a deletion with its warnings, or throws its rejection. */
-  public Uni<Versioned<Deleted>> deleted(Call call, ItemKey key, Outcome outcome) {
-    long revision = Outcomes.deleted(outcome, key.name()).revision();
+  public Uni<Versioned<Deleted>> deleted(Call call, ItemKey key, WriteResult writeResult) {
+    long revision = WriteResults.deleted(writeResult, key.name()).revision();
     return withWarnings(
         call,
         key,
@@ -137,7 +138,7 @@ public class PublishWarnings {
   private static boolean hasEncryptedValue(String item, Content content) {
     Format format = content.format(item);
     return (format == Format.YAML || format == Format.PROPERTIES)
-        && !content.isSealed()
+        && !content.isEncrypted()
         && content.data().utf8().contains(TextCipher.MARKER);
   }
 
@@ -164,7 +165,7 @@ public class PublishWarnings {
     for (ChangeRequest.Item item : request.items()) {
       Content content = item.content();
       boolean isSecret =
-          content != null && (content.isSealed() || item.becameSecret(state, namespace));
+          content != null && (content.isEncrypted() || item.becameSecret(state, namespace));
       edits.put(item.name(), new Preview.Edit(item.name(), isSecret ? EMPTY : content));
     }
     return find(
@@ -176,7 +177,10 @@ public class PublishWarnings {
 
   private PublishCheck check(Call call, State state, String namespace, Set<String> items) {
     return configs.check(
-        state, namespace, items, item -> call.may(Verb.REVEAL, Addresses.item(namespace, item)));
+        state,
+        namespace,
+        items,
+        item -> call.isAllowed(Verb.REVEAL, Addresses.item(namespace, item)));
   }
 
   private List<String> describe(Call call, PublishCheck check) {
@@ -191,7 +195,7 @@ public class PublishWarnings {
   private static String describe(Call call, PublishCheck.Failure failure) {
     var client = failure.client();
     if (!failure.items().stream()
-        .allMatch(item -> call.may(Verb.READ, Addresses.item(client.namespace(), item)))) {
+        .allMatch(item -> call.isAllowed(Verb.READ, Addresses.item(client.namespace(), item)))) {
       return "An effective configuration that uses this change fails. Details need read permission on all its layers.";
     }
     String profile = client.profiles().isEmpty() ? "" : " with profile " + client.profiles().get(0);

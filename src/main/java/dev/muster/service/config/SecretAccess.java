@@ -1,6 +1,6 @@
 package dev.muster.service.config;
 
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Verb;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
 import dev.muster.service.Call;
@@ -18,11 +18,12 @@ public class SecretAccess {
 
   /** Returns the plaintext of stored content. Decryption may block, so call it on a worker. */
   public Content open(Call call, State state, ItemKey key, Content stored) {
-    if (!stored.isSealed()) {
+    if (!stored.isEncrypted()) {
       return stored;
     }
     requireReveal(call, key);
-    return stored.with(secrets.open(state, key.namespace(), key.name(), stored.data()), false);
+    return stored.withData(
+        secrets.decrypt(state, key.namespace(), key.name(), stored.data()), false);
   }
 
   /** Checks the reveal permission. Confirming that a cached secret is current needs it too. */
@@ -35,7 +36,7 @@ public class SecretAccess {
    * Returns whether the caller may see the secret. If so, marks it as revealed for the audit log.
    */
   public static boolean tryReveal(Call call, ItemKey key) {
-    boolean allowed = call.may(Verb.REVEAL, key.address());
+    boolean allowed = call.isAllowed(Verb.REVEAL, key.address());
     if (allowed) {
       call.markSecretRevealed();
     }

@@ -1,7 +1,7 @@
 package dev.muster.service.coordination;
 
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -18,9 +18,9 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.Step;
-import dev.muster.store.replicated.Steps;
-import dev.muster.store.replicated.Turns;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
+import dev.muster.store.replicated.write.WriteQueues;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -36,13 +36,13 @@ public class BarrierService {
   /** The child node that exists while the barrier is raised. */
   private static final String RAISED = "raised";
 
-  private final Steps steps;
-  private final Places places;
+  private final OptimisticWriter steps;
+  private final CoordinationCalls calls;
   private final BlockingQueries queries;
 
-  BarrierService(ReplicatedStore store, Places places, BlockingQueries queries) {
-    this.steps = new Steps(store, new Turns());
-    this.places = places;
+  BarrierService(ReplicatedStore store, CoordinationCalls calls, BlockingQueries queries) {
+    this.steps = new OptimisticWriter(store, new WriteQueues());
+    this.calls = calls;
     this.queries = queries;
   }
 
@@ -53,13 +53,13 @@ public class BarrierService {
   public record BarrierPage(List<BarrierStatus> barriers, @Nullable String next) {}
 
   /** Returns a barrier's key, or fails if the name is invalid. */
-  public static Place place(String namespace, String name) {
-    return new Place(namespace, COLLECTION, CoordinationLimits.checkName("barrier", name));
+  public static PrimitiveKey key(String namespace, String name) {
+    return new PrimitiveKey(namespace, COLLECTION, CoordinationLimits.checkName("barrier", name));
   }
 
   public Uni<Versioned<BarrierPage>> list(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
-    return places.list(
+    return calls.list(
         call,
         namespace,
         COLLECTION,
@@ -67,78 +67,86 @@ public class BarrierService {
         (state, all) -> cursor.page(all, BarrierService::ifRaised, BarrierPage::new));
   }
 
-  public Uni<Versioned<BarrierStatus>> get(Call call, Place place, ReadOptions options) {
+  public Uni<Versioned<BarrierStatus>> get(Call call, PrimitiveKey key, ReadOptions options) {
     StateQuery<BarrierStatus> query =
         state -> {
-          BarrierStatus status = status(place.name(), place.find(state));
+          BarrierStatus status = status(key.name(), key.find(state));
           return Observation.of(status.revision(), () -> status);
         };
-    return places.poll(call, place, options, WatchPoint.node(place.path().child(RAISED)), query);
+    return calls.poll(call, key, options, WatchPoint.node(key.path().child(RAISED)), query);
   }
 
   /** Returns the barrier once it is lifted or the timeout has passed. */
-  public Uni<Versioned<BarrierStatus>> awaitLifted(Call call, Place place, ReadOptions options) {
-    Predicate<State> lifted = state -> !status(place.name(), place.find(state)).raised();
-    List<WatchPoint> points = List.of(WatchPoint.node(place.path().child(RAISED)));
-    return call.perform(Action.READ, Places.address(place))
+  public Uni<Versioned<BarrierStatus>> awaitLifted(
+      Call call, PrimitiveKey key, ReadOptions options) {
+    Predicate<State> lifted = state -> !status(key.name(), key.find(state)).raised();
+    List<WatchPoint> points = List.of(WatchPoint.node(key.path().child(RAISED)));
+    return call.perform(Action.READ, CoordinationCalls.address(key))
         .run(
             () ->
                 queries
                     .state(call, options)
                     // A client must not pass just because this node lags.
                     .flatMap(
-                        state -> lifted.test(state) ? places.fresh() : Uni.createFrom().item(state))
+                        state ->
+                            lifted.test(state)
+                                ? calls.linearizable()
+                                : Uni.createFrom().item(state))
                     .flatMap(
                         state ->
                             lifted.test(state)
                                 ? Uni.createFrom().item(state)
-                                : places.until(call, options.timeout(), lifted, now -> points))
+                                : calls.awaitState(call, options.timeout(), lifted, now -> points))
                     .invoke(() -> call.markWaited(options.timeout()))
-                    .map(state -> current(state, place)));
+                    .map(state -> current(state, key)));
   }
 
-  public Uni<Versioned<BarrierStatus>> raise(Call call, Place place) {
-    Change create = Change.Create.persistent(place.path().child(RAISED), Bytes.EMPTY);
+  public Uni<Versioned<BarrierStatus>> raise(Call call, PrimitiveKey key) {
+    Change create = Change.Create.persistent(key.path().child(RAISED), Bytes.EMPTY);
     return write(
         call,
         Action.BARRIER_PUT,
-        place,
+        key,
         state -> {
-          Versioned<BarrierStatus> before = current(state, place);
+          Versioned<BarrierStatus> before = current(state, key);
           return before.get().raised()
-              ? new Step.Tell<>(before)
+              ? new WriteDecision.Return<>(before)
               : Primitives.submit(
                   state,
-                  place,
+                  key,
                   List.of(create),
                   done ->
-                      versioned(done.revision(), raised(place.name(), Primitives.lastStat(done)))
+                      versioned(done.revision(), raised(key.name(), Primitives.lastStat(done)))
                           .createdIf(true));
         });
   }
 
-  public Uni<Versioned<BarrierStatus>> lift(Call call, Place place) {
-    Change delete = new Change.Delete(place.path().child(RAISED));
+  public Uni<Versioned<BarrierStatus>> lift(Call call, PrimitiveKey key) {
+    Change delete = new Change.Delete(key.path().child(RAISED));
     return write(
         call,
         Action.BARRIER_DELETE,
-        place,
+        key,
         state -> {
-          Versioned<BarrierStatus> before = current(state, place);
+          Versioned<BarrierStatus> before = current(state, key);
           return !before.get().raised()
-              ? new Step.Tell<>(before)
+              ? new WriteDecision.Return<>(before)
               : Primitives.submit(
                   state,
-                  place,
+                  key,
                   List.of(delete),
-                  done -> versioned(done.revision(), status(place.name(), null)));
+                  done -> versioned(done.revision(), status(key.name(), null)));
         });
   }
 
   private <T> Uni<Versioned<T>> write(
-      Call call, Action action, Place place, Function<State, Step<Versioned<T>>> decide) {
-    return call.perform(action, Places.address(place))
-        .submit(() -> call.fenced(steps, steps::over).run(place.path(), decide), result -> result);
+      Call call,
+      Action action,
+      PrimitiveKey key,
+      Function<State, WriteDecision<Versioned<T>>> decide) {
+    return call.perform(action, CoordinationCalls.address(key))
+        .submit(
+            () -> call.fenced(steps, steps::withStore).run(key.path(), decide), result -> result);
   }
 
   private static @Nullable BarrierStatus ifRaised(String name, Node barrier) {
@@ -157,8 +165,8 @@ public class BarrierService {
     return new BarrierStatus(name, true, stat.createdRevision(), stat.createdMillis());
   }
 
-  private static Versioned<BarrierStatus> current(State state, Place place) {
-    return versioned(state.revision(), status(place.name(), place.find(state)));
+  private static Versioned<BarrierStatus> current(State state, PrimitiveKey key) {
+    return versioned(state.revision(), status(key.name(), key.find(state)));
   }
 
   private static Versioned<BarrierStatus> versioned(long revision, BarrierStatus status) {

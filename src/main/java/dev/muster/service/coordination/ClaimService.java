@@ -1,12 +1,12 @@
 package dev.muster.service.coordination;
 
-import dev.muster.audit.Act;
-import dev.muster.audit.AuditTrail;
+import dev.muster.audit.AuditEvents;
+import dev.muster.audit.AuditedOperation;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Claim;
+import dev.muster.coordination.sync.ClaimStatus;
 import dev.muster.coordination.sync.Claims;
-import dev.muster.coordination.sync.Released;
-import dev.muster.coordination.sync.Standing;
+import dev.muster.coordination.sync.ReleasedKeys;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -44,19 +44,19 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class ClaimService {
   private final Claims claims;
-  private final Places places;
+  private final CoordinationCalls calls;
   private final BlockingQueries queries;
   private final WaitingCalls waiting;
   private final ReplicatedStore store;
 
   ClaimService(
       Claims claims,
-      Places places,
+      CoordinationCalls calls,
       BlockingQueries queries,
       WaitingCalls waiting,
       ReplicatedStore store) {
     this.claims = claims;
-    this.places = places;
+    this.calls = calls;
     this.queries = queries;
     this.waiting = waiting;
     this.store = store;
@@ -76,33 +76,34 @@ public class ClaimService {
   public record Proclaimed(String name, long revision) {}
 
   /** Acquires all of the claims or none. Fails at the timeout, unless the session stays queued. */
-  public Uni<Versioned<Standing>> acquire(
-      Call call, Map<SyncKey, Claim> wanted, Participant who, ClaimOptions options) {
-    List<SyncKey> keys = wanted.keySet().stream().sorted().toList();
-    return perform(call, SyncActions.of(keys.get(0)).put(), keys)
-        .run(() -> new Acquisition(call, keys, who, options).run(wanted));
+  public Uni<Versioned<ClaimStatus>> acquire(
+      Call call, Map<SyncKey, Claim> requested, Participant participant, ClaimOptions options) {
+    List<SyncKey> keys = requested.keySet().stream().sorted().toList();
+    return operation(call, SyncActions.of(keys.get(0)).put(), keys)
+        .run(() -> new Acquisition(call, keys, participant, options).run(requested));
   }
 
   /** Returns the session's tokens or its position in the queue. Fails if it has neither. */
-  public Uni<Versioned<Standing>> get(
+  public Uni<Versioned<ClaimStatus>> get(
       Call call, List<SyncKey> keys, long session, ReadOptions options) {
-    Function<State, Standing> reader =
+    Function<State, ClaimStatus> reader =
         state -> {
           NamespaceChecks.requireExists(state, keys.get(0).namespace());
-          return Claims.standing(state, keys, session);
+          return Claims.status(state, keys, session);
         };
-    return perform(call, Action.READ, keys).run(() -> queries.read(call, options, reader));
+    return operation(call, Action.READ, keys).run(() -> queries.read(call, options, reader));
   }
 
   /** Releases claims or leaves their queues. Fails if a token is given and is stale. */
   public Uni<Versioned<ClaimsReleased>> release(
-      Call call, List<SyncKey> keys, Participant who, @Nullable Long token) {
-    return perform(call, SyncActions.of(keys.get(0)).delete(), keys)
+      Call call, List<SyncKey> keys, Participant participant, @Nullable Long token) {
+    return operation(call, SyncActions.of(keys.get(0)).delete(), keys)
         .run(
             () ->
-                places
-                    .as(who, () -> claims.release(keys, who.session(), token))
-                    .map(done -> released(keys, who.session(), done)));
+                calls
+                    .withSession(
+                        participant, () -> claims.release(keys, participant.session(), token))
+                    .map(done -> released(keys, participant.session(), done)));
   }
 
   /** Releases another session's claims, and records that in the replicated audit trail. */
@@ -113,35 +114,40 @@ public class ClaimService {
     String subject =
         "namespaces/%s/%s/%s"
             .formatted(first.namespace(), first.kind().collection(), String.join(",", names(keys)));
-    return perform(call, action, keys)
+    return operation(call, action, keys)
         .submit(
             () -> {
-              Act act = call.act(action, subject, Map.of("session", SessionId.format(session)));
-              return claims.release(keys, session, token, state -> AuditTrail.record(state, act));
+              AuditedOperation event =
+                  call.recordAuditDetails(
+                      action, subject, Map.of("session", SessionId.format(session)));
+              return claims.release(
+                  keys, session, token, state -> AuditEvents.record(state, event));
             },
             done -> released(keys, session, done));
   }
 
   /** Replaces the leader's proclamation. Fails if the session does not lead in the given term. */
   public Uni<Versioned<Proclaimed>> proclaim(
-      Call call, SyncKey key, Participant who, @Nullable Long term, Claim claim) {
-    return perform(call, Action.ELECTION_PUT, List.of(key))
+      Call call, SyncKey key, Participant participant, @Nullable Long term, Claim claim) {
+    return operation(call, Action.ELECTION_PUT, List.of(key))
         .run(
             () ->
-                places
-                    .as(who, () -> claims.proclaim(key, who.session(), term, claim))
-                    .map(at -> Versioned.at(at, new Proclaimed(key.name(), at))));
+                calls
+                    .withSession(
+                        participant, () -> claims.proclaim(key, participant.session(), term, claim))
+                    .map(revision -> Versioned.at(revision, new Proclaimed(key.name(), revision))));
   }
 
-  private static ServiceOperation perform(Call call, Action action, List<SyncKey> keys) {
+  private static ServiceOperation operation(Call call, Action action, List<SyncKey> keys) {
     Limits.atMost("locks.together", keys.size(), CoordinationLimits.LOCKS_TOGETHER_MAX, "locks");
     ServiceOperation operation = call.perform(action);
-    keys.forEach(key -> operation.requiring(action.verb(), Places.address(key.place())));
+    keys.forEach(
+        key -> operation.requiring(action.verb(), CoordinationCalls.address(key.primitiveKey())));
     return operation;
   }
 
   private static Versioned<ClaimsReleased> released(
-      List<SyncKey> keys, long session, Released done) {
+      List<SyncKey> keys, long session, ReleasedKeys done) {
     List<SyncKey> notHeld = keys.stream().filter(key -> !done.keys().contains(key)).toList();
     return Versioned.at(
         done.revision(),
@@ -157,7 +163,7 @@ public class ClaimService {
   private final class Acquisition extends Wait<State> {
 
     private final List<SyncKey> keys;
-    private final Participant who;
+    private final Participant participant;
     private final ClaimOptions options;
 
     /** Tags the claim, so that this call does not withdraw one that a retry has taken over. */
@@ -165,39 +171,42 @@ public class ClaimService {
 
     private long queuedRevision;
 
-    Acquisition(Call call, List<SyncKey> keys, Participant who, ClaimOptions options) {
+    Acquisition(Call call, List<SyncKey> keys, Participant participant, ClaimOptions options) {
       super(queries, call);
 
       this.keys = keys;
-      this.who = who;
+      this.participant = participant;
       this.options = options;
       this.request =
           options.stay ? Claim.NO_REQUEST : ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     }
 
-    Uni<Versioned<Standing>> run(Map<SyncKey, Claim> wanted) {
+    Uni<Versioned<ClaimStatus>> run(Map<SyncKey, Claim> requested) {
       boolean waits = !options.timeout.isZero();
 
       options.onDisconnect.accept(this::abandon);
       SortedMap<SyncKey, Claim> tagged = new TreeMap<>();
-      wanted.forEach((key, claim) -> tagged.put(key, claim.by(request)));
+      requested.forEach((key, claim) -> tagged.put(key, claim.withRequest(request)));
       Runnable release = waits ? reserve()::release : () -> {};
-      return places
-          .as(who, () -> claims.claim(tagged, who.session(), waits || options.stay))
-          .flatMap(now -> waits && !now.isHeld() ? waitInQueue(now) : Uni.createFrom().item(now))
+      return calls
+          .withSession(
+              participant, () -> claims.claim(tagged, participant.session(), waits || options.stay))
+          .flatMap(
+              status ->
+                  waits && !status.isHeld() ? waitInQueue(status) : Uni.createFrom().item(status))
           .onTermination()
           .invoke(release)
-          .map(now -> Versioned.at(store.local().revision(), now));
+          .map(status -> Versioned.at(store.local().revision(), status));
     }
 
-    private Uni<Standing> waitInQueue(Standing queued) {
+    private Uni<ClaimStatus> waitInQueue(ClaimStatus queued) {
       queuedRevision = queued.revision();
       return start(options.timeout).onFailure().invoke(this::abandon).flatMap(this::conclude);
     }
 
     @Override
     protected void await() {
-      watch(WatchPoint.node(keys.get(0).waiter(who.session())), queuedRevision);
+      watch(WatchPoint.node(keys.get(0).waiterPath(participant.session())), queuedRevision);
     }
 
     @Override
@@ -215,11 +224,13 @@ public class ClaimService {
       return latest();
     }
 
-    private Uni<Standing> conclude(State state) {
+    private Uni<ClaimStatus> conclude(State state) {
       try {
-        Standing now = Claims.standing(state, keys, who.session());
-        if (now.isHeld() ? Claims.isKept(state, keys, who.session(), request) : options.stay) {
-          return Uni.createFrom().item(now);
+        ClaimStatus status = Claims.status(state, keys, participant.session());
+        if (status.isHeld()
+            ? Claims.isHeldFor(state, keys, participant.session(), request)
+            : options.stay) {
+          return Uni.createFrom().item(status);
         }
         if (waiting.isDraining()) {
           return Uni.createFrom()
@@ -232,13 +243,14 @@ public class ClaimService {
       } catch (RuntimeException claimGone) {
         // Withdrawing reports the cause from a linearizable read.
       }
-      return Uni.createFrom().completionStage(claims.withdraw(keys, who.session(), request));
+      return Uni.createFrom()
+          .completionStage(claims.withdraw(keys, participant.session(), request));
     }
 
     /** Drops a claim that the client will not learn of. If this fails, it ends with the session. */
     private void abandon() {
       if (!options.stay) {
-        var unused = claims.abandon(keys, who.session(), request);
+        var unused = claims.abandon(keys, participant.session(), request);
       }
     }
   }

@@ -1,6 +1,6 @@
 package dev.muster.service.coordination;
 
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.Counters;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -11,7 +11,7 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class CounterService {
   private final Counters counters;
-  private final Places places;
+  private final CoordinationCalls calls;
 
-  CounterService(Counters counters, Places places) {
+  CounterService(Counters counters, CoordinationCalls calls) {
     this.counters = counters;
-    this.places = places;
+    this.calls = calls;
   }
 
   /** A counter. Its value and revision are 0 while it is not set. */
@@ -39,7 +39,7 @@ public class CounterService {
 
   public Uni<Versioned<CounterPage>> list(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
-    return places.list(
+    return calls.list(
         call,
         namespace,
         Counters.COLLECTION,
@@ -47,33 +47,34 @@ public class CounterService {
         (state, all) -> cursor.page(all, CounterService::ifSet, CounterPage::new));
   }
 
-  public Uni<Versioned<CounterValue>> get(Call call, Place place, ReadOptions options) {
+  public Uni<Versioned<CounterValue>> get(Call call, PrimitiveKey key, ReadOptions options) {
     StateQuery<CounterValue> query =
         state -> {
-          Counters.Counter counter = Counters.of(state, place);
-          return Observation.of(counter.modifiedRevision(), () -> value(place.name(), counter));
+          Counters.Counter counter = Counters.of(state, key);
+          return Observation.of(counter.modifiedRevision(), () -> value(key.name(), counter));
         };
-    return places.poll(call, place, options, WatchPoint.node(Counters.value(place)), query);
+    return calls.poll(call, key, options, WatchPoint.node(Counters.valuePath(key)), query);
   }
 
-  public Uni<Versioned<CounterChanged>> add(Call call, Place place, long amount) {
-    return call.perform(Action.COUNTER_CREATE, Places.address(place))
-        .submit(() -> fenced(call).add(place, amount), change -> changed(place, change));
+  public Uni<Versioned<CounterChanged>> add(Call call, PrimitiveKey key, long amount) {
+    return call.perform(Action.COUNTER_CREATE, CoordinationCalls.address(key))
+        .submit(() -> fenced(call).add(key, amount), change -> changed(key, change));
   }
 
   public Uni<Versioned<CounterChanged>> set(
-      Call call, Place place, long value, Precondition precondition) {
-    return call.perform(Action.COUNTER_PUT, Places.address(place))
+      Call call, PrimitiveKey key, long value, Precondition precondition) {
+    return call.perform(Action.COUNTER_PUT, CoordinationCalls.address(key))
         .submit(
-            () -> fenced(call).set(place, value, precondition),
-            change -> changed(place, change).createdIf(change.created()));
+            () -> fenced(call).set(key, value, precondition),
+            change -> changed(key, change).createdIf(change.created()));
   }
 
-  public Uni<Versioned<CounterDeleted>> delete(Call call, Place place, Precondition precondition) {
-    return call.perform(Action.COUNTER_DELETE, Places.address(place))
+  public Uni<Versioned<CounterDeleted>> delete(
+      Call call, PrimitiveKey key, Precondition precondition) {
+    return call.perform(Action.COUNTER_DELETE, CoordinationCalls.address(key))
         .submit(
-            () -> fenced(call).delete(place, precondition),
-            revision -> Versioned.at(revision, new CounterDeleted(place.name(), revision)));
+            () -> fenced(call).delete(key, precondition),
+            revision -> Versioned.at(revision, new CounterDeleted(key.name(), revision)));
   }
 
   private Counters fenced(Call call) {
@@ -89,10 +90,9 @@ public class CounterService {
     return new CounterValue(name, counter.value(), counter.modifiedRevision());
   }
 
-  private static Versioned<CounterChanged> changed(Place place, Counters.Changed change) {
+  private static Versioned<CounterChanged> changed(PrimitiveKey key, Counters.Update change) {
     long version = change.after().modifiedRevision();
-    var counter =
-        new CounterChanged(place.name(), change.after().value(), change.before(), version);
+    var counter = new CounterChanged(key.name(), change.after().value(), change.before(), version);
     return Versioned.at(change.revision(), counter).withVersion(version);
   }
 }

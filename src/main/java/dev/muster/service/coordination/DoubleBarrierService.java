@@ -1,6 +1,6 @@
 package dev.muster.service.coordination;
 
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.DoubleBarrier;
 import dev.muster.coordination.recipe.DoubleBarriers;
 import dev.muster.service.Action;
@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class DoubleBarrierService {
   private final DoubleBarriers barriers;
-  private final Places places;
+  private final CoordinationCalls calls;
 
-  DoubleBarrierService(DoubleBarriers barriers, Places places) {
+  DoubleBarrierService(DoubleBarriers barriers, CoordinationCalls calls) {
     this.barriers = barriers;
-    this.places = places;
+    this.calls = calls;
   }
 
   public record DoubleBarrierSummary(String name, boolean open, int members, int needed) {}
@@ -62,7 +62,7 @@ public class DoubleBarrierService {
 
   public Uni<Versioned<DoubleBarrierPage>> list(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
-    return places.list(
+    return calls.list(
         call,
         namespace,
         DoubleBarriers.COLLECTION,
@@ -70,102 +70,110 @@ public class DoubleBarrierService {
         (state, all) -> cursor.page(all, DoubleBarrierService::ifUsed, DoubleBarrierPage::new));
   }
 
-  public Uni<Versioned<DoubleBarrierDetail>> get(Call call, Place place, ReadOptions options) {
+  public Uni<Versioned<DoubleBarrierDetail>> get(Call call, PrimitiveKey key, ReadOptions options) {
     StateQuery<DoubleBarrierDetail> query =
         state -> {
-          Node node = place.find(state);
-          Supplier<DoubleBarrierDetail> detail = () -> detail(place, DoubleBarrier.of(node));
+          Node node = key.find(state);
+          Supplier<DoubleBarrierDetail> detail = () -> detail(key, DoubleBarrier.of(node));
           return Observation.ofSubtree(node, detail)
               .withFingerprint(() -> Bytes.utf8(detail.get().toString()).array());
         };
-    return places.poll(call, place, options, WatchPoint.subtree(place.path()), query);
+    return calls.poll(call, key, options, WatchPoint.subtree(key.path()), query);
   }
 
   /** Enters, then waits until the round has {@code needed} members or the timeout has passed. */
   public Uni<Versioned<BarrierEntered>> enter(
-      Call call, Place place, Participant who, long needed, Duration timeout) {
-    return call.perform(Action.DOUBLE_BARRIER_PUT, Places.address(place))
+      Call call, PrimitiveKey key, Participant participant, long needed, Duration timeout) {
+    return call.perform(Action.DOUBLE_BARRIER_PUT, CoordinationCalls.address(key))
         .run(
             () ->
-                places
-                    .as(who, () -> barriers.enter(place, who.session(), needed))
+                calls
+                    .withSession(
+                        participant, () -> barriers.enter(key, participant.session(), needed))
                     .flatMap(
-                        now ->
-                            now.open() || timeout.isZero()
-                                ? Uni.createFrom().item(now)
-                                : awaitOpen(call, place, who.session(), timeout))
+                        current ->
+                            current.open() || timeout.isZero()
+                                ? Uni.createFrom().item(current)
+                                : awaitOpen(call, key, participant.session(), timeout))
                     .invoke(() -> call.markWaited(timeout))
-                    .map(now -> entered(who, now)));
+                    .map(current -> entered(participant, current)));
   }
 
-  private Uni<DoubleBarriers.Standing> awaitOpen(
-      Call call, Place place, long session, Duration timeout) {
+  private Uni<DoubleBarriers.MemberStatus> awaitOpen(
+      Call call, PrimitiveKey key, long session, Duration timeout) {
     Predicate<State> open =
         state -> {
-          if (DoubleBarriers.standing(state, place, session).open()) {
+          if (DoubleBarriers.status(state, key, session).open()) {
             return true;
           }
-          if (DoubleBarrier.of(state, place).canOpen()) { // A session expiry ended the last round.
-            var unused = barriers.open(place); // If this fails, the next request tries again.
+          if (DoubleBarrier.of(state, key).canOpen()) { // A session expiry ended the last round.
+            var unused = barriers.open(key); // If this fails, the next request tries again.
           }
           return false;
         };
     // Opening changes the barrier's own node, but a round can end by a member's expiry alone.
     Function<State, List<WatchPoint>> points =
         state ->
-            DoubleBarrier.of(state, place).isOpen()
-                ? List.of(WatchPoint.subtree(place.path()))
+            DoubleBarrier.of(state, key).isOpen()
+                ? List.of(WatchPoint.subtree(key.path()))
                 : List.of(
-                    WatchPoint.node(place.path()),
-                    WatchPoint.node(DoubleBarrier.member(place, session)));
-    return places
-        .until(call, timeout, open, points)
-        .map(state -> DoubleBarriers.standing(state, place, session));
+                    WatchPoint.node(key.path()),
+                    WatchPoint.node(DoubleBarrier.memberPath(key, session)));
+    return calls
+        .awaitState(call, timeout, open, points)
+        .map(state -> DoubleBarriers.status(state, key, session));
   }
 
   /** Leaves, then waits for the rest of the round to leave. Round 0 means the open round. */
   public Uni<Versioned<BarrierLeft>> leave(
-      Call call, Place place, Participant who, long round, Duration timeout) {
-    return call.perform(Action.DOUBLE_BARRIER_DELETE, Places.address(place))
+      Call call, PrimitiveKey key, Participant participant, long round, Duration timeout) {
+    return call.perform(Action.DOUBLE_BARRIER_DELETE, CoordinationCalls.address(key))
         .run(
             () ->
-                places
-                    .as(who, () -> barriers.leave(place, who.session(), round))
+                calls
+                    .withSession(
+                        participant, () -> barriers.leave(key, participant.session(), round))
                     .flatMap(
-                        now ->
-                            now.remaining() == 0 || timeout.isZero()
-                                ? Uni.createFrom().item(now)
-                                : awaitEmpty(call, place, now.round(), timeout))
+                        current ->
+                            current.remaining() == 0 || timeout.isZero()
+                                ? Uni.createFrom().item(current)
+                                : awaitEmpty(call, key, current.round(), timeout))
                     .invoke(() -> call.markWaited(timeout))
-                    .map(now -> left(who, now)));
+                    .map(current -> left(participant, current)));
   }
 
-  private Uni<DoubleBarriers.Left> awaitEmpty(
-      Call call, Place place, long round, Duration timeout) {
-    Function<State, Integer> remaining = state -> DoubleBarrier.of(state, place).remaining(round);
-    return places
-        .until(
-            call, timeout, state -> remaining.apply(state) == 0, state -> anyMember(state, place))
-        .map(state -> new DoubleBarriers.Left(round, remaining.apply(state), state.revision()));
+  private Uni<DoubleBarriers.LeaveResult> awaitEmpty(
+      Call call, PrimitiveKey key, long round, Duration timeout) {
+    Function<State, Integer> remaining = state -> DoubleBarrier.of(state, key).remaining(round);
+    return calls
+        .awaitState(
+            call, timeout, state -> remaining.apply(state) == 0, state -> anyMember(state, key))
+        .map(
+            state ->
+                new DoubleBarriers.LeaveResult(round, remaining.apply(state), state.revision()));
   }
 
   /** Watches one random member, so that a departure does not wake every waiter. */
-  private static List<WatchPoint> anyMember(State state, Place place) {
-    List<DoubleBarrier.Member> inside = DoubleBarrier.of(state, place).inside();
+  private static List<WatchPoint> anyMember(State state, PrimitiveKey key) {
+    List<DoubleBarrier.Member> inside = DoubleBarrier.of(state, key).inside();
     long session = inside.get(ThreadLocalRandom.current().nextInt(inside.size())).session();
-    return List.of(WatchPoint.node(DoubleBarrier.member(place, session)));
+    return List.of(WatchPoint.node(DoubleBarrier.memberPath(key, session)));
   }
 
-  private static Versioned<BarrierEntered> entered(Participant who, DoubleBarriers.Standing now) {
-    Long round = now.open() ? now.round() : null;
+  private static Versioned<BarrierEntered> entered(
+      Participant participant, DoubleBarriers.MemberStatus current) {
+    Long round = current.open() ? current.round() : null;
     return Versioned.at(
-        now.revision(),
-        new BarrierEntered(who.id(), true, now.open(), now.members(), now.needed(), round));
+        current.revision(),
+        new BarrierEntered(
+            participant.id(), true, current.open(), current.members(), current.needed(), round));
   }
 
-  private static Versioned<BarrierLeft> left(Participant who, DoubleBarriers.Left now) {
-    Long round = now.round() == 0 ? null : now.round();
-    return Versioned.at(now.revision(), new BarrierLeft(who.id(), true, now.remaining(), round));
+  private static Versioned<BarrierLeft> left(
+      Participant participant, DoubleBarriers.LeaveResult current) {
+    Long round = current.round() == 0 ? null : current.round();
+    return Versioned.at(
+        current.revision(), new BarrierLeft(participant.id(), true, current.remaining(), round));
   }
 
   private static @Nullable DoubleBarrierSummary ifUsed(String name, Node node) {
@@ -175,13 +183,12 @@ public class DoubleBarrierService {
         : new DoubleBarrierSummary(name, barrier.isOpen(), barrier.members(), barrier.needed());
   }
 
-  private static DoubleBarrierDetail detail(Place place, DoubleBarrier barrier) {
+  private static DoubleBarrierDetail detail(PrimitiveKey key, DoubleBarrier barrier) {
     List<BarrierMember> members = new ArrayList<>();
     barrier.inside().forEach(each -> members.add(member(each, true)));
     barrier.waiting().forEach(each -> members.add(member(each, false)));
     Long round = barrier.isOpen() ? barrier.round() : null;
-    return new DoubleBarrierDetail(
-        place.name(), barrier.isOpen(), barrier.needed(), round, members);
+    return new DoubleBarrierDetail(key.name(), barrier.isOpen(), barrier.needed(), round, members);
   }
 
   private static BarrierMember member(DoubleBarrier.Member member, boolean inside) {

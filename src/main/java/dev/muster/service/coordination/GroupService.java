@@ -1,7 +1,7 @@
 package dev.muster.service.coordination;
 
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.Groups;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -38,12 +38,12 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class GroupService {
   private final Groups groups;
-  private final Places places;
+  private final CoordinationCalls calls;
   private final BlockingQueries queries;
 
-  GroupService(Groups groups, Places places, BlockingQueries queries) {
+  GroupService(Groups groups, CoordinationCalls calls, BlockingQueries queries) {
     this.groups = groups;
-    this.places = places;
+    this.calls = calls;
     this.queries = queries;
   }
 
@@ -68,7 +68,7 @@ public class GroupService {
 
   public Uni<Versioned<GroupPage>> list(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
-    return places.list(
+    return calls.list(
         call,
         namespace,
         Groups.COLLECTION,
@@ -77,67 +77,74 @@ public class GroupService {
   }
 
   public Uni<Versioned<GroupDetail>> get(
-      Call call, Place place, Cursor cursor, ReadOptions options) {
+      Call call, PrimitiveKey key, Cursor cursor, ReadOptions options) {
     StateQuery<GroupDetail> query =
         state -> {
-          Node group = place.find(state);
-          NavigableMap<String, Node> members = Places.children(group);
-          return Places.stableIfEmpty(
+          Node group = key.find(state);
+          NavigableMap<String, Node> members = CoordinationCalls.children(group);
+          return CoordinationCalls.stableIfEmpty(
               cursor.after().isEmpty() && members.isEmpty(),
-              Observation.ofSubtree(group, () -> detail(place, members, cursor))
+              Observation.ofSubtree(group, () -> detail(key, members, cursor))
                   .slowIf(group != null && group.subtreeBytes() > Workers.INLINE_BYTES_MAX));
         };
-    return places.poll(call, place, options, WatchPoint.subtree(place.path()), query);
+    return calls.poll(call, key, options, WatchPoint.subtree(key.path()), query);
   }
 
   public Uni<Versioned<ChangeStream>> watch(
-      Call call, Place place, ReadOptions options, long after) {
-    var point = new WatchPoint(Scope.CHILDREN, place.path());
+      Call call, PrimitiveKey key, ReadOptions options, long after) {
+    var point = new WatchPoint(Scope.CHILDREN, key.path());
     var stream = new ChangeStream(queries, call, point, event -> describe(event, point.path()));
-    Consumer<State> check = state -> NamespaceChecks.requireExists(state, place.namespace());
-    return call.perform(Action.READ, Places.address(place))
+    Consumer<State> check = state -> NamespaceChecks.requireExists(state, key.namespace());
+    return call.perform(Action.READ, CoordinationCalls.address(key))
         .run(() -> stream.open(options, after, check));
   }
 
   public Uni<Versioned<GroupMember>> getMember(
-      Call call, Place place, String id, ReadOptions options) {
+      Call call, PrimitiveKey key, String id, ReadOptions options) {
     StateQuery<GroupMember> query =
         state -> {
-          Groups.Member member = Groups.find(state, place, id);
+          Groups.Member member = Groups.find(state, key, id);
           return member == null
-              ? Observation.absent(() -> Groups.unknown(place, id))
+              ? Observation.absent(() -> Groups.unknownMember(key, id))
               : Observation.of(member.modifiedRevision(), () -> member(member));
         };
-    return places.poll(call, place, options, WatchPoint.node(Groups.member(place, id)), query);
+    return calls.poll(call, key, options, WatchPoint.node(Groups.memberPath(key, id)), query);
   }
 
   /** Adds a member or replaces its data, which must be valid JSON. */
   public Uni<Versioned<MemberJoined>> join(
-      Call call, Place place, String id, Participant who, String json) {
-    Groups.member(place, id); // Validates the id.
-    return call.perform(Action.GROUP_PUT, Places.address(place))
+      Call call, PrimitiveKey key, String id, Participant participant, String json) {
+    Groups.memberPath(key, id); // Validates the id.
+    return call.perform(Action.GROUP_PUT, CoordinationCalls.address(key))
         .run(
             () ->
-                places
-                    .as(who, () -> groups.join(place, id, who.session(), Bytes.utf8(json)))
-                    .map(done -> joined(id, who, done)));
+                calls
+                    .withSession(
+                        participant,
+                        () -> groups.join(key, id, participant.session(), Bytes.utf8(json)))
+                    .map(done -> joined(id, participant, done)));
   }
 
   /** Removes a member. The secret must belong to the session that joined. */
-  public Uni<Versioned<MemberLeft>> leave(Call call, Place place, String id, String secret) {
-    Groups.member(place, id); // Validates the id.
-    return call.perform(Action.GROUP_DELETE, Places.address(place))
+  public Uni<Versioned<MemberLeft>> leave(Call call, PrimitiveKey key, String id, String secret) {
+    Groups.memberPath(key, id); // Validates the id.
+    return call.perform(Action.GROUP_DELETE, CoordinationCalls.address(key))
         .run(
             () ->
-                places
-                    .fresh()
-                    .map(state -> new Participant(Groups.get(state, place, id).session(), secret))
-                    .flatMap(who -> places.as(who, () -> groups.leave(place, id, who.session())))
+                calls
+                    .linearizable()
+                    .map(state -> new Participant(Groups.get(state, key, id).session(), secret))
+                    .flatMap(
+                        participant ->
+                            calls.withSession(
+                                participant, () -> groups.leave(key, id, participant.session())))
                     .map(revision -> Versioned.at(revision, new MemberLeft(id, revision))));
   }
 
-  private static Versioned<MemberJoined> joined(String id, Participant who, Groups.Joined done) {
-    return Versioned.at(done.revision(), new MemberJoined(id, who.id(), done.modifiedRevision()))
+  private static Versioned<MemberJoined> joined(
+      String id, Participant participant, Groups.JoinResult done) {
+    return Versioned.at(
+            done.revision(), new MemberJoined(id, participant.id(), done.modifiedRevision()))
         .withVersion(done.modifiedRevision())
         .createdIf(done.created());
   }
@@ -146,7 +153,8 @@ public class GroupService {
     return node.children().isEmpty() ? null : new GroupSummary(name, node.children().size());
   }
 
-  private static GroupDetail detail(Place place, NavigableMap<String, Node> all, Cursor cursor) {
+  private static GroupDetail detail(
+      PrimitiveKey key, NavigableMap<String, Node> all, Cursor cursor) {
     List<GroupMember> page = new ArrayList<>();
     String next = null;
     long bytes = 0;
@@ -159,7 +167,7 @@ public class GroupService {
       }
       page.add(member(Groups.Member.of(each.getKey(), each.getValue())));
     }
-    return new GroupDetail(place.name(), all.size(), page, next);
+    return new GroupDetail(key.name(), all.size(), page, next);
   }
 
   private static GroupMember member(Groups.Member member) {

@@ -1,6 +1,6 @@
 package dev.muster.service.coordination;
 
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.ItemQueue;
 import dev.muster.coordination.recipe.Queues;
 import dev.muster.error.ErrorCode;
@@ -20,7 +20,7 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Turns;
+import dev.muster.store.replicated.write.WriteQueues;
 import dev.muster.store.session.SessionId;
 import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
@@ -39,13 +39,13 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class QueueService {
   private final Queues queues;
-  private final Places places;
+  private final CoordinationCalls calls;
   private final BlockingQueries queries;
-  private final Turns consumers = new Turns();
+  private final WriteQueues consumers = new WriteQueues();
 
-  QueueService(Queues queues, Places places, BlockingQueries queries) {
+  QueueService(Queues queues, CoordinationCalls calls, BlockingQueries queries) {
     this.queues = queues;
-    this.places = places;
+    this.calls = calls;
     this.queries = queries;
   }
 
@@ -78,7 +78,7 @@ public class QueueService {
 
   public Uni<Versioned<QueuePage>> list(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
-    return places.list(
+    return calls.list(
         call,
         namespace,
         Queues.COLLECTION,
@@ -87,95 +87,102 @@ public class QueueService {
   }
 
   public Uni<Versioned<QueueDetail>> get(
-      Call call, Place place, Cursor cursor, ReadOptions options) {
+      Call call, PrimitiveKey key, Cursor cursor, ReadOptions options) {
     StateQuery<QueueDetail> query =
         state -> {
-          Node node = place.find(state);
+          Node node = key.find(state);
           ItemQueue queue = ItemQueue.of(node);
-          return Places.stableIfEmpty(
+          return CoordinationCalls.stableIfEmpty(
               cursor.after().isEmpty() && queue.length() == 0,
-              Observation.ofSubtree(node, () -> detail(place, queue, cursor))
-                  .slowIf(Places.isLarge(node)));
+              Observation.ofSubtree(node, () -> detail(key, queue, cursor))
+                  .slowIf(CoordinationCalls.isLarge(node)));
         };
-    return places.poll(call, place, options, WatchPoint.subtree(place.path()), query);
+    return calls.poll(call, key, options, WatchPoint.subtree(key.path()), query);
   }
 
-  public Uni<Versioned<ItemAdded>> add(Call call, Place place, Bytes content, String contentType) {
-    return call.perform(Action.QUEUE_CREATE, Places.address(place))
+  public Uni<Versioned<ItemAdded>> add(
+      Call call, PrimitiveKey key, Bytes content, String contentType) {
+    return call.perform(Action.QUEUE_CREATE, CoordinationCalls.address(key))
         .submit(
-            () -> call.fenced(queues, queues::over).add(place, content, contentType),
+            () -> call.fenced(queues, queues::over).add(key, content, contentType),
             id -> Versioned.at(id, new ItemAdded(id)).createdIf(true));
   }
 
   /** Claims the oldest free item. Fails if there is none by the timeout. */
-  public Uni<Versioned<ItemTaken>> take(Call call, Place place, Participant who, Duration timeout) {
-    return call.perform(Action.QUEUE_PUT, Places.address(place))
+  public Uni<Versioned<ItemTaken>> take(
+      Call call, PrimitiveKey key, Participant participant, Duration timeout) {
+    return call.perform(Action.QUEUE_PUT, CoordinationCalls.address(key))
         .run(
             () ->
-                places
-                    .as(who, () -> queues.take(place, who.session()))
+                calls
+                    .withSession(participant, () -> queues.take(key, participant.session()))
                     .onFailure(error -> isEmpty(error) && !timeout.isZero())
-                    .recoverWithUni(() -> new ItemWait(call, place, who.session()).take(timeout))
+                    .recoverWithUni(
+                        () -> new ItemWait(call, key, participant.session()).take(timeout))
                     .invoke(() -> call.markWaited(timeout))
                     .map(QueueService::taken));
   }
 
   /** Removes the item that the session holds, or returns it to its position in the queue. */
   public Uni<Versioned<ItemReturned>> acknowledge(
-      Call call, Place place, Participant who, long token, boolean requeue) {
+      Call call, PrimitiveKey key, Participant participant, long token, boolean requeue) {
     Supplier<CompletionStage<Long>> write =
         () ->
             requeue
-                ? queues.requeue(place, who.session(), token)
-                : queues.acknowledge(place, who.session(), token);
-    return call.perform(Action.QUEUE_DELETE, Places.address(place))
+                ? queues.requeue(key, participant.session(), token)
+                : queues.acknowledge(key, participant.session(), token);
+    return call.perform(Action.QUEUE_DELETE, CoordinationCalls.address(key))
         .run(
             () ->
-                places
-                    .as(who, write)
-                    .map(at -> Versioned.at(at, new ItemReturned(who.id(), token, requeue, at))));
+                calls
+                    .withSession(participant, write)
+                    .map(
+                        revision ->
+                            Versioned.at(
+                                revision,
+                                new ItemReturned(participant.id(), token, requeue, revision))));
   }
 
   /**
    * Waits for an item. A new item wakes every consumer, so they take turns, and those that find it
    * gone submit nothing.
    */
-  private final class ItemWait extends Wait<Optional<Queues.Taken>> {
-    private final Place place;
+  private final class ItemWait extends Wait<Optional<Queues.ClaimedItem>> {
+    private final PrimitiveKey key;
     private final long session;
 
-    ItemWait(Call call, Place place, long session) {
+    ItemWait(Call call, PrimitiveKey key, long session) {
       super(queries, call);
-      this.place = place;
+      this.key = key;
       this.session = session;
     }
 
     /** After a timeout, a last attempt finds an item claimed just then, or reports the error. */
-    Uni<Queues.Taken> take(Duration timeout) {
+    Uni<Queues.ClaimedItem> take(Duration timeout) {
       return start(timeout)
           .flatMap(item -> item.isPresent() ? Uni.createFrom().item(item.get()) : claim());
     }
 
-    private Uni<Queues.Taken> claim() {
-      return Uni.createFrom().completionStage(() -> queues.take(place, session));
+    private Uni<Queues.ClaimedItem> claim() {
+      return Uni.createFrom().completionStage(() -> queues.take(key, session));
     }
 
     @Override
     protected void await() {
-      endWith(session);
+      endWithSession(session);
       State state = latest();
-      if (Queues.mayTake(state, place, session)) {
-        var turn = Uni.createFrom().completionStage(consumers.run(place.path(), this::attempt));
+      if (Queues.canTake(state, key, session)) {
+        var turn = Uni.createFrom().completionStage(consumers.run(key.path(), this::attempt));
         then(
             Workers.resumeHere(turn),
             item -> item.ifPresentOrElse(taken -> finish(item), this::await));
       } else {
-        watch(WatchPoint.subtree(place.path()), state.revision());
+        watch(WatchPoint.subtree(key.path()), state.revision());
       }
     }
 
-    private CompletableFuture<Optional<Queues.Taken>> attempt() {
-      if (!Queues.mayTake(latest(), place, session)) {
+    private CompletableFuture<Optional<Queues.ClaimedItem>> attempt() {
+      if (!Queues.canTake(latest(), key, session)) {
         return CompletableFuture.completedFuture(Optional.empty());
       }
       return claim()
@@ -191,7 +198,7 @@ public class QueueService {
     }
 
     @Override
-    protected Optional<Queues.Taken> timedOut() {
+    protected Optional<Queues.ClaimedItem> timedOut() {
       return Optional.empty();
     }
   }
@@ -200,7 +207,7 @@ public class QueueService {
     return error instanceof MusterException rejected && rejected.code() == ErrorCode.QUEUE_EMPTY;
   }
 
-  private static Versioned<ItemTaken> taken(Queues.Taken taken) {
+  private static Versioned<ItemTaken> taken(Queues.ClaimedItem taken) {
     ItemQueue.Item item = taken.item();
     Payload body = Payload.of(item.content());
     var view =
@@ -218,7 +225,7 @@ public class QueueService {
     return queue.length() == 0 ? null : new QueueSummary(name, queue.length(), queue.held());
   }
 
-  private static QueueDetail detail(Place place, ItemQueue queue, Cursor cursor) {
+  private static QueueDetail detail(PrimitiveKey key, ItemQueue queue, Cursor cursor) {
     Map<String, ItemQueue.Claim> claims = queue.claims();
     List<QueueItemSummary> page = new ArrayList<>();
     String last = "";
@@ -240,6 +247,6 @@ public class QueueService {
               item.id(), item.contentType(), item.content().length(), item.addedMillis(), holder));
       last = item.key();
     }
-    return new QueueDetail(place.name(), queue.length(), queue.held(), page, next);
+    return new QueueDetail(key.name(), queue.length(), queue.held(), page, next);
   }
 }

@@ -1,8 +1,8 @@
 package dev.muster.service.coordination;
 
 import dev.muster.coordination.sync.Contender;
-import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.SyncKey;
+import dev.muster.coordination.sync.SyncKind;
 import dev.muster.service.watch.StreamEvent;
 import dev.muster.store.core.Event;
 import dev.muster.store.session.SessionId;
@@ -19,13 +19,13 @@ public record SyncEvent(
     @Nullable Long term,
     long revision) {
 
-  static @Nullable StreamEvent describe(Kind kind, Event event) {
+  static @Nullable StreamEvent describe(SyncKind kind, Event event) {
     SyncKey.Part part = SyncKey.part(event.path());
     if (part == SyncKey.Part.SETTINGS) {
       return new StreamEvent("settings", Map.of("revision", event.revision()));
     }
     boolean holder = part == SyncKey.Part.HOLDER;
-    boolean election = kind == Kind.ELECTION;
+    boolean election = kind == SyncKind.ELECTION;
     String name =
         switch (event.type()) {
           case CREATED -> !holder ? "queued" : election ? "elected" : "granted";
@@ -36,17 +36,17 @@ public record SyncEvent(
     if (name == null || (!holder && part != SyncKey.Part.WAITER)) {
       return null;
     }
-    Contender who = Contender.of(event.path().name(), event.node());
+    Contender contender = Contender.of(event.path().name(), event.node());
     boolean leads = election && holder && event.type() != Event.Type.DELETED;
     return new StreamEvent(
         name,
         new SyncEvent(
-            SessionId.format(who.session()),
-            kind == Kind.LOCK ? SyncViews.mode(who) : null,
-            kind == Kind.SEMAPHORE ? who.permits() : null,
-            leads ? SyncViews.proclamation(who) : null,
-            holder && !election ? who.revision() : null,
-            holder && election ? who.revision() : null,
+            SessionId.format(contender.session()),
+            kind == SyncKind.LOCK ? SyncViews.mode(contender) : null,
+            kind == SyncKind.SEMAPHORE ? contender.permits() : null,
+            leads ? SyncViews.proclamation(contender) : null,
+            holder && !election ? contender.revision() : null,
+            holder && election ? contender.revision() : null,
             event.revision()));
   }
 }

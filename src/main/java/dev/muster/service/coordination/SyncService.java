@@ -2,8 +2,8 @@ package dev.muster.service.coordination;
 
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Claims;
-import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.SyncKey;
+import dev.muster.coordination.sync.SyncKind;
 import dev.muster.coordination.sync.SyncSettings;
 import dev.muster.coordination.sync.Synchronizer;
 import dev.muster.service.Action;
@@ -36,12 +36,12 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class SyncService {
   private final Claims claims;
-  private final Places places;
+  private final CoordinationCalls calls;
   private final BlockingQueries queries;
 
-  SyncService(Claims claims, Places places, BlockingQueries queries) {
+  SyncService(Claims claims, CoordinationCalls calls, BlockingQueries queries) {
     this.claims = claims;
-    this.places = places;
+    this.calls = calls;
     this.queries = queries;
   }
 
@@ -63,7 +63,7 @@ public class SyncService {
 
   public Uni<Versioned<LockPage>> listLocks(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
-    return list(call, namespace, Kind.LOCK, cursor, options, SyncViews::summary, LockPage::new);
+    return list(call, namespace, SyncKind.LOCK, cursor, options, SyncViews::summary, LockPage::new);
   }
 
   public Uni<Versioned<Lock>> getLock(Call call, SyncKey key, ReadOptions options) {
@@ -73,7 +73,7 @@ public class SyncService {
   public Uni<Versioned<ElectionPage>> listElections(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
     return list(
-        call, namespace, Kind.ELECTION, cursor, options, SyncViews::summary, ElectionPage::new);
+        call, namespace, SyncKind.ELECTION, cursor, options, SyncViews::summary, ElectionPage::new);
   }
 
   public Uni<Versioned<Election>> getElection(Call call, SyncKey key, ReadOptions options) {
@@ -85,7 +85,7 @@ public class SyncService {
     return list(
         call,
         namespace,
-        Kind.SEMAPHORE,
+        SyncKind.SEMAPHORE,
         cursor,
         options,
         SyncViews::semaphoreSummary,
@@ -101,7 +101,7 @@ public class SyncService {
     WatchPoint point = WatchPoint.subtree(key.path());
     var stream =
         new ChangeStream(queries, call, point, event -> SyncEvent.describe(key.kind(), event));
-    return call.perform(Action.READ, Places.address(key.place()))
+    return call.perform(Action.READ, CoordinationCalls.address(key.primitiveKey()))
         .run(() -> stream.open(options, after, state -> find(state, key)));
   }
 
@@ -113,16 +113,19 @@ public class SyncService {
         new SyncSettings(
             permits == null ? null : clampPermits(permits),
             Seconds.toMillis("lock.delay", delay, 0, CoordinationLimits.LOCK_DELAY_MILLIS_MAX));
-    return call.perform(SyncActions.of(key).put(), Places.address(key.place()))
+    return call.perform(SyncActions.of(key).put(), CoordinationCalls.address(key.primitiveKey()))
         .submit(
             () -> claims.configure(key, settings),
-            at -> Versioned.at(at, new SyncConfigured(key.name(), permits, delay, at)));
+            revision ->
+                Versioned.at(revision, new SyncConfigured(key.name(), permits, delay, revision)));
   }
 
   /** Deletes the settings. Fails while the object is in use. */
   public Uni<Versioned<SyncDeleted>> delete(Call call, SyncKey key) {
-    return call.perform(SyncActions.of(key).delete(), Places.address(key.place()))
-        .submit(() -> claims.delete(key), at -> Versioned.at(at, new SyncDeleted(key.name(), at)));
+    return call.perform(SyncActions.of(key).delete(), CoordinationCalls.address(key.primitiveKey()))
+        .submit(
+            () -> claims.delete(key),
+            revision -> Versioned.at(revision, new SyncDeleted(key.name(), revision)));
   }
 
   /** Narrows a number of permits so that an invalid number stays invalid. */
@@ -133,7 +136,7 @@ public class SyncService {
   private <T, P> Uni<Versioned<P>> list(
       Call call,
       String namespace,
-      Kind kind,
+      SyncKind kind,
       Cursor cursor,
       ReadOptions options,
       Function<SyncViews, T> view,
@@ -142,7 +145,7 @@ public class SyncService {
         (state, name) ->
             view.apply(
                 new SyncViews(state, Synchronizer.of(state, new SyncKey(namespace, kind, name))));
-    return places.list(
+    return calls.list(
         call,
         namespace,
         kind.collection(),
@@ -161,7 +164,7 @@ public class SyncService {
           Synchronizer sync = find(state, key);
           return Observation.ofSubtree(sync.node(), () -> view.apply(new SyncViews(state, sync)));
         };
-    return places.poll(call, key.place(), options, WatchPoint.subtree(key.path()), query);
+    return calls.poll(call, key.primitiveKey(), options, WatchPoint.subtree(key.path()), query);
   }
 
   private static Synchronizer find(State state, SyncKey key) {

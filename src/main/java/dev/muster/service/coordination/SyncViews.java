@@ -158,42 +158,48 @@ public final class SyncViews {
   }
 
   SemaphoreSummary semaphoreSummary() {
-    SyncSummary of = summary();
+    SyncSummary summary = summary();
     long free = Math.max(0, sync.free());
     return new SemaphoreSummary(
-        of.name, of.held, of.holders, of.waiters, sync.capacity(), free, of.revision);
+        summary.name,
+        summary.held,
+        summary.holders,
+        summary.waiters,
+        sync.capacity(),
+        free,
+        summary.revision);
   }
 
   Lock lock() {
-    SyncSummary of = summary();
+    SyncSummary summary = summary();
     List<LockHolder> holders = holders(SyncViews::mode, LockHolder::new);
     List<LockWaiter> waiters = waiters(SyncViews::mode, LockWaiter::new);
     return new Lock(
-        of.name,
-        of.held,
+        summary.name,
+        summary.held,
         holders,
         waiters,
-        of.revision,
+        summary.revision,
         delay(),
-        of.holders,
-        of.waiters,
+        summary.holders,
+        summary.waiters,
         delayed());
   }
 
   Semaphore semaphore() {
-    SemaphoreSummary of = semaphoreSummary();
+    SemaphoreSummary summary = semaphoreSummary();
     Function<Contender, Long> permits = each -> (long) each.permits();
     return new Semaphore(
-        of.name,
-        of.held,
+        summary.name,
+        summary.held,
         holders(permits, PermitHolder::new),
         waiters(permits, PermitWaiter::new),
-        of.permits,
-        of.free,
-        of.revision,
+        summary.permits,
+        summary.free,
+        summary.revision,
         delay(),
-        of.holders,
-        of.waiters,
+        summary.holders,
+        summary.waiters,
         delayed());
   }
 
@@ -226,7 +232,7 @@ public final class SyncViews {
     for (int i = 0; i < Math.min(all.size(), LISTED_MAX); i++) {
       Contender each = all.get(i);
       List<Long> blockers =
-          i == 0 ? sync.inTheWayOf(state, each) : List.of(all.get(i - 1).session());
+          i == 0 ? sync.blockersOf(state, each) : List.of(all.get(i - 1).session());
       listed.add(
           factory.create(
               SessionId.format(each.session()),
@@ -242,7 +248,7 @@ public final class SyncViews {
   }
 
   private List<LockDelay> delayed() {
-    return sync.embargoes().stream()
+    return sync.lockDelays().stream()
         .limit(LISTED_MAX)
         .map(
             each ->

@@ -1,9 +1,9 @@
 package dev.muster.service.discovery;
 
-import dev.muster.access.Address;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.Selection;
-import dev.muster.discovery.ServiceSettings;
+import dev.muster.access.permission.Address;
+import dev.muster.discovery.catalog.Selection;
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -24,9 +24,9 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.watch.Scope;
-import dev.muster.subscription.Kind;
-import dev.muster.subscription.Subscribers;
 import dev.muster.subscription.Subscription;
+import dev.muster.subscription.SubscriptionRegistry;
+import dev.muster.subscription.WatchKind;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Collections;
@@ -42,9 +42,9 @@ import org.jspecify.annotations.Nullable;
 public class CatalogService {
   private final ReplicatedStore store;
   private final BlockingQueries queries;
-  private final Subscribers subscribers;
+  private final SubscriptionRegistry subscribers;
 
-  CatalogService(ReplicatedStore store, BlockingQueries queries, Subscribers subscribers) {
+  CatalogService(ReplicatedStore store, BlockingQueries queries, SubscriptionRegistry subscribers) {
     this.store = store;
     this.queries = queries;
     this.subscribers = subscribers;
@@ -138,7 +138,7 @@ public class CatalogService {
     Long known = options.known().isEmpty() ? null : Collections.min(options.known());
     return view == null
         ? Subscription.NONE
-        : subscribers.follow(path, call.caller().client(), Kind.POLL, view, known);
+        : subscribers.watchService(path, call.caller().client(), WatchKind.POLL, view, known);
   }
 
   /** Streams changes to a tracked subscriber. An instance that stops matching counts as deleted. */
@@ -159,8 +159,8 @@ public class CatalogService {
             () ->
                 stream
                     .trackedBy(
-                        subscribers.follow(
-                            point.path(), call.caller().client(), Kind.STREAM, view, known))
+                        subscribers.watchService(
+                            point.path(), call.caller().client(), WatchKind.STREAM, view, known))
                     .open(
                         options,
                         after,
@@ -217,7 +217,7 @@ public class CatalogService {
     if (!InstanceKey.isId(id)) {
       return new StreamEvent("service", Map.of("revision", event.revision()));
     }
-    if (event.type() == Event.Type.DELETED || !selection.fits(id, event.node())) {
+    if (event.type() == Event.Type.DELETED || !selection.matches(id, event.node())) {
       return new StreamEvent("deleted", Map.of("id", id, "revision", event.revision()));
     }
     // The current rules may be newer than the event. If so, a "service" event follows.

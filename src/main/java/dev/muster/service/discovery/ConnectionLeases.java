@@ -1,9 +1,9 @@
 package dev.muster.service.discovery;
 
-import dev.muster.access.Verb;
-import dev.muster.discovery.InstanceEdits;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.Presence;
+import dev.muster.access.permission.Verb;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.registration.InstanceEdits;
+import dev.muster.discovery.registration.Presence;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -12,8 +12,8 @@ import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.session.Sessions;
@@ -126,7 +126,7 @@ public class ConnectionLeases {
           .allMatch(
               entry -> {
                 Node service = state.tree().find(entry.getKey().path());
-                return call.may(Verb.REGISTER, entry.getKey().address())
+                return call.isAllowed(Verb.REGISTER, entry.getKey().address())
                     && service != null
                     && entry.getValue().stream().allMatch(key -> service.child(key.id()) != null);
               });
@@ -176,7 +176,7 @@ public class ConnectionLeases {
 
   private CompletableFuture<Void> removeIfOwned(InstanceKey key, long session) {
     Node node = store.local().tree().find(key.path());
-    if (node == null || !node.stat().life().equals(new Life.Ephemeral(session))) {
+    if (node == null || !node.stat().lifetime().equals(new NodeLifetime.Ephemeral(session))) {
       return CompletableFuture.completedFuture(null);
     }
     // If the guard fails, the instance has been removed or taken over, and nothing is left to do.

@@ -1,9 +1,9 @@
 package dev.muster.service.discovery;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.muster.discovery.Draining;
-import dev.muster.discovery.Draining.Drain;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.registration.InstanceDrains;
+import dev.muster.discovery.registration.InstanceDrains.Drain;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
@@ -14,7 +14,7 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.subscription.ClusterSubscribers;
+import dev.muster.subscription.ClusterSubscriptions;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -28,15 +28,15 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class DrainService {
   private final ReplicatedStore store;
-  private final Draining draining;
-  private final ClusterSubscribers subscribers;
+  private final InstanceDrains draining;
+  private final ClusterSubscriptions subscribers;
   private final BlockingQueries queries;
   private final WaitingCalls waiting;
 
   DrainService(
       ReplicatedStore store,
-      Draining draining,
-      ClusterSubscribers subscribers,
+      InstanceDrains draining,
+      ClusterSubscriptions subscribers,
       BlockingQueries queries,
       WaitingCalls waiting) {
     this.store = store;
@@ -60,12 +60,12 @@ public class DrainService {
       long unconfirmedTotal,
       long notKept,
       List<String> silentNodes) {
-    static DrainProgress of(ClusterSubscribers.Result result) {
+    static DrainProgress of(ClusterSubscriptions.DrainCheckResult result) {
       return new DrainProgress(
-          result.isProven(),
+          result.isComplete(),
           result.unconfirmed().stream().map(Subscriber::of).toList(),
           result.unconfirmedTotal(),
-          result.notKept(),
+          result.untracked(),
           List.copyOf(result.silentNodes()));
     }
   }
@@ -120,11 +120,11 @@ public class DrainService {
 
   private Uni<DrainProgress> progress(Drain drain, Duration timeout, BooleanSupplier stopped) {
     var claim =
-        new ClusterSubscribers.Claim(
+        new ClusterSubscriptions.DrainCheck(
             drain.key().servicePath(), drain.createdRevision(), drain.revision());
-    BooleanSupplier abandoned = () -> stopped.getAsBoolean() || !drain.stands(store.local());
+    BooleanSupplier abandoned = () -> stopped.getAsBoolean() || !drain.isInEffect(store.local());
     return Uni.createFrom()
-        .completionStage(() -> subscribers.prove(claim, timeout.toMillis(), abandoned))
+        .completionStage(() -> subscribers.awaitConfirmations(claim, timeout.toMillis(), abandoned))
         .map(DrainProgress::of);
   }
 
@@ -134,13 +134,13 @@ public class DrainService {
         .completionStage(store::linearizable)
         .map(
             state ->
-                drain.stands(state)
+                drain.isInEffect(state)
                     ? status(drain, progress)
                     : status(find(state, drain.key()), null));
   }
 
   private static Drain find(State state, InstanceKey key) {
-    Drain drain = Draining.find(state, key);
+    Drain drain = InstanceDrains.find(state, key);
     if (drain == null) {
       throw CatalogService.unknownInstance(key).at(state.revision());
     }

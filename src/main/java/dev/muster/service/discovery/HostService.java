@@ -1,8 +1,8 @@
 package dev.muster.service.discovery;
 
-import dev.muster.access.Address;
-import dev.muster.discovery.Hosts;
-import dev.muster.discovery.Hosts.MaintenanceChanged;
+import dev.muster.access.permission.Address;
+import dev.muster.discovery.registration.HostMaintenance;
+import dev.muster.discovery.registration.HostMaintenance.MaintenanceChanged;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 public class HostService {
   private static final Address HOSTS = Address.of("hosts");
 
-  private final Hosts hosts;
+  private final HostMaintenance hosts;
   private final BlockingQueries queries;
 
-  HostService(Hosts hosts, BlockingQueries queries) {
+  HostService(HostMaintenance hosts, BlockingQueries queries) {
     this.hosts = hosts;
     this.queries = queries;
   }
@@ -41,14 +41,14 @@ public class HostService {
   public Uni<Versioned<HostPage>> list(Call call, Cursor cursor, ReadOptions options) {
     StateQuery<HostPage> query =
         state -> {
-          Node all = state.tree().find(Hosts.ALL);
+          Node all = state.tree().find(HostMaintenance.ALL);
           NavigableMap<String, Node> nodes = all == null ? new TreeMap<>() : all.children();
           return Observation.of(
-              state.tree().subtreeRevision(Hosts.ALL),
+              state.tree().subtreeRevision(HostMaintenance.ALL),
               () -> cursor.page(nodes, HostService::host, HostPage::new));
         };
     return call.perform(Action.READ, HOSTS)
-        .run(() -> queries.poll(call, options, WatchPoint.subtree(Hosts.ALL), query));
+        .run(() -> queries.poll(call, options, WatchPoint.subtree(HostMaintenance.ALL), query));
   }
 
   public Uni<Versioned<MaintenanceChanged>> beginMaintenance(

@@ -1,10 +1,10 @@
 package dev.muster.service.discovery;
 
-import dev.muster.access.TreeAddresses;
-import dev.muster.access.Verb;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.StoredInstance;
+import dev.muster.access.permission.TreeAddresses;
+import dev.muster.access.permission.Verb;
 import dev.muster.discovery.health.check.CheckHeaders;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.service.Call;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
@@ -25,7 +25,7 @@ public final class InstanceMasking {
   /** Returns a node's data as the caller may see it. Nodes other than instances are unchanged. */
   public static Bytes visibleData(Call call, Path path, Node node) {
     return !applies(path, node)
-            || call.may(Verb.REGISTER, TreeAddresses.of(path.parent().segments()))
+            || call.isAllowed(Verb.REGISTER, TreeAddresses.of(path.parent().segments()))
         ? node.data()
         : CheckHeaders.mask(node.data());
   }

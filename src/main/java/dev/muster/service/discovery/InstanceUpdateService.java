@@ -1,13 +1,13 @@
 package dev.muster.service.discovery;
 
-import dev.muster.discovery.DeclaredStatus;
-import dev.muster.discovery.Discovery;
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.Draining;
-import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.discovery.Registration;
 import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.registration.DeclaredStatus;
+import dev.muster.discovery.registration.InstanceDrains;
+import dev.muster.discovery.registration.InstanceRegistry;
+import dev.muster.discovery.registration.Registration;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -16,7 +16,7 @@ import dev.muster.service.Versioned;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.RetryLoop;
+import dev.muster.store.replicated.write.RetryLoop;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -29,14 +29,17 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class InstanceUpdateService {
   private final ReplicatedStore store;
-  private final Discovery discovery;
-  private final Draining draining;
+  private final InstanceRegistry registry;
+  private final InstanceDrains draining;
   private final AddressPolicy policy;
 
   InstanceUpdateService(
-      ReplicatedStore store, Discovery discovery, Draining draining, AddressPolicy policy) {
+      ReplicatedStore store,
+      InstanceRegistry registry,
+      InstanceDrains draining,
+      AddressPolicy policy) {
     this.store = store;
-    this.discovery = discovery;
+    this.registry = registry;
     this.draining = draining;
     this.policy = policy;
   }
@@ -79,10 +82,10 @@ public class InstanceUpdateService {
         .submit(
             () -> {
               State state = store.local();
-              InstanceView known = find(state, key);
-              return known != null && known.session() == null
+              InstanceView instance = find(state, key);
+              return instance != null && instance.session() == null
                   ? CompletableFuture.completedFuture(state)
-                  : discovery.renew(key).thenApply(renewed -> store.local());
+                  : registry.renew(key).thenApply(renewed -> store.local());
             },
             state ->
                 Versioned.at(
@@ -119,12 +122,12 @@ public class InstanceUpdateService {
   /** Returns the revision of the change, or null after a conflict. */
   private CompletableFuture<@Nullable Long> attempt(InstanceKey key, Update update, State state) {
     if (update instanceof Update.Store store) {
-      return discovery
+      return registry
           .tryRegister(key, store.registration.with(store.status), state)
           .thenApply(done -> done == null ? null : done.revision());
     }
     return (((Update.Drain) update).draining ? draining.begin(key) : draining.end(key))
-        .thenApply(Draining.Drain::revision);
+        .thenApply(InstanceDrains.Drain::revision);
   }
 
   private static @Nullable InstanceView find(State state, InstanceKey key) {

@@ -1,16 +1,16 @@
 package dev.muster.service.discovery;
 
-import dev.muster.discovery.Health;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceStatus;
-import dev.muster.discovery.Selection.Picked;
-import dev.muster.discovery.ServiceSettings;
-import dev.muster.discovery.StatusWording;
-import dev.muster.discovery.StoredInstance;
+import dev.muster.discovery.catalog.Selection.SelectedInstance;
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.health.check.CheckJson;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.StatusWording;
+import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Session;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
@@ -23,15 +23,19 @@ public final class InstanceView {
   private final @Nullable State state;
   private final String id;
   private final Node node;
-  private final @Nullable Picked picked;
+  private final @Nullable SelectedInstance selected;
   private final String position;
 
   private InstanceView(
-      @Nullable State state, String id, Node node, @Nullable Picked picked, String position) {
+      @Nullable State state,
+      String id,
+      Node node,
+      @Nullable SelectedInstance selected,
+      String position) {
     this.state = state;
     this.id = id;
     this.node = node;
-    this.picked = picked;
+    this.selected = selected;
     this.position = position;
   }
 
@@ -39,19 +43,19 @@ public final class InstanceView {
     return new InstanceView(state, id, node, null, id);
   }
 
-  static InstanceView selected(State state, Picked picked, boolean byDistance) {
+  static InstanceView selected(State state, SelectedInstance selected, boolean byDistance) {
     // A distance has one digit, so the text sorts like the number.
-    String position = byDistance ? picked.distance() + "/" + picked.id() : picked.id();
-    return new InstanceView(state, picked.id(), picked.node(), picked, position);
+    String position = byDistance ? selected.distance() + "/" + selected.id() : selected.id();
+    return new InstanceView(state, selected.id(), selected.node(), selected, position);
   }
 
   static InstanceView ofEvent(String id, Node node, ServiceSettings settings) {
-    Picked picked = null;
+    SelectedInstance selected = null;
     if (!settings.weights().isEmpty()) {
       Instance instance = StoredInstance.decode(node.data());
-      picked = new Picked(id, node, instance, settings.weight(id, instance), 0);
+      selected = new SelectedInstance(id, node, instance, settings.weight(id, instance), 0);
     }
-    return new InstanceView(null, id, node, picked, id);
+    return new InstanceView(null, id, node, selected, id);
   }
 
   public String id() {
@@ -69,27 +73,31 @@ public final class InstanceView {
 
   /** Returns the address, ports and labels, with the effective weight. */
   public Instance instance() {
-    if (picked == null) {
+    if (selected == null) {
       return StoredInstance.decode(node.data());
     }
-    return isReweighted(picked) ? picked.instance().withWeight(picked.weight()) : picked.instance();
+    return isReweighted(selected)
+        ? selected.instance().withWeight(selected.weight())
+        : selected.instance();
   }
 
   /** Returns {@link #instance} in its stored JSON form, without decoding it. */
   public Bytes json() {
     Bytes stored = StoredInstance.asListed(node.data());
-    return picked != null && isReweighted(picked)
-        ? StoredInstance.withWeight(stored, picked.weight())
+    return selected != null && isReweighted(selected)
+        ? StoredInstance.withWeight(stored, selected.weight())
         : stored;
   }
 
-  private static boolean isReweighted(Picked picked) {
-    return picked.weight() != picked.instance().weight();
+  private static boolean isReweighted(SelectedInstance selected) {
+    return selected.weight() != selected.instance().weight();
   }
 
   /** Returns the owning session, or null for a persistent instance. */
   public @Nullable Long session() {
-    return stat().life() instanceof Life.Ephemeral ephemeral ? ephemeral.session() : null;
+    return stat().lifetime() instanceof NodeLifetime.Ephemeral ephemeral
+        ? ephemeral.session()
+        : null;
   }
 
   /** Returns the session's TTL, which never changes. Null in stream events. */
@@ -109,17 +117,17 @@ public final class InstanceView {
   }
 
   /** Returns the protection that keeps a critical instance in traffic, if any. */
-  public InstanceStatus.@Nullable Kept protectedBy() {
-    return InstanceStatus.kept(node);
+  public InstanceStatus.@Nullable ProtectionScope protectedBy() {
+    return InstanceStatus.protectedBy(node);
   }
 
   /** Returns whether the instance is draining or its host is in maintenance. */
   public boolean isDrained() {
-    return InstanceStatus.isOut(node);
+    return InstanceStatus.isDrained(node);
   }
 
   public boolean acceptsTraffic() {
-    return InstanceStatus.isServed(node, Health.WARNING);
+    return InstanceStatus.receivesTraffic(node, Health.WARNING);
   }
 
   /** Returns the type of each active check, such as {@code http}, by its id. */

@@ -1,10 +1,10 @@
 package dev.muster.service.discovery;
 
-import dev.muster.access.Address;
-import dev.muster.access.Verb;
-import dev.muster.discovery.AgentOptions;
-import dev.muster.discovery.Hosts;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -22,7 +22,7 @@ public final class NamespaceView extends CatalogView {
   private final Set<Verb> verbs;
   private final boolean complete;
 
-  NamespaceView(State state, String namespace, Call call, Set<Verb> verbs) {
+  public NamespaceView(State state, String namespace, Call call, Set<Verb> verbs) {
     super(state, state.tree().find(InstanceKey.namespacePath(namespace)));
     this.namespace = namespace;
     this.call = call;
@@ -78,12 +78,12 @@ public final class NamespaceView extends CatalogView {
   }
 
   private boolean isVisible(Address address) {
-    return verbs.stream().anyMatch(verb -> call.may(verb, address));
+    return verbs.stream().anyMatch(verb -> call.isAllowed(verb, address));
   }
 
   /** Returns why the caller's own host is in maintenance, or null if it is not. */
   public @Nullable String callerMaintenance() {
     String address = call.caller().address();
-    return address.isEmpty() ? null : Hosts.maintenance(state, address);
+    return address.isEmpty() ? null : HostMaintenance.maintenanceReason(state, address);
   }
 }

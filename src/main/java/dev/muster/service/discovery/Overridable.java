@@ -1,7 +1,7 @@
 package dev.muster.service.discovery;
 
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.Safeguards;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.Safeguards;
 import java.util.Map;
 
 /** What a client registers, before an operator's override is applied to it. */

@@ -1,14 +1,14 @@
 package dev.muster.service.discovery;
 
-import dev.muster.discovery.Discovery;
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.InstanceLimits;
-import dev.muster.discovery.InstanceOverrides;
-import dev.muster.discovery.Presence;
-import dev.muster.discovery.Registered;
-import dev.muster.discovery.Registration;
-import dev.muster.discovery.StoredInstance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceLimits;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.discovery.registration.InstanceOverrides;
+import dev.muster.discovery.registration.InstanceRegistry;
+import dev.muster.discovery.registration.Presence;
+import dev.muster.discovery.registration.Registered;
+import dev.muster.discovery.registration.Registration;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -18,7 +18,7 @@ import dev.muster.service.Versioned;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.RetryLoop;
+import dev.muster.store.replicated.write.RetryLoop;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
@@ -31,13 +31,13 @@ import java.util.stream.Collectors;
 @Singleton
 public class OverrideService {
   private final ReplicatedStore store;
-  private final Discovery discovery;
+  private final InstanceRegistry registry;
   private final InstanceLimits limits;
 
-  OverrideService(ReplicatedStore store, Discovery discovery, InstanceLimits limits) {
+  OverrideService(ReplicatedStore store, InstanceRegistry registry, InstanceLimits limits) {
     this.limits = limits;
     this.store = store;
-    this.discovery = discovery;
+    this.registry = registry;
   }
 
   /** Changes the overrides of some instances of a service, each one atomically. */
@@ -95,7 +95,7 @@ public class OverrideService {
         () -> new MusterException(ErrorCode.CONTENTION, "The instance keeps changing. Try again."),
         () -> {
           Map<String, String> override = InstanceOverrides.find(store.local(), key);
-          return discovery
+          return registry
               .register(
                   key,
                   new Registration(instance.with(override), presence).with(instance.safeguards()))
@@ -117,6 +117,7 @@ public class OverrideService {
       Call call, ServiceKey service, List<InstanceKey> keys, Map<String, String> details) {
     Map<String, String> facts = new HashMap<>(details);
     facts.put("instances", keys.stream().map(InstanceKey::id).collect(Collectors.joining(",")));
-    call.act(Action.INSTANCE_UPDATE, String.join("/", service.address().segments()), facts);
+    call.recordAuditDetails(
+        Action.INSTANCE_UPDATE, String.join("/", service.address().segments()), facts);
   }
 }

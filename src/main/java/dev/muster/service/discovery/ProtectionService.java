@@ -1,9 +1,9 @@
 package dev.muster.service.discovery;
 
-import dev.muster.access.Address;
-import dev.muster.discovery.Protections;
-import dev.muster.discovery.Zones;
-import dev.muster.discovery.Zones.Zone;
+import dev.muster.access.permission.Address;
+import dev.muster.discovery.protection.ProtectionControl;
+import dev.muster.discovery.protection.Zones;
+import dev.muster.discovery.protection.Zones.Zone;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -25,10 +25,10 @@ public class ProtectionService {
   private static final Address ZONES = Address.of("zones");
 
   private final Zones zones;
-  private final Protections protections;
+  private final ProtectionControl protections;
   private final BlockingQueries queries;
 
-  ProtectionService(Zones zones, Protections protections, BlockingQueries queries) {
+  ProtectionService(Zones zones, ProtectionControl protections, BlockingQueries queries) {
     this.zones = zones;
     this.protections = protections;
     this.queries = queries;
@@ -52,14 +52,14 @@ public class ProtectionService {
   public Uni<Versioned<ZoneProtectionEnded>> endForZone(Call call, String zone) {
     return call.perform(Action.ZONE_PROTECTION_DELETE, ZONES)
         .submit(
-            () -> protections.endOfZone(zone),
+            () -> protections.endForZone(zone),
             revision -> Versioned.at(revision, new ZoneProtectionEnded(zone, revision)));
   }
 
   public Uni<Versioned<ServiceProtectionEnded>> endForService(Call call, ServiceKey key) {
     return call.perform(Action.PROTECTION_DELETE, key.address())
         .submit(
-            () -> protections.endOfService(key.namespace(), key.name()),
+            () -> protections.endForService(key.namespace(), key.name()),
             revision -> Versioned.at(revision, new ServiceProtectionEnded(key.name(), revision)));
   }
 

@@ -1,14 +1,14 @@
 package dev.muster.service.discovery;
 
-import dev.muster.discovery.Discovery;
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceEdits;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.LeaseReports;
-import dev.muster.discovery.Registered;
-import dev.muster.discovery.Registration;
+import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.health.check.CheckHeaders;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.registration.InstanceEdits;
+import dev.muster.discovery.registration.InstanceRegistry;
+import dev.muster.discovery.registration.Registered;
+import dev.muster.discovery.registration.Registration;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -36,19 +36,19 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class RegistrationService {
   private final ReplicatedStore store;
-  private final Discovery discovery;
-  private final LeaseReports reports;
+  private final InstanceRegistry registry;
+  private final HealthReports reports;
   private final Sessions sessions;
   private final WaitingCalls waiting;
 
   RegistrationService(
       ReplicatedStore store,
-      Discovery discovery,
-      LeaseReports reports,
+      InstanceRegistry registry,
+      HealthReports reports,
       Sessions sessions,
       WaitingCalls waiting) {
     this.store = store;
-    this.discovery = discovery;
+    this.registry = registry;
     this.reports = reports;
     this.sessions = sessions;
     this.waiting = waiting;
@@ -74,7 +74,7 @@ public class RegistrationService {
 
     record Register(String service, String id, Registration registration) implements BulkEntry {}
 
-    record Renew(String service, String id, LeaseReports.@Nullable Told health)
+    record Renew(String service, String id, HealthReports.@Nullable HealthReport health)
         implements BulkEntry {}
 
     record Deregister(String service, String id) implements BulkEntry {}
@@ -105,7 +105,7 @@ public class RegistrationService {
 
   /** Renews a lease, and records the health that the instance reports, if any. */
   public Uni<Versioned<LeaseRenewed>> renew(
-      Call call, InstanceKey key, LeaseReports.@Nullable Told health) {
+      Call call, InstanceKey key, HealthReports.@Nullable HealthReport health) {
     return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
         .submit(() -> heartbeat(key, health), Function.identity());
   }
@@ -114,7 +114,7 @@ public class RegistrationService {
   public Uni<Versioned<KeepAlive>> keepAlive(Call call, InstanceKey key) {
     return call.perform(Action.LEASE_STREAM, ServiceKey.addressOf(key))
         .submit(
-            () -> discovery.renew(key),
+            () -> registry.renew(key),
             lease ->
                 Versioned.at(
                     store.local().revision(),
@@ -126,7 +126,7 @@ public class RegistrationService {
       Call call, InstanceKey key, @Nullable Long expectedVersion) {
     return call.perform(Action.INSTANCE_DELETE, ServiceKey.addressOf(key))
         .submit(
-            () -> discovery.deregister(key, expectedVersion),
+            () -> registry.deregister(key, expectedVersion),
             removed ->
                 Versioned.at(
                     removed.revision(), new InstanceRemoved(key.id(), removed.revision())));
@@ -168,7 +168,7 @@ public class RegistrationService {
                   new BulkOutcome(
                       false, done.version(), done.get().session, done.get().heldBackSeconds, null));
     }
-    return discovery
+    return registry
         .deregister(key, null)
         .thenApply(done -> new BulkOutcome(false, done.revision(), null, null, null));
   }
@@ -176,7 +176,7 @@ public class RegistrationService {
   private CompletableFuture<Versioned<InstanceRegistered>> store(
       InstanceKey key, Registration registration) {
     CheckHeaders.requireUnmasked(registration.checks());
-    return discovery.register(key, registration).thenApply(RegistrationService::registered);
+    return registry.register(key, registration).thenApply(RegistrationService::registered);
   }
 
   private static Versioned<InstanceRegistered> registered(Registered done) {
@@ -192,18 +192,18 @@ public class RegistrationService {
   }
 
   private CompletableFuture<Versioned<LeaseRenewed>> heartbeat(
-      InstanceKey key, LeaseReports.@Nullable Told health) {
-    var renewal = discovery.renew(key);
+      InstanceKey key, HealthReports.@Nullable HealthReport health) {
+    var renewal = registry.renew(key);
     return health == null
         ? renewal.thenApply(lease -> renewed(lease, 0))
         : renewal.thenCompose(
             lease ->
                 reports
-                    .tell(key, health)
+                    .record(key, health)
                     .thenApply(report -> renewed(lease, report.heldBackMillis())));
   }
 
-  private Versioned<LeaseRenewed> renewed(Discovery.Renewed lease, long heldBackMillis) {
+  private Versioned<LeaseRenewed> renewed(InstanceRegistry.Renewed lease, long heldBackMillis) {
     var value =
         new LeaseRenewed(
             lease.key().id(),

@@ -1,7 +1,7 @@
 package dev.muster.service.discovery;
 
-import dev.muster.access.Address;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.access.permission.Address;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.Addresses;
 import dev.muster.store.core.Path;
 
@@ -19,7 +19,7 @@ public record ServiceKey(String namespace, String name) {
     return Addresses.service(namespace, name);
   }
 
-  static Address addressOf(InstanceKey key) {
+  public static Address addressOf(InstanceKey key) {
     return Addresses.service(key.namespace(), key.service());
   }
 }

@@ -2,8 +2,8 @@ package dev.muster.service.discovery;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.config.ConfigLimits;
-import dev.muster.discovery.AgentOptions;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
@@ -90,7 +90,7 @@ public final class ServiceSet extends CatalogView {
     String last = cursor.after();
     int slash = qualified ? last.indexOf('/') : -1;
     if (qualified && slash < 0 && !last.isEmpty()) {
-      throw Cursor.foreign();
+      throw Cursor.invalid();
     }
     String firstNamespace = qualified ? last.substring(0, Math.max(slash, 0)) : path.segment(1);
     String afterName = last.substring(slash + 1);
@@ -104,8 +104,7 @@ public final class ServiceSet extends CatalogView {
       for (var service : namespace.getValue().tailMap(after, false).entrySet()) {
         String name = service.getKey();
         boolean matches = filter.matches(name, service.getValue());
-        if (scanned++ == ConfigLimits.PAGE_LOOKED_AT_MAX
-            || (matches && page.size() == cursor.limit())) {
+        if (scanned++ == ConfigLimits.PAGE_SCAN_MAX || (matches && page.size() == cursor.limit())) {
           return new AllServicesPage(page, total, cursor.next(last));
         }
         if (matches) {

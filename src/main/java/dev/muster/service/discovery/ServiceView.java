@@ -1,10 +1,10 @@
 package dev.muster.service.discovery;
 
-import dev.muster.discovery.AgentOptions;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.Protection;
-import dev.muster.discovery.Selection;
-import dev.muster.discovery.ServiceSettings;
+import dev.muster.discovery.catalog.Selection;
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.protection.Protection;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.List;
@@ -30,8 +30,9 @@ public final class ServiceView extends CatalogView {
   }
 
   /** Returns the services whose names differ from the text at most in case. */
-  static List<ServiceView> ignoringCase(State state, String namespace, String text) {
-    return Spellings.of(state.tree().find(InstanceKey.namespacePath(namespace)), text).stream()
+  public static List<ServiceView> ignoringCase(State state, String namespace, String text) {
+    return CaseInsensitiveNames.find(state.tree().find(InstanceKey.namespacePath(namespace)), text)
+        .stream()
         .filter(name -> !name.equals(AgentOptions.NODES_SERVICE))
         .map(name -> at(state, namespace, name))
         .toList();
@@ -44,7 +45,7 @@ public final class ServiceView extends CatalogView {
 
   /** Returns the instance ids that differ from the text at most in case. */
   public List<String> idsIgnoringCase(String text) {
-    return Spellings.of(node, text);
+    return CaseInsensitiveNames.find(node, text);
   }
 
   public String namespace() {
@@ -116,10 +117,10 @@ public final class ServiceView extends CatalogView {
     if (selection.isPlain() && ServiceSettings.of(node).weights().isEmpty()) {
       // Nothing has to be decoded or sorted.
       return InstanceKey.instances(node, after).entrySet().stream()
-          .filter(child -> selection.fits(child.getKey(), child.getValue()))
+          .filter(child -> selection.matches(child.getKey(), child.getValue()))
           .map(child -> InstanceView.asRegistered(state, child.getKey(), child.getValue()));
     }
-    return selection.from(node).stream()
+    return selection.select(node).stream()
         .map(picked -> InstanceView.selected(state, picked, selection.near() != null))
         .filter(instance -> instance.position().compareTo(after) > 0);
   }

@@ -1,8 +1,8 @@
 package dev.muster.service.discovery;
 
-import dev.muster.discovery.ServiceSettings;
-import dev.muster.discovery.ServiceSettings.WeightRule;
-import dev.muster.discovery.Services;
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.ServiceSettings.WeightRule;
+import dev.muster.discovery.catalog.ServiceSettingsStore;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 public class SettingsService {
-  private final Services services;
+  private final ServiceSettingsStore settingsStore;
   private final BlockingQueries queries;
 
-  SettingsService(Services services, BlockingQueries queries) {
-    this.services = services;
+  SettingsService(ServiceSettingsStore settingsStore, BlockingQueries queries) {
+    this.settingsStore = settingsStore;
     this.queries = queries;
   }
 
@@ -60,8 +60,8 @@ public class SettingsService {
     return call.perform(Action.SERVICE_PUT, key.address())
         .submit(
             () ->
-                fenced(call).change(key.namespace(), key.name(), expectedVersion, old -> settings),
-            written -> versioned(written).createdIf(written.created()));
+                fenced(call).update(key.namespace(), key.name(), expectedVersion, old -> settings),
+            result -> versioned(result).createdIf(result.created()));
   }
 
   /** Replaces the weight rules and keeps the other settings. */
@@ -71,7 +71,7 @@ public class SettingsService {
         .submit(
             () ->
                 fenced(call)
-                    .change(
+                    .update(
                         key.namespace(),
                         key.name(),
                         expectedVersion,
@@ -87,13 +87,13 @@ public class SettingsService {
             revision -> Versioned.at(revision, new ServiceReset(key.name(), revision)));
   }
 
-  private Services fenced(Call call) {
-    return call.fenced(services, services::over);
+  private ServiceSettingsStore fenced(Call call) {
+    return call.fenced(settingsStore, settingsStore::withStore);
   }
 
-  private static Versioned<ServiceSettings> versioned(Services.Written written) {
-    return Versioned.at(written.revision(), written.settings())
-        .withVersion(written.modifiedRevision());
+  private static Versioned<ServiceSettings> versioned(ServiceSettingsStore.SettingsWritten result) {
+    return Versioned.at(result.revision(), result.settings())
+        .withVersion(result.modifiedRevision());
   }
 
   private static MusterException unknown(ServiceKey key) {

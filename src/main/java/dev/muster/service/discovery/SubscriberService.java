@@ -10,7 +10,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.subscription.ClientIdentity;
-import dev.muster.subscription.ClusterSubscribers;
+import dev.muster.subscription.ClusterSubscriptions;
 import dev.muster.subscription.SubscriberStatus;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class SubscriberService {
   private final ReplicatedStore store;
-  private final ClusterSubscribers cluster;
+  private final ClusterSubscriptions cluster;
 
-  SubscriberService(ReplicatedStore store, ClusterSubscribers cluster) {
+  SubscriberService(ReplicatedStore store, ClusterSubscriptions cluster) {
     this.store = store;
     this.cluster = cluster;
   }
@@ -98,7 +98,7 @@ public class SubscriberService {
   }
 
   private Versioned<Confirmed> confirmed(
-      String client, long revision, ClusterSubscribers.Confirmation outcome) {
+      String client, long revision, ClusterSubscriptions.Confirmation outcome) {
     long latest = store.local().revision();
     return switch (outcome) {
       case CONFIRMED -> Versioned.at(latest, new Confirmed(client, revision));

@@ -13,14 +13,14 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.replicated.Step;
-import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -42,11 +42,11 @@ public class EventService {
   private static final String TAG = "tag";
   private static final String RANDOM = "random";
 
-  private final Steps steps;
+  private final OptimisticWriter writer;
   private final BlockingQueries queries;
 
-  EventService(Steps steps, BlockingQueries queries) {
-    this.steps = steps;
+  EventService(OptimisticWriter writer, BlockingQueries queries) {
+    this.writer = writer;
     this.queries = queries;
   }
 
@@ -66,7 +66,7 @@ public class EventService {
     return call.perform(Action.EVENT_FIRE, KvNodes.EVENTS.address(namespace))
         .submit(
             () ->
-                steps.run(
+                writer.run(
                     KvNodes.EVENTS.path(namespace),
                     state -> append(state, namespace, random, message)),
             revision -> Versioned.at(revision, UserEvent.of(random, revision, message)));
@@ -105,7 +105,8 @@ public class EventService {
                     call, options, WatchPoint.subtree(KvNodes.EVENTS.path(namespace)), query));
   }
 
-  private static Step<Long> append(State state, String namespace, long random, Message message) {
+  private static WriteDecision<Long> append(
+      State state, String namespace, long random, Message message) {
     NamespaceChecks.requireExists(state, namespace);
     String texts =
         message.name() + message.nodeFilter() + message.serviceFilter() + message.tagFilter();
@@ -134,9 +135,9 @@ public class EventService {
             KvNodes.EVENTS.path(namespace, "e"),
             Bytes.EMPTY,
             Change.attributes(attributes),
-            Life.persistent(),
+            NodeLifetime.persistent(),
             true));
-    return new Step.Submit<>(
+    return new WriteDecision.Submit<>(
         new Command.Transact(List.of(new Guard.Exists(NamespaceNodes.path(namespace))), changes),
         Reply.Done::revision);
   }

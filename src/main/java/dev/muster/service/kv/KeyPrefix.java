@@ -2,7 +2,7 @@ package dev.muster.service.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.access.Address;
+import dev.muster.access.permission.Address;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
 import dev.muster.service.Addresses;
@@ -106,6 +106,7 @@ record KeyPrefix(String namespace, String text) {
       Limits.atMost("kv.listed", keys.size(), KvLimits.LISTED_KEYS_MAX, "keys");
     }
     node.children()
-        .forEach((child, below) -> collect(state, key + "/", item + "/", child, below, keys));
+        .forEach(
+            (child, childNode) -> collect(state, key + "/", item + "/", child, childNode, keys));
   }
 }

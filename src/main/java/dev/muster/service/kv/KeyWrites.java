@@ -1,30 +1,30 @@
 package dev.muster.service.kv;
 
-import dev.muster.config.Outcome.Refused;
-import dev.muster.config.Quota;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.ItemEdit;
+import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.NamespaceQuota;
+import dev.muster.config.change.Publisher;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.Edit;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
-import dev.muster.config.item.Publisher;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.ContentValidator;
 import dev.muster.config.schema.Schemas;
-import dev.muster.config.transfer.ContentTypes;
+import dev.muster.config.transfer.archive.ContentTypes;
 import dev.muster.error.MusterException;
-import dev.muster.service.config.Outcomes;
+import dev.muster.service.config.WriteResults;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
@@ -60,8 +60,8 @@ final class KeyWrites {
     guards.add(ChangeRule.unchanged(state, namespace));
   }
 
-  void require(List<Guard> more) {
-    guards.addAll(more);
+  void require(List<Guard> additional) {
+    guards.addAll(additional);
   }
 
   void add(Change change) {
@@ -74,10 +74,10 @@ final class KeyWrites {
 
   /** Deletes an existing key. Call it for children before their parent, and before any put. */
   void delete(StoredKey stored, Publication publication) {
-    List<Guard> needed = beginPublication(stored);
+    List<Guard> required = beginPublication(stored);
     Node item = Objects.requireNonNull(stored.item());
-    ItemWriter.addDeletion(state, stored.id().path(), item, publication, needed, changes);
-    require(needed);
+    ItemWriter.addDeletion(state, stored.id().path(), item, publication, required, changes);
+    require(required);
     leaveSession(stored);
     if (stored.lockNode() != null) {
       changes.add(new Change.Delete(stored.lockPath()));
@@ -87,24 +87,25 @@ final class KeyWrites {
   /** Publishes a value. The item keeps its metadata, and a secret stays secret. */
   void put(
       StoredKey stored, Bytes value, long flags, Publisher publisher, Publication publication) {
-    List<Guard> needed = beginPublication(stored);
+    List<Guard> required = beginPublication(stored);
     String name = stored.id().name();
     ItemMetadata metadata = metadata(stored, flags);
     Content content = content(stored, value);
     if (!content.isBlank() || !Schemas.covering(state, namespace, name).isEmpty()) {
-      reject(publisher.fault(state, namespace, name, content, metadata), name);
+      reject(publisher.validate(state, namespace, name, content, metadata), name);
     }
     if (metadata.isSecret()) {
-      content = publisher.sealed(state, namespace, name, content, needed, changes);
+      content = publisher.encrypt(state, namespace, name, content, required, changes);
     }
-    needed.add(Schemas.unchanged(state, namespace));
-    require(needed);
+    required.add(Schemas.unchanged(state, namespace));
+    require(required);
     Path path = stored.id().path();
-    changes.add(new Change.Ensure(path.parent(), Life.persistent()));
-    Publisher.add(
+    changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
+    Publisher.addWrite(
         state,
         path,
-        new Edit.Edition(content, metadata, Releases.Action.PUBLISHED, 0, Edit.Check.SCHEMAS, true),
+        new ItemEdit.NewVersion(
+            content, metadata, Releases.Action.PUBLISHED, 0, ItemEdit.Validation.SCHEMAS, true),
         publication,
         changes);
     created += stored.item() == null ? 1 : 0;
@@ -125,7 +126,7 @@ final class KeyWrites {
   Command.Transact build() {
     List<Guard> all = new ArrayList<>(guards);
     if (publishes) {
-      Quota.demandRoom(state, namespace, created, all);
+      NamespaceQuota.checkQuota(state, namespace, created, all);
     }
     int leading = Math.min(all.size(), Limits.TRANSACTION_GUARDS_MAX);
     Stream<Change> rest = all.stream().skip(leading).map(Change.Require::new);
@@ -138,11 +139,11 @@ final class KeyWrites {
 
   private List<Guard> beginPublication(StoredKey stored) {
     String name = stored.id().name();
-    reject(ChangeRule.refusal(state, namespace), name);
-    reject(Rollouts.inTheWay(state, namespace, name), name);
-    List<Guard> needed = new ArrayList<>();
-    Rollouts.addEnd(state, namespace, name, needed, changes);
-    return needed;
+    reject(ChangeRule.rejection(state, namespace), name);
+    reject(Rollouts.findBlocker(state, namespace, name), name);
+    List<Guard> required = new ArrayList<>();
+    Rollouts.addEnd(state, namespace, name, required, changes);
+    return required;
   }
 
   private void leaveSession(StoredKey stored) {
@@ -163,7 +164,7 @@ final class KeyWrites {
     Node item = stored.item();
     ItemMetadata before =
         item == null
-            ? ItemMetadata.NONE.secretIf(Releases.wasSecret(state, namespace, stored.id().name()))
+            ? ItemMetadata.NONE.withSecret(Releases.wasSecret(state, namespace, stored.id().name()))
             : ItemMetadata.of(item.attributes());
     SortedMap<String, String> labels = new TreeMap<>(before.labels());
     labels.remove(StoredKey.FLAGS_LABEL);
@@ -189,14 +190,14 @@ final class KeyWrites {
       return preferred;
     }
     return Stream.of(preferred, inferred)
-        .filter(content -> ContentValidator.syntaxUnlessBlank(name, content) == null)
+        .filter(content -> ContentValidator.checkSyntaxUnlessBlank(name, content) == null)
         .findFirst()
         .orElse(new Content(OPAQUE_TYPE, value));
   }
 
-  private static void reject(@Nullable Refused refused, String item) {
-    if (refused != null) {
-      throw Outcomes.error(refused, item);
+  private static void reject(@Nullable Rejected rejection, String item) {
+    if (rejection != null) {
+      throw WriteResults.error(rejection, item);
     }
   }
 }

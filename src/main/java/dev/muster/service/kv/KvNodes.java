@@ -1,11 +1,11 @@
 package dev.muster.service.kv;
 
-import dev.muster.access.Address;
-import dev.muster.coordination.Place;
+import dev.muster.access.permission.Address;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.service.Addresses;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
@@ -30,7 +30,7 @@ enum KvNodes {
   }
 
   Path path(String namespace) {
-    return Place.of(namespace, collection);
+    return PrimitiveKey.parentPath(namespace, collection);
   }
 
   /** Returns the path of a member. Its name may contain slashes. */
@@ -52,6 +52,6 @@ enum KvNodes {
   }
 
   Change ensure(String namespace) {
-    return new Change.Ensure(path(namespace), Life.persistent());
+    return new Change.Ensure(path(namespace), NodeLifetime.persistent());
   }
 }

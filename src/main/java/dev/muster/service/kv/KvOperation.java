@@ -1,6 +1,6 @@
 package dev.muster.service.kv;
 
-import dev.muster.access.Address;
+import dev.muster.access.permission.Address;
 import dev.muster.service.Addresses;
 import dev.muster.store.core.Bytes;
 
@@ -11,8 +11,8 @@ import dev.muster.store.core.Bytes;
  * @param index the expected modify index
  */
 public record KvOperation(
-    Kind kind, String key, Bytes value, long flags, long index, String session) {
-  public enum Kind {
+    KvVerb verb, String key, Bytes value, long flags, long index, String session) {
+  public enum KvVerb {
     SET,
     /** Sets the key if it has the index or, for index 0, if it is absent. */
     CAS,
@@ -32,18 +32,18 @@ public record KvOperation(
       return this == GET_TREE || this == DELETE_TREE;
     }
 
-    boolean sets() {
+    boolean isSet() {
       return this == SET || this == CAS || this == LOCK || this == UNLOCK;
     }
 
-    boolean writes() {
-      return sets() || this == DELETE || this == DELETE_CAS || this == DELETE_TREE;
+    boolean isWrite() {
+      return isSet() || this == DELETE || this == DELETE_CAS || this == DELETE_TREE;
     }
   }
 
   /** Returns the address of the key, or of the folder that contains a tree. */
   Address address(String namespace) {
-    return kind.isTree()
+    return verb.isTree()
         ? new KeyPrefix(namespace, key).address()
         : Addresses.item(namespace, KeyNames.item(key));
   }

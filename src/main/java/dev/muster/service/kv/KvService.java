@@ -1,9 +1,9 @@
 package dev.muster.service.kv;
 
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.change.Publisher;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.item.Publisher;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.Secrets;
 import dev.muster.error.ErrorCode;
@@ -26,7 +26,7 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.write.OptimisticWriter;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
@@ -50,22 +50,22 @@ public class KvService {
   private static final int AUDITED_KEYS_CHARS_MAX = 1_024;
 
   private final BlockingQueries queries;
-  private final Steps steps;
+  private final OptimisticWriter writer;
   private final SecretAccess secrets;
   private final DeliveryTracker tracker;
   private final Publisher publisher;
 
   KvService(
       BlockingQueries queries,
-      Steps steps,
+      OptimisticWriter writer,
       SecretAccess secrets,
       DeliveryTracker tracker,
       Secrets encryption) {
     this.queries = queries;
-    this.steps = steps;
+    this.writer = writer;
     this.secrets = secrets;
     this.tracker = tracker;
-    this.publisher = new Publisher(steps.store(), encryption, false);
+    this.publisher = new Publisher(writer.store(), encryption, false);
   }
 
   /** An operation that caused a rollback, identified by its index in the transaction. */
@@ -73,8 +73,8 @@ public class KvService {
 
   /** Returns the operations that caused an error of {@link #transact}; empty for other errors. */
   public static List<Failure> failures(Throwable error) {
-    return error instanceof MusterException known
-            && known.members().get(FAILURES) instanceof List<?> all
+    return error instanceof MusterException musterError
+            && musterError.members().get(FAILURES) instanceof List<?> all
         ? all.stream().map(Failure.class::cast).toList()
         : List.of();
   }
@@ -102,7 +102,7 @@ public class KvService {
           public List<WatchPoint> dependencies() {
             return List.of(
                 WatchPoint.node(KvNodes.LOCKS.path(namespace, id.name())),
-                WatchPoint.subtree(Rollouts.of(namespace, id.name())));
+                WatchPoint.subtree(Rollouts.path(namespace, id.name())));
           }
         };
     return call.perform(Action.READ, id.address())
@@ -132,25 +132,25 @@ public class KvService {
   public Uni<Versioned<List<KvEntry>>> transact(
       Call call, String namespace, List<KvOperation> operations) {
     Limits.atMost("kv.operations", operations.size(), KvLimits.OPERATIONS_MAX, "operations");
-    List<KvOperation> writes = operations.stream().filter(each -> each.kind().writes()).toList();
+    List<KvOperation> writes = operations.stream().filter(each -> each.verb().isWrite()).toList();
     ServiceOperation operation = call.perform(action(writes));
     // Writes come first, because the first permission becomes the subject of the audit event.
     for (KvOperation write : writes) {
-      operation.requiring(write.kind().isTree() ? null : Verb.PUBLISH, write.address(namespace));
+      operation.requiring(write.verb().isTree() ? null : Verb.PUBLISH, write.address(namespace));
     }
     for (KvOperation read : operations) {
-      if (!read.kind().writes()) {
-        operation.requiring(read.kind().isTree() ? null : Verb.READ, read.address(namespace));
+      if (!read.verb().isWrite()) {
+        operation.requiring(read.verb().isTree() ? null : Verb.READ, read.address(namespace));
       }
     }
     operation.requiring(null, Addresses.configs(namespace));
-    if (writes.size() > 1 || writes.stream().anyMatch(write -> write.kind().isTree())) {
-      describe(call, operation.action(), namespace, writes);
+    if (writes.size() > 1 || writes.stream().anyMatch(write -> write.verb().isTree())) {
+      auditKeys(call, operation.action(), namespace, writes);
     }
     String firstKey = operations.isEmpty() ? "" : operations.get(0).key();
     return operation.submit(
         () ->
-            steps.run(
+            writer.run(
                 Configs.path(namespace, KeyNames.item(firstKey)),
                 Infrastructure.getDefaultWorkerPool(),
                 state -> {
@@ -165,23 +165,23 @@ public class KvService {
     if (writes.isEmpty()) {
       return Action.READ;
     }
-    return writes.stream().anyMatch(write -> write.kind().sets())
+    return writes.stream().anyMatch(write -> write.verb().isSet())
         ? Action.CONFIG_PUT
         : Action.CONFIG_DELETE;
   }
 
   /** Lists the keys and prefixes in the audit event, up to a length limit. */
-  private static void describe(
+  private static void auditKeys(
       Call call, Action action, String namespace, List<KvOperation> writes) {
     String keys =
         writes.stream()
-            .map(write -> KeyNames.item(write.key() + (write.kind().isTree() ? "*" : "")))
+            .map(write -> KeyNames.item(write.key() + (write.verb().isTree() ? "*" : "")))
             .collect(Collectors.joining(" "))
             .codePoints()
             .limit(AUDITED_KEYS_CHARS_MAX)
             .mapToObj(Character::toString)
             .collect(Collectors.joining());
-    call.act(
+    call.recordAuditDetails(
         action,
         String.join("/", writes.get(0).address(namespace).segments()),
         Map.of("keys", keys, "operations", Integer.toString(writes.size())));
@@ -197,7 +197,7 @@ public class KvService {
             NamespaceChecks.requireExists(state, namespace);
             List<StoredKey> all = prefix.keys(state);
             List<StoredKey> readable =
-                all.stream().filter(key -> call.may(Verb.READ, key.id().address())).toList();
+                all.stream().filter(key -> call.isAllowed(Verb.READ, key.id().address())).toList();
             return observation(prefix.index(state, all), readable, () -> render.apply(readable));
           }
 
@@ -213,7 +213,7 @@ public class KvService {
           public List<WatchPoint> dependencies() {
             return List.of(
                 WatchPoint.subtree(KvNodes.LOCKS.path(namespace)),
-                WatchPoint.subtree(Rollouts.of(namespace)));
+                WatchPoint.subtree(Rollouts.path(namespace)));
           }
         };
     return call.perform(Action.BROWSE, prefix.address())

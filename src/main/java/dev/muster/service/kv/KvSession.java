@@ -1,7 +1,7 @@
 package dev.muster.service.kv;
 
-import dev.muster.discovery.Health;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.store.core.Change;

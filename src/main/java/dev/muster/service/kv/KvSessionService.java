@@ -1,6 +1,6 @@
 package dev.muster.service.kv;
 
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Verb;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -24,8 +24,8 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.replicated.Step;
-import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.store.session.Sessions;
 import dev.muster.store.watch.Scope;
 import io.smallrye.mutiny.Uni;
@@ -44,12 +44,12 @@ import java.util.function.UnaryOperator;
 public class KvSessionService {
   private static final int INLINE_SESSIONS_MAX = 100;
 
-  private final Steps steps;
+  private final OptimisticWriter writer;
   private final Sessions leases;
   private final BlockingQueries queries;
 
-  KvSessionService(Steps steps, Sessions leases, BlockingQueries queries) {
-    this.steps = steps;
+  KvSessionService(OptimisticWriter writer, Sessions leases, BlockingQueries queries) {
+    this.writer = writer;
     this.leases = leases;
     this.queries = queries;
   }
@@ -70,7 +70,7 @@ public class KvSessionService {
               return openLease(id, ttl)
                   .thenCompose(
                       lease ->
-                          steps.run(
+                          writer.run(
                               KvNodes.SESSIONS.path(namespace, id),
                               state -> store(state, namespace, id, spec, lease)));
             },
@@ -96,8 +96,8 @@ public class KvSessionService {
   private CompletableFuture<State> renewLease(State state, String namespace, String id) {
     Node stored = KvSession.findLive(state, namespace, id);
     return stored == null || KvSession.lease(stored) == 0
-        ? steps.store().confirmed()
-        : leases.renew(KvSession.lease(stored)).thenApply(renewed -> steps.store().local());
+        ? writer.store().confirmed()
+        : leases.renew(KvSession.lease(stored)).thenApply(renewed -> writer.store().local());
   }
 
   /** Ends the session if it exists, and releases or deletes its keys. */
@@ -124,7 +124,7 @@ public class KvSessionService {
     return call.perform(Action.SESSION_DELETE)
         .submit(
             () ->
-                steps
+                writer
                     .store()
                     .confirmed()
                     .thenCompose(
@@ -150,7 +150,7 @@ public class KvSessionService {
         Uni.createFrom()
             .completionStage(
                 () -> {
-                  State state = steps.store().local();
+                  State state = writer.store().local();
                   return endAll(
                       state,
                       namespace,
@@ -164,11 +164,11 @@ public class KvSessionService {
   private CompletableFuture<Void> endAll(
       State state,
       String namespace,
-      Predicate<Node> test,
+      Predicate<Node> filter,
       Function<Node, SessionInvalidation.Cause> cause) {
     CompletableFuture<Long> last = CompletableFuture.completedFuture(state.revision());
     for (var session : KvNodes.SESSIONS.members(state, namespace).entrySet()) {
-      if (test.test(session.getValue())) {
+      if (filter.test(session.getValue())) {
         last =
             last.thenCompose(
                 done -> end(state, namespace, session.getKey(), cause.apply(session.getValue())));
@@ -240,7 +240,7 @@ public class KvSessionService {
         .thenApply(Sessions.Opened::id);
   }
 
-  private static Step<Long> store(
+  private static WriteDecision<Long> store(
       State state, String namespace, String id, KvSession.Spec spec, long lease) {
     NamespaceChecks.requireExists(state, namespace);
     if (KvNodes.SESSIONS.members(state, namespace).size() >= KvLimits.SESSIONS_MAX) {
@@ -256,7 +256,7 @@ public class KvSessionService {
                     ErrorCode.INVALID_FIELD, "Check '" + check + "' is in critical state");
               }
             });
-    return new Step.Submit<>(
+    return new WriteDecision.Submit<>(
         new Command.Transact(
             List.of(new Guard.Exists(NamespaceNodes.path(namespace))),
             List.of(
@@ -276,7 +276,7 @@ public class KvSessionService {
       return CompletableFuture.completedFuture(state.revision());
     }
     long lease = KvSession.lease(stored);
-    return SessionInvalidation.run(steps, namespace, id, cause, List.of())
+    return SessionInvalidation.run(writer, namespace, id, cause, List.of())
         .thenCompose(
             revision ->
                 lease == 0
@@ -289,9 +289,9 @@ public class KvSessionService {
    * because the session may have just been created on another node.
    */
   private CompletableFuture<State> stateWith(String namespace, String id) {
-    State local = steps.store().local();
+    State local = writer.store().local();
     return KvSession.findLive(local, namespace, id) != null
         ? CompletableFuture.completedFuture(local)
-        : steps.store().linearizable();
+        : writer.store().linearizable();
   }
 }

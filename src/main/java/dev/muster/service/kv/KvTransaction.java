@@ -1,19 +1,19 @@
 package dev.muster.service.kv;
 
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.change.Publisher;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.Publisher;
 import dev.muster.config.secret.SecretException;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.SecretAccess;
-import dev.muster.service.kv.KvOperation.Kind;
+import dev.muster.service.kv.KvOperation.KvVerb;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.write.WriteDecision;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -62,11 +62,11 @@ final class KvTransaction {
     this.writes = new KeyWrites(state, namespace);
   }
 
-  Step<Versioned<List<KvEntry>>> plan(List<KvOperation> operations, Publisher publisher) {
+  WriteDecision<Versioned<List<KvEntry>>> plan(List<KvOperation> operations, Publisher publisher) {
     List<KvService.Failure> failures = new ArrayList<>();
     for (int i = 0; i < operations.size(); i++) {
       KvOperation operation = operations.get(i);
-      String unknownSession = operation.kind() == Kind.LOCK ? checkSession(operation) : null;
+      String unknownSession = operation.verb() == KvVerb.LOCK ? checkSession(operation) : null;
       String failure = unknownSession != null ? unknownSession : apply(operation);
       if (failure != null) {
         failures.add(new KvService.Failure(i, failure, unknownSession != null));
@@ -77,8 +77,8 @@ final class KvTransaction {
     }
     Set<String> unchanged = write(publisher);
     return writes.isEmpty()
-        ? new Step.Tell<>(resultsAt(state.revision(), unchanged))
-        : new Step.Submit<>(writes.build(), done -> resultsAt(done.revision(), unchanged));
+        ? new WriteDecision.Return<>(resultsAt(state.revision(), unchanged))
+        : new WriteDecision.Submit<>(writes.build(), done -> resultsAt(done.revision(), unchanged));
   }
 
   private @Nullable String checkSession(KvOperation operation) {
@@ -92,7 +92,7 @@ final class KvTransaction {
    * clients match on.
    */
   private @Nullable String apply(KvOperation operation) {
-    if (operation.kind().isTree()) {
+    if (operation.verb().isTree()) {
       applyToTree(operation);
       return null;
     }
@@ -101,7 +101,7 @@ final class KvTransaction {
     if (failure != null) {
       return failure.replace("%key", "\"" + operation.key() + "\"");
     }
-    switch (operation.kind()) {
+    switch (operation.verb()) {
       case SET, CAS, LOCK, UNLOCK -> set(operation, draft);
       case DELETE, DELETE_CAS -> delete(draft);
       case GET, GET_OR_EMPTY -> results.add(read(draft));
@@ -119,7 +119,7 @@ final class KvTransaction {
     String holder = entry == null ? "" : entry.session();
     boolean hasIndex = index == operation.index() && index != PENDING;
     boolean holds = holder.equals(operation.session());
-    return switch (operation.kind()) {
+    return switch (operation.verb()) {
       case CAS -> hasIndex ? null : "failed to set key %key, index is stale";
       case DELETE_CAS -> hasIndex || !exists ? null : "failed to delete key %key, index is stale";
       case LOCK -> {
@@ -173,12 +173,12 @@ final class KvTransaction {
       if (!draft.stored.key().startsWith(operation.key())) {
         break;
       }
-      if (operation.kind() == Kind.DELETE_TREE) {
-        if (!call.may(Verb.PUBLISH, draft.stored.id().address())) {
+      if (operation.verb() == KvVerb.DELETE_TREE) {
+        if (!call.isAllowed(Verb.PUBLISH, draft.stored.id().address())) {
           call.require(Verb.PUBLISH, prefix.address()); // The error must not disclose the key.
         }
         delete(draft);
-      } else if (draft.entry != null && call.may(Verb.READ, draft.stored.id().address())) {
+      } else if (draft.entry != null && call.isAllowed(Verb.READ, draft.stored.id().address())) {
         results.add(read(draft));
       }
     }
@@ -194,20 +194,20 @@ final class KvTransaction {
     if (draft.entry == null) {
       return new KvEntry(draft.stored.key(), Bytes.EMPTY, 0, "", 0, 0, 0);
     }
-    return draft.written ? values.counted(draft.entry) : values.read(draft.stored);
+    return draft.written ? values.countBytes(draft.entry) : values.read(draft.stored);
   }
 
   private void set(KvOperation operation, Draft draft) {
     KvEntry before = draft.entry;
     String holder = before == null ? "" : before.session();
     String session =
-        switch (operation.kind()) {
+        switch (operation.verb()) {
           case LOCK -> operation.session();
           case UNLOCK -> "";
           default -> holder;
         };
     // As in Consul, a plain write keeps the holder but resets the lock index.
-    boolean plain = operation.kind() == Kind.SET || operation.kind() == Kind.CAS;
+    boolean plain = operation.verb() == KvVerb.SET || operation.verb() == KvVerb.CAS;
     boolean acquires = holder.isEmpty() && !session.isEmpty();
     // Recreating a key that this transaction deleted replaces the item, which keeps its node.
     Node node = state.tree().find(draft.stored.id().path());
@@ -272,7 +272,7 @@ final class KvTransaction {
   private boolean hasValue(StoredKey stored, Bytes value) {
     Content content = Content.of(Objects.requireNonNull(stored.item()));
     try {
-      return (!content.isSealed() || SecretAccess.tryReveal(call, stored.id()))
+      return (!content.isEncrypted() || SecretAccess.tryReveal(call, stored.id()))
           && secrets.open(call, state, stored.id(), content).data().equals(value);
     } catch (SecretException unreadable) {
       return false;

@@ -1,7 +1,7 @@
 package dev.muster.service.kv;
 
-import dev.muster.audit.Act;
-import dev.muster.audit.Outbox;
+import dev.muster.audit.AuditOutbox;
+import dev.muster.audit.AuditedOperation;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollouts;
@@ -9,14 +9,14 @@ import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
-import dev.muster.store.replicated.Step;
-import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class SessionInvalidation {
   /** A session with more keys ends in several transactions, which stay below the size limit. */
-  private static final int KEYS_AT_ONCE_MAX = 64;
+  private static final int KEYS_PER_TRANSACTION_MAX = 64;
 
   private SessionInvalidation() {}
 
@@ -59,22 +59,22 @@ final class SessionInvalidation {
    * @param fence additional guards for every transaction
    */
   static CompletableFuture<Long> run(
-      Steps steps, String namespace, String id, Cause cause, List<Guard> fence) {
-    return steps
+      OptimisticWriter writer, String namespace, String id, Cause cause, List<Guard> fence) {
+    return writer
         .run(
             KvNodes.SESSIONS.path(namespace, id), state -> next(state, namespace, id, cause, fence))
         .thenCompose(
             revision ->
-                KvNodes.SESSIONS.find(steps.store().local(), namespace, id) == null
+                KvNodes.SESSIONS.find(writer.store().local(), namespace, id) == null
                     ? CompletableFuture.completedFuture(revision)
-                    : run(steps, namespace, id, cause, fence));
+                    : run(writer, namespace, id, cause, fence));
   }
 
-  private static Step<Long> next(
+  private static WriteDecision<Long> next(
       State state, String namespace, String id, Cause cause, List<Guard> fence) {
     Node stored = KvNodes.SESSIONS.find(state, namespace, id);
     if (stored == null) {
-      return new Step.Tell<>(state.revision());
+      return new WriteDecision.Return<>(state.revision());
     }
     KvSession.Spec spec = KvSession.of(namespace, id, stored).spec();
     Path path = KvNodes.SESSIONS.path(namespace, id);
@@ -84,7 +84,7 @@ final class SessionInvalidation {
     List<String> delayed = new ArrayList<>();
     // Descending order puts children before their parent.
     for (String child :
-        stored.children().descendingKeySet().stream().limit(KEYS_AT_ONCE_MAX).toList()) {
+        stored.children().descendingKeySet().stream().limit(KEYS_PER_TRANSACTION_MAX).toList()) {
       StoredKey key = StoredKey.ofItem(state, namespace, Segments.name(child));
       KvEntry entry = key.entry();
       writes.require(key.unchanged());
@@ -98,10 +98,10 @@ final class SessionInvalidation {
       } else {
         writes.setLock(key, "", entry.lockIndex());
       }
-      Outbox.done(auditEvent(key, deletes, id, cause)).forEach(writes::add);
+      AuditOutbox.recordSuccess(auditEvent(key, deletes, id, cause)).forEach(writes::add);
       delayed.add(key.id().name());
     }
-    if (stored.children().size() <= KEYS_AT_ONCE_MAX) {
+    if (stored.children().size() <= KEYS_PER_TRANSACTION_MAX) {
       writes.add(new Change.Delete(path));
     }
     long delayMillis = Math.min(spec.lockDelay().toMillis(), KvLimits.LOCK_DELAY_MILLIS_MAX);
@@ -110,14 +110,15 @@ final class SessionInvalidation {
         writes.add(KvNodes.LOCK_DELAYS.ensure(namespace));
         writes.add(
             new Change.Ensure(
-                KvNodes.LOCK_DELAYS.path(namespace, item), new Life.Ttl(delayMillis)));
+                KvNodes.LOCK_DELAYS.path(namespace, item), new NodeLifetime.Ttl(delayMillis)));
       }
     }
-    return new Step.Submit<>(writes.build(), Reply.Done::revision);
+    return new WriteDecision.Submit<>(writes.build(), Reply.Done::revision);
   }
 
-  private static Act auditEvent(StoredKey key, boolean deletes, String session, Cause cause) {
-    return new Act(
+  private static AuditedOperation auditEvent(
+      StoredKey key, boolean deletes, String session, Cause cause) {
+    return new AuditedOperation(
         deletes ? Action.CONFIG_DELETE.auditName() : "config.unlock",
         String.join("/", key.id().address().segments()),
         cause.author(),
@@ -129,7 +130,7 @@ final class SessionInvalidation {
   /** A lock must not outlive its session, so a key that cannot be deleted now is released. */
   private static boolean mayDelete(State state, StoredKey key) {
     String namespace = key.id().namespace();
-    return ChangeRule.refusal(state, namespace) == null
-        && Rollouts.inTheWay(state, namespace, key.id().name()) == null;
+    return ChangeRule.rejection(state, namespace) == null
+        && Rollouts.findBlocker(state, namespace, key.id().name()) == null;
   }
 }

@@ -1,7 +1,7 @@
 package dev.muster.service.kv;
 
 import dev.muster.config.item.Configs;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
@@ -12,8 +12,8 @@ import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.Segments;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.Steps;
-import dev.muster.store.replicated.Turns;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteQueues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,22 +29,22 @@ public final class SessionReaper implements LeaderTask {
   private static final int IN_FLIGHT_MAX = 256;
   private static final long SWEEP_INTERVAL_MILLIS = 60_000;
 
-  private final Steps steps;
+  private final OptimisticWriter writer;
   private final Set<Path> inFlight = ConcurrentHashMap.newKeySet();
   private LeaderTerm leaderTerm = new LeaderTerm(0);
-  private long sweptMillis;
+  private long lastSweepMillis;
 
   /** The latest revision at which every session was live. */
   private long liveAtRevision;
 
   public SessionReaper(ReplicatedStore store) {
-    this.steps = new Steps(store, new Turns());
+    this.writer = new OptimisticWriter(store, new WriteQueues());
   }
 
   @Override
-  public void begin(LeaderTerm newTenure) {
-    leaderTerm = newTenure;
-    sweptMillis = 0;
+  public void begin(LeaderTerm term) {
+    leaderTerm = term;
+    lastSweepMillis = 0;
     liveAtRevision = 0;
   }
 
@@ -52,9 +52,9 @@ public final class SessionReaper implements LeaderTask {
   public void end() {}
 
   @Override
-  public void tick(long tenureMillis) {
-    State state = steps.store().local();
-    Node all = state.tree().find(Place.ALL);
+  public void tick(long termMillis) {
+    State state = writer.store().local();
+    Node all = state.tree().find(PrimitiveKey.ROOT);
     if (all == null) {
       return;
     }
@@ -65,8 +65,8 @@ public final class SessionReaper implements LeaderTask {
     if (allLive) {
       liveAtRevision = state.revision();
     }
-    if (tenureMillis - sweptMillis >= SWEEP_INTERVAL_MILLIS) {
-      sweptMillis = tenureMillis;
+    if (termMillis - lastSweepMillis >= SWEEP_INTERVAL_MILLIS) {
+      lastSweepMillis = termMillis;
       all.children().keySet().forEach(namespace -> removeOrphanedLocks(state, namespace));
     }
   }
@@ -91,7 +91,7 @@ public final class SessionReaper implements LeaderTask {
     Path path = KvNodes.SESSIONS.path(namespace, id);
     if (inFlight.add(path)) {
       var unused =
-          SessionInvalidation.run(steps, namespace, id, cause, List.of(leaderTerm.fence()))
+          SessionInvalidation.run(writer, namespace, id, cause, List.of(leaderTerm.fence()))
               .whenComplete(
                   (revision, failure) -> {
                     inFlight.remove(path);
@@ -114,7 +114,7 @@ public final class SessionReaper implements LeaderTask {
       List<Guard> guards = new ArrayList<>(key.unchanged());
       guards.add(leaderTerm.fence());
       var unused =
-          steps
+          writer
               .store()
               .submit(new Command.Transact(guards, List.of(new Change.Delete(key.lockPath()))));
     }

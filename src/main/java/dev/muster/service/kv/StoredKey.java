@@ -86,14 +86,14 @@ record StoredKey(State state, String key, ItemKey id, @Nullable Node item) {
     }
     long created = item.stat().createdRevision();
     Node lock = lockNode();
-    Map<String, String> held =
+    Map<String, String> lockAttributes =
         lock == null || lock.stat().modifiedRevision() < created ? Map.of() : lock.attributes();
     return new KvEntry(
         key,
         Bytes.EMPTY,
         flags(ItemMetadata.of(item.attributes())),
-        held.getOrDefault(SESSION, ""),
-        Long.parseLong(held.getOrDefault(LOCK_INDEX, "0")),
+        lockAttributes.getOrDefault(SESSION, ""),
+        Long.parseLong(lockAttributes.getOrDefault(LOCK_INDEX, "0")),
         created,
         index());
   }
@@ -101,7 +101,7 @@ record StoredKey(State state, String key, ItemKey id, @Nullable Node item) {
   static long flags(ItemMetadata metadata) {
     try {
       return Long.parseUnsignedLong(metadata.labels().getOrDefault(FLAGS_LABEL, "0"));
-    } catch (NumberFormatException editedByHand) {
+    } catch (NumberFormatException malformed) {
       return 0;
     }
   }

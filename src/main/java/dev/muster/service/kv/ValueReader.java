@@ -42,11 +42,11 @@ final class ValueReader {
     if (keys++ < TRACKED_KEYS_MAX) {
       tracker.delivered(call, id.namespace(), id.name(), 0, selected.stat().modifiedRevision());
     }
-    return counted(Objects.requireNonNull(stored.entry()).withValue(value));
+    return countBytes(Objects.requireNonNull(stored.entry()).withValue(value));
   }
 
   /** Counts an entry towards the size limit of the response. */
-  KvEntry counted(KvEntry entry) {
+  KvEntry countBytes(KvEntry entry) {
     bytes += entry.value().length();
     Limits.atMost("kv.response", bytes, KvLimits.RESPONSE_BYTES_MAX, "bytes");
     return entry;

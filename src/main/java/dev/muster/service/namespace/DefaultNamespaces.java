@@ -1,19 +1,19 @@
 package dev.muster.service.namespace;
 
-import dev.muster.access.Address;
-import dev.muster.config.Namespaces;
-import dev.muster.config.Quota;
+import dev.muster.access.permission.Address;
+import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.history.Retention;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
-import dev.muster.service.config.Outcomes;
+import dev.muster.service.config.WriteResults;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.replicated.Precondition;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 
@@ -34,7 +34,8 @@ public class DefaultNamespaces {
    * @param name from the server's settings, never from the request
    */
   public Uni<Void> ensure(Call call, String name) {
-    if (NamespaceNodes.exists(store.local(), name) || !call.may(null, Addresses.namespace(name))) {
+    if (NamespaceNodes.exists(store.local(), name)
+        || !call.isAllowed(null, Addresses.namespace(name))) {
       return Uni.createFrom().voidItem();
     }
     return create(name).replaceWithVoid();
@@ -44,7 +45,7 @@ public class DefaultNamespaces {
   public Uni<Void> ensureIfPermitted(Call call, String name) {
     Address address = Addresses.namespace(NamespaceChecks.requireName(name));
     if (NamespaceNodes.exists(store.local(), name)
-        || !call.may(Action.NAMESPACE_PUT.verb(), address)) {
+        || !call.isAllowed(Action.NAMESPACE_PUT.verb(), address)) {
       return Uni.createFrom().voidItem();
     }
     return call.perform(Action.NAMESPACE_PUT, address)
@@ -53,10 +54,12 @@ public class DefaultNamespaces {
   }
 
   private Uni<?> create(String name) {
-    var defaults = new Namespaces.Wish(null, Retention.Update.NONE, null, Quota.Wish.NONE);
+    var defaults =
+        new Namespaces.NamespaceUpdate(
+            null, Retention.Update.NONE, null, NamespaceQuota.Update.NONE);
     return Workers.resumeHere(
             Uni.createFrom()
                 .completionStage(() -> namespaces.put(name, defaults, new Precondition.None())))
-        .map(Outcomes::written);
+        .map(WriteResults::written);
   }
 }

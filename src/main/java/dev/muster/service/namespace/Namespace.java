@@ -2,10 +2,10 @@ package dev.muster.service.namespace;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Namespaces;
-import dev.muster.config.Quota;
+import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Configs;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -58,7 +58,7 @@ public record Namespace(
   }
 
   static Namespace of(State state, String name, Node node, boolean usage) {
-    Quota quota = Quota.of(node);
+    NamespaceQuota quota = NamespaceQuota.of(node);
     ChangeRule rule = ChangeRule.of(node);
     Retention retention = Retention.of(node);
     Node configs = state.tree().find(NamespaceNodes.configs(name));
@@ -81,6 +81,6 @@ public record Namespace(
         Namespaces.hasAppNamedLayers(node),
         usage ? (configs == null ? 0 : Configs.count(configs)) : null,
         usage ? (services == null ? 0 : services.children().size()) : null,
-        usage ? Quota.bytes(state, name) : null);
+        usage ? NamespaceQuota.usedBytes(state, name) : null);
   }
 }

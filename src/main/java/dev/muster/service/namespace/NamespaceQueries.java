@@ -3,7 +3,7 @@ package dev.muster.service.namespace;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Namespaces;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.NamespaceChecks;
@@ -80,7 +80,7 @@ public class NamespaceQueries {
       EntryReader<T> reader,
       BiFunction<List<T>, @Nullable String, P> page) {
     if (!cursor.after().isEmpty() && !cursor.after().contains("/")) {
-      throw Cursor.foreign();
+      throw Cursor.invalid();
     }
     return pollShared(
         call, options, null, branch, cursor, state -> scan(state, branch, cursor, reader, page));
@@ -153,7 +153,7 @@ public class NamespaceQueries {
       String from = namespace.equals(after[0]) ? after[1] : "";
       for (var child : parent.getValue().children().tailMap(from, false).entrySet()) {
         T entry = reader.read(namespace, child.getKey(), child.getValue());
-        if (scanned++ == ConfigLimits.PAGE_LOOKED_AT_MAX
+        if (scanned++ == ConfigLimits.PAGE_SCAN_MAX
             || (entry != null && entries.size() == cursor.limit())) {
           return page.apply(entries, cursor.next(last));
         }

@@ -1,9 +1,9 @@
 package dev.muster.service.namespace;
 
-import dev.muster.access.Address;
-import dev.muster.access.Roles;
-import dev.muster.config.Namespaces;
-import dev.muster.config.Outcome;
+import dev.muster.access.permission.Address;
+import dev.muster.access.role.Roles;
+import dev.muster.config.WriteResult;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -11,7 +11,7 @@ import dev.muster.service.Cursor;
 import dev.muster.service.Deleted;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
-import dev.muster.service.config.Outcomes;
+import dev.muster.service.config.WriteResults;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -20,7 +20,7 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -85,19 +85,20 @@ public class NamespaceService {
 
   /** Creates a namespace, or updates the given settings. */
   public Uni<Versioned<NamespaceWritten>> put(
-      Call call, String name, Namespaces.Wish settings, Precondition precondition) {
+      Call call, String name, Namespaces.NamespaceUpdate settings, Precondition precondition) {
     return call.perform(Action.NAMESPACE_PUT, address(name))
         .submit(
             () -> {
-              call.act(Action.NAMESPACE_PUT, "namespaces/" + name, auditFacts(settings));
+              call.recordAuditDetails(
+                  Action.NAMESPACE_PUT, "namespaces/" + name, auditFacts(settings));
               return namespaces.put(name, settings, precondition);
             },
-            outcome -> {
-              Outcome.Written written = Outcomes.written(outcome);
-              return Outcomes.versioned(
+            result -> {
+              WriteResult.Written written = WriteResults.written(result);
+              return WriteResults.versioned(
                   written,
                   new NamespaceWritten(
-                      name, written.stat().modifiedRevision(), Outcomes.result(written)));
+                      name, written.stat().modifiedRevision(), WriteResults.effectName(written)));
             });
   }
 
@@ -107,7 +108,7 @@ public class NamespaceService {
     return call.perform(Action.NAMESPACE_DELETE, address(name))
         .submit(
             () -> namespaces.delete(name, force, precondition),
-            outcome -> Outcomes.deleted(outcome, name));
+            result -> WriteResults.deleted(result, name));
   }
 
   private static Address address(String name) {
@@ -128,7 +129,7 @@ public class NamespaceService {
             state,
             cursor.after(),
             cursor.limit(),
-            name -> call.may(null, Addresses.namespace(name)));
+            name -> call.isAllowed(null, Addresses.namespace(name)));
     List<Namespace> found =
         page.entries().stream()
             .map(entry -> Namespace.of(state, entry.getKey(), entry.getValue(), usage))
@@ -140,7 +141,7 @@ public class NamespaceService {
   }
 
   /** Returns the audit details, which must show who turned off a safeguard such as reviews. */
-  private static Map<String, String> auditFacts(Namespaces.Wish settings) {
+  private static Map<String, String> auditFacts(Namespaces.NamespaceUpdate settings) {
     var rule = settings.rule();
     Map<String, String> facts = new TreeMap<>();
     if (settings.appNamedLayers() != null) {

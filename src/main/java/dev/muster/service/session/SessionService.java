@@ -1,7 +1,7 @@
 package dev.muster.service.session;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.muster.access.Address;
+import dev.muster.access.permission.Address;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -82,7 +82,7 @@ public class SessionService {
 
   public Uni<Versioned<SessionPage>> list(Call call, Cursor cursor, ReadOptions options) {
     long after =
-        cursor.after().isEmpty() ? 0 : SessionId.parse(cursor.after()).orElseThrow(Cursor::foreign);
+        cursor.after().isEmpty() ? 0 : SessionId.parse(cursor.after()).orElseThrow(Cursor::invalid);
     return call.perform(Action.READ, SESSIONS)
         .run(() -> queries.read(call, options, state -> page(state, cursor, after)));
   }

@@ -1,9 +1,9 @@
 package dev.muster.service.tree;
 
-import dev.muster.access.Address;
-import dev.muster.access.TreeAddresses;
-import dev.muster.access.Users;
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.TreeAddresses;
+import dev.muster.access.permission.Verb;
+import dev.muster.access.user.Users;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.error.ErrorCode;
@@ -26,14 +26,14 @@ public final class TreeAccess {
   private TreeAccess() {}
 
   /** Returns the permission needed to read or write a node. */
-  static Permission toUse(Verb verb, Path path) {
+  static Permission permissionFor(Verb verb, Path path) {
     return path.isAtOrUnder(INTERNAL)
         ? new Permission(Verb.ADMIN, Address.ALL)
         : new Permission(verb, TreeAddresses.of(path.segments()));
   }
 
   /** Returns the permission needed to learn that a node has changed. Events carry no data. */
-  static Permission toSeeEvent(Path path) {
+  static Permission permissionForEvent(Path path) {
     List<String> segments = path.segments();
     if (path.depth() < 2 || !path.isAtOrUnder(INTERNAL)) {
       return read(TreeAddresses.of(segments));
@@ -50,8 +50,8 @@ public final class TreeAccess {
     };
   }
 
-  private static Permission read(Address on) {
-    return new Permission(Verb.READ, on);
+  private static Permission read(Address resource) {
+    return new Permission(Verb.READ, resource);
   }
 
   /** Maps {@code /muster/BRANCH/a/b} to {@code /namespaces/a/b}. */

@@ -1,7 +1,7 @@
 package dev.muster.service.tree;
 
-import dev.muster.access.Address;
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
 import dev.muster.config.secret.DataKeys;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -29,14 +29,14 @@ import dev.muster.service.watch.StreamEvent;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Event;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.session.Sessions;
+import dev.muster.store.tree.NodePutRequest;
 import dev.muster.store.tree.RawTree;
-import dev.muster.store.tree.Wish;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.function.Function;
@@ -58,14 +58,16 @@ public class TreeService {
   /**
    * How to create a node that does not exist yet.
    *
-   * @param life null for a persistent node
+   * @param lifetime null for a persistent node
    * @param sessionSecret proves ownership of an ephemeral node's session
    * @param parents whether to create missing ancestors
    */
   public record CreateOptions(
-      @Nullable Life life, String sessionSecret, boolean sequential, boolean parents) {
+      @Nullable NodeLifetime lifetime, String sessionSecret, boolean sequential, boolean parents) {
     Action action() {
-      return sequential || life instanceof Life.Ephemeral || life instanceof Life.Ttl
+      return sequential
+              || lifetime instanceof NodeLifetime.Ephemeral
+              || lifetime instanceof NodeLifetime.Ttl
           ? Action.TRANSIENT_NODE_PUT
           : Action.NODE_PUT;
     }
@@ -127,20 +129,21 @@ public class TreeService {
   }
 
   private static @Nullable StreamEvent ifVisible(Call call, Event event) {
-    Permission needed = TreeAccess.toSeeEvent(event.path());
-    return call.may(needed.verb(), needed.on()) ? NodeEvent.of(event) : null;
+    Permission needed = TreeAccess.permissionForEvent(event.path());
+    return call.isAllowed(needed.verb(), needed.resource()) ? NodeEvent.of(event) : null;
   }
 
   /** Creates a node or sets its data. Writing identical data changes nothing. */
   public Uni<Versioned<NodeWritten>> put(
       Call call, Path path, Bytes data, CreateOptions create, Precondition precondition) {
     var write =
-        new Wish(path, data, create.life(), create.sequential(), create.parents(), precondition);
+        new NodePutRequest(
+            path, data, create.lifetime(), create.sequential(), create.parents(), precondition);
     return perform(call, create.action(), Verb.WRITE, path)
         .submit(
             () -> {
               RawTree fenced = call.fenced(tree, RawTree::new);
-              return create.life() instanceof Life.Ephemeral ephemeral
+              return create.lifetime() instanceof NodeLifetime.Ephemeral ephemeral
                   ? sessions
                       .authenticate(ephemeral.session(), create.sessionSecret())
                       .thenCompose(session -> fenced.put(write))
@@ -181,8 +184,8 @@ public class TreeService {
   }
 
   private static ServiceOperation perform(Call call, Action action, Verb verb, Path path) {
-    Permission needed = TreeAccess.toUse(verb, path);
-    return call.perform(action).requiring(needed.verb(), needed.on());
+    Permission needed = TreeAccess.permissionFor(verb, path);
+    return call.perform(action).requiring(needed.verb(), needed.resource());
   }
 
   private static <T> Observation<T> absent(Path path) {

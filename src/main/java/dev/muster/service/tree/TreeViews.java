@@ -5,8 +5,8 @@ import dev.muster.service.Seconds;
 import dev.muster.service.watch.StreamEvent;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Event;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import dev.muster.store.session.SessionId;
@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
 public final class TreeViews {
   private TreeViews() {}
 
-  public record NodeLifetime(
+  public record LifetimeView(
       @Schema(enumeration = {"persistent", "ephemeral", "ttl", "container"}) String kind,
       @Nullable String session,
       @Nullable Number ttlSeconds) {
-    static NodeLifetime of(Life life) {
-      if (life instanceof Life.Ephemeral ephemeral) {
-        return new NodeLifetime("ephemeral", SessionId.format(ephemeral.session()), null);
+    static LifetimeView of(NodeLifetime lifetime) {
+      if (lifetime instanceof NodeLifetime.Ephemeral ephemeral) {
+        return new LifetimeView("ephemeral", SessionId.format(ephemeral.session()), null);
       }
-      if (life instanceof Life.Ttl ttl) {
-        return new NodeLifetime("ttl", null, Seconds.ofMillis(ttl.ttlMillis()));
+      if (lifetime instanceof NodeLifetime.Ttl ttl) {
+        return new LifetimeView("ttl", null, Seconds.ofMillis(ttl.ttlMillis()));
       }
-      return new NodeLifetime(
-          life instanceof Life.Container ? "container" : "persistent", null, null);
+      return new LifetimeView(
+          lifetime instanceof NodeLifetime.Container ? "container" : "persistent", null, null);
     }
   }
 
@@ -45,7 +45,7 @@ public final class TreeViews {
       long version,
       long attributesVersion,
       long childrenCreated,
-      @JsonUnwrapped NodeLifetime lifetime) {
+      @JsonUnwrapped LifetimeView lifetime) {
     static BasicStat of(Stat stat) {
       return new BasicStat(
           stat.createdRevision(),
@@ -57,7 +57,7 @@ public final class TreeViews {
           stat.version(),
           stat.attributesVersion(),
           stat.childrenCreated(),
-          NodeLifetime.of(stat.life()));
+          LifetimeView.of(stat.lifetime()));
     }
   }
 
@@ -85,7 +85,7 @@ public final class TreeViews {
       long version,
       long bytes,
       long children,
-      @JsonUnwrapped NodeLifetime lifetime) {
+      @JsonUnwrapped LifetimeView lifetime) {
     static NodeSummary of(String name, Node node) {
       return new NodeSummary(
           name,
@@ -93,7 +93,7 @@ public final class TreeViews {
           node.stat().version(),
           node.data().length(),
           node.children().size(),
-          NodeLifetime.of(node.stat().life()));
+          LifetimeView.of(node.stat().lifetime()));
     }
   }
 
@@ -103,7 +103,7 @@ public final class TreeViews {
       long revision,
       @Nullable Integer version,
       @Nullable Integer bytes,
-      @JsonUnwrapped NodeLifetime lifetime) {
+      @JsonUnwrapped LifetimeView lifetime) {
     static StreamEvent of(Event event) {
       Node node = event.node();
       boolean deleted = event.type() == Event.Type.DELETED;
@@ -119,7 +119,7 @@ public final class TreeViews {
               event.revision(),
               deleted ? null : node.stat().version(),
               deleted ? null : node.data().length(),
-              NodeLifetime.of(node.stat().life())));
+              LifetimeView.of(node.stat().lifetime())));
     }
   }
 

@@ -21,7 +21,7 @@ public class AccessChanges {
   private final Vertx vertx;
   private final long timer;
 
-  private @Nullable Node seen;
+  private @Nullable Node lastSeen;
 
   AccessChanges(ReplicatedStore store, WaitingCalls watchers, Vertx vertx) {
     this.store = store;
@@ -32,15 +32,15 @@ public class AccessChanges {
 
   private void check() {
     Node access = store.local().tree().find(AccessNodes.PATH);
-    Node before = seen;
-    seen = access;
-    if (!AccessNodes.letDoTheSame(before, access)) {
-      watchers.accessHasChanged();
+    Node before = lastSeen;
+    lastSeen = access;
+    if (!AccessNodes.grantSameAccess(before, access)) {
+      watchers.notifyAccessChanged();
     }
   }
 
   @PreDestroy
-  void end() {
+  void stop() {
     vertx.cancelTimer(timer);
   }
 }

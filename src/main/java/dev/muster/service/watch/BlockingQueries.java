@@ -74,11 +74,11 @@ public class BlockingQueries {
             .invoke(
                 (sent, failure, cancelled) -> {
                   if (sent != null) {
-                    subscription.told(sent.version());
+                    subscription.markSent(sent.version());
                   } else if (failure instanceof MusterException error && error.version() >= 0) {
-                    subscription.told(error.version());
+                    subscription.markSent(error.version());
                   }
-                  subscription.leave();
+                  subscription.close();
                 });
   }
 
@@ -104,9 +104,9 @@ public class BlockingQueries {
     WaitingCalls.Ticket ticket = waiting.enter(call);
     CompletableFuture<State> reached = store.at(revision);
     CompletableFuture<State> result = reached.copy();
-    Runnable giveUp = () -> result.completeExceptionally(notReached(revision));
-    long timer = vertx.setTimer(RequestLimits.MIN_REVISION_WAIT_MILLIS, fired -> giveUp.run());
-    ticket.whenDraining(giveUp);
+    Runnable abort = () -> result.completeExceptionally(notReached(revision));
+    long timer = vertx.setTimer(RequestLimits.MIN_REVISION_WAIT_MILLIS, fired -> abort.run());
+    ticket.whenDraining(abort);
     var unused =
         result.whenComplete(
             (state, error) -> {

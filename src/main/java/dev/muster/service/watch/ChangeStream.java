@@ -6,7 +6,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Feed;
+import dev.muster.store.replicated.ChangeFeed;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.Scope;
 import dev.muster.subscription.Subscription;
@@ -26,7 +26,7 @@ public final class ChangeStream {
   private final Call call;
   private final WatchPoint point;
   private final Function<Event, @Nullable StreamEvent> describe;
-  private Feed feed;
+  private ChangeFeed feed;
   private Subscription subscription = Subscription.NONE;
   private long start;
 
@@ -43,12 +43,12 @@ public final class ChangeStream {
     this.feed = treeFeed();
   }
 
-  private Feed treeFeed() {
-    return Feed.of(queries.store(), point.scope(), point.path());
+  private ChangeFeed treeFeed() {
+    return ChangeFeed.of(queries.store(), point.scope(), point.path());
   }
 
   /** Wraps the source of changes, for example to add canaries. */
-  public ChangeStream through(UnaryOperator<Feed> wrap) {
+  public ChangeStream through(UnaryOperator<ChangeFeed> wrap) {
     feed = wrap.apply(feed);
     return this;
   }
@@ -71,9 +71,9 @@ public final class ChangeStream {
         .call(state -> BlockingQueries.evaluate(state, at -> position(at, after, check)))
         .map(state -> Versioned.at(state.revision(), this))
         .onFailure()
-        .invoke(subscription::leave)
+        .invoke(subscription::close)
         .onCancellation()
-        .invoke(subscription::leave);
+        .invoke(subscription::close);
   }
 
   private Uni<?> position(State state, long after, Consumer<State> check) {

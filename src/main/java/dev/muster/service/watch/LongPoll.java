@@ -34,14 +34,14 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
       StateQuery<T> query,
       Subscription subscription) {
     Uni<Observation<T>> observe(State state) {
-      Observation<T> seen = BlockingQueries.evaluate(state, query::observeInline);
-      return seen != null
-          ? Uni.createFrom().item(seen)
+      Observation<T> observation = BlockingQueries.evaluate(state, query::observeInline);
+      return observation != null
+          ? Uni.createFrom().item(observation)
           : Workers.run(true, () -> BlockingQueries.evaluate(state, query::observe));
     }
 
-    boolean isKnown(Observation<T> seen) {
-      return options.known().contains(seen.version());
+    boolean isKnown(Observation<T> observation) {
+      return options.known().contains(observation.version());
     }
   }
 
@@ -64,26 +64,27 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
     return request
         .observe(state)
         .flatMap(
-            seen -> {
-              if (!request.isKnown(seen)) {
-                return Uni.createFrom().item(seen.build(state));
+            observation -> {
+              if (!request.isKnown(observation)) {
+                return Uni.createFrom().item(observation.build(state));
               }
               Duration timeout = request.options.timeout();
               if (timeout.isZero()) {
-                Versioned<T> unchanged = Versioned.unchanged(state.revision(), seen.version());
+                Versioned<T> unchanged =
+                    Versioned.unchanged(state.revision(), observation.version());
                 return Uni.createFrom().item(Uni.createFrom().item(unchanged));
               }
-              return fingerprint(seen)
+              return fingerprint(observation)
                   .map(
                       bytes ->
-                          new LongPoll<>(queries, request, state, seen.version(), bytes)
+                          new LongPoll<>(queries, request, state, observation.version(), bytes)
                               .start(timeout));
             });
   }
 
-  private static Uni<byte[]> fingerprint(Observation<?> seen) {
-    Supplier<byte[]> bytes = seen.fingerprint();
-    return bytes == null ? Uni.createFrom().nullItem() : Workers.run(seen.slow(), bytes);
+  private static Uni<byte[]> fingerprint(Observation<?> observation) {
+    Supplier<byte[]> bytes = observation.fingerprint();
+    return bytes == null ? Uni.createFrom().nullItem() : Workers.run(observation.slow(), bytes);
   }
 
   /** Keeps only what waiting needs. The state itself would retain data that is replaced later. */
@@ -97,9 +98,9 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
   }
 
   @Override
-  protected void retain(WaitingCalls.Ticket entered) {
+  protected void retain(WaitingCalls.Ticket ticket) {
     if (fingerprint != null && fingerprint.length > SMALL_FINGERPRINT_BYTES) {
-      entered.retain(fingerprint, fingerprint.length);
+      ticket.retain(fingerprint, fingerprint.length);
     }
   }
 
@@ -117,25 +118,27 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
   @Override
   protected void changed(WatchPoint point, Changes changes) {
     unwatchAll();
-    State now = latest();
-    then(request.observe(now), seen -> then(isSame(seen), same -> proceed(now, seen, same)));
+    State state = latest();
+    then(
+        request.observe(state),
+        observation -> then(isSame(observation), same -> proceed(state, observation, same)));
   }
 
-  private Uni<Boolean> isSame(Observation<T> seen) {
-    boolean known = request.isKnown(seen);
+  private Uni<Boolean> isSame(Observation<T> observation) {
+    boolean known = request.isKnown(observation);
     return known || fingerprint == null
         ? Uni.createFrom().item(known)
-        : fingerprint(seen).map(bytes -> Arrays.equals(fingerprint, bytes));
+        : fingerprint(observation).map(bytes -> Arrays.equals(fingerprint, bytes));
   }
 
-  private void proceed(State now, Observation<T> seen, boolean same) {
+  private void proceed(State state, Observation<T> observation, boolean same) {
     if (same) {
-      advanceTo(now);
-      version = seen.version();
-      request.subscription.has(version);
+      advanceTo(state);
+      version = observation.version();
+      request.subscription.markCurrent(version);
       await();
     } else {
-      then(seen.build(now), this::finish);
+      then(observation.build(state), this::finish);
     }
   }
 

@@ -53,7 +53,7 @@ public abstract class Wait<T> {
   }
 
   /** Reports large data that this wait holds to {@link WaitingCalls.Ticket#retain}. */
-  protected void retain(WaitingCalls.Ticket entered) {}
+  protected void retain(WaitingCalls.Ticket registration) {}
 
   /** Takes the ticket early, before work that must not happen if the wait would be rejected. */
   protected final WaitingCalls.Ticket reserve() {
@@ -72,12 +72,12 @@ public abstract class Wait<T> {
     return Uni.createFrom()
         .completionStage(
             () -> {
-              WaitingCalls.Ticket entered = reserve();
+              WaitingCalls.Ticket registration = reserve();
               call.markWaited(timeout);
               if (Vertx.currentContext() == loop) {
-                guarded(() -> park(entered, timeout));
+                guarded(() -> park(registration, timeout));
               } else {
-                onLoop(() -> park(entered, timeout));
+                onLoop(() -> park(registration, timeout));
               }
               return result;
             })
@@ -85,13 +85,13 @@ public abstract class Wait<T> {
         .invoke(() -> onLoop(this::end));
   }
 
-  private void park(WaitingCalls.Ticket entered, Duration timeout) {
+  private void park(WaitingCalls.Ticket registration, Duration timeout) {
     double jitter = ThreadLocalRandom.current().nextDouble(RequestLimits.WAIT_JITTER);
     timer =
         loop.owner()
             .setTimer(Math.max(1, (long) (timeout.toMillis() * (1 - jitter))), fired -> timeOut());
     await();
-    entered.whenDraining(() -> onLoop(this::timeOut));
+    registration.whenDraining(() -> onLoop(this::timeOut));
   }
 
   protected final State latest() {
@@ -119,7 +119,7 @@ public abstract class Wait<T> {
   }
 
   /** Times out soon after the session ends. No watch fires for a session that owns no nodes. */
-  protected final void endWith(long session) {
+  protected final void endWithSession(long session) {
     if (sessionTimer < 0) {
       sessionTimer =
           loop.owner()

@@ -4,8 +4,8 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
-import dev.muster.store.memory.Account;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.memory.MemoryAccount;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -122,14 +122,14 @@ public class WaitingCalls {
   }
 
   private void reserveMemory(Call call, int weight) {
-    Account account = call.memory();
+    MemoryAccount account = call.memory();
     if (account != null && !account.tryAdd(bytes(weight))) {
       throw outOfMemory();
     }
   }
 
   private static void releaseMemory(Call call, int weight) {
-    Account account = call.memory();
+    MemoryAccount account = call.memory();
     if (account != null) {
       account.release(bytes(weight));
     }
@@ -140,19 +140,19 @@ public class WaitingCalls {
   }
 
   /** Runs while the HTTP server is still open, so that every waiting call gets a response. */
-  void stopping(@Observes ShutdownDelayInitiatedEvent event) {
+  void onShutdown(@Observes ShutdownDelayInitiatedEvent event) {
     drain(true);
   }
 
   /** Ends all waits, including those that start later, until draining is switched off. */
-  public void drain(boolean on) {
-    draining = on;
-    if (on) {
+  public void drain(boolean enabled) {
+    draining = enabled;
+    if (enabled) {
       tickets.forEach(ticket -> ticket.whenDraining.run());
     }
   }
 
-  public void accessHasChanged() {
+  public void notifyAccessChanged() {
     tickets.forEach(ticket -> ticket.whenAccessChanges.run());
   }
 

@@ -23,7 +23,7 @@ final class Acls {
 
   private static final String WORLD = "world";
   private static final String AUTH = "auth";
-  private static final Acl.Who ANYONE = new Acl.Who(WORLD, "anyone");
+  private static final Acl.Principal ANYONE = new Acl.Principal(WORLD, "anyone");
 
   /** A user name, or a Kerberos principal with at most two components. */
   private static final Pattern SASL_ID = Pattern.compile("[^@]*|[^/@]*+(?:/[^/@]*)?@[^/@]*");
@@ -31,21 +31,21 @@ final class Acls {
   private Acls() {}
 
   /** Expands {@code auth} to the caller's identities, or fails with {@code INVALID_ACL}. */
-  static Acl validate(List<Acl.Rule> requested, List<Acl.Who> callerIds) {
+  static Acl validate(List<Acl.Rule> requested, List<Acl.Principal> callerIds) {
     List<Acl.Rule> rules = new ArrayList<>();
     for (Acl.Rule each : requested) {
       if (rules.size() > ZnodeLimits.ACL_RULES_MAX) {
         throw new ZnodeException(KeeperCode.INVALID_ACL);
       }
-      Acl.Who who = each.who();
-      if (who.scheme().equals(AUTH)) {
-        List<Acl.Who> authenticated =
-            callerIds.stream().filter(known -> !known.scheme().equals(IP)).toList();
+      Acl.Principal principal = each.principal();
+      if (principal.scheme().equals(AUTH)) {
+        List<Acl.Principal> authenticated =
+            callerIds.stream().filter(callerId -> !callerId.scheme().equals(IP)).toList();
         if (authenticated.isEmpty()) {
           throw new ZnodeException(KeeperCode.INVALID_ACL);
         }
-        authenticated.forEach(known -> rules.add(new Acl.Rule(each.permissions(), known)));
-      } else if (isValid(who)) {
+        authenticated.forEach(callerId -> rules.add(new Acl.Rule(each.permissions(), callerId)));
+      } else if (isValid(principal)) {
         rules.add(each);
       } else {
         throw new ZnodeException(KeeperCode.INVALID_ACL);
@@ -57,17 +57,17 @@ final class Acls {
     return new Acl(rules.stream().distinct().toList());
   }
 
-  static boolean isValid(Acl.Who who) {
-    if (who.id().indexOf('\n') >= 0) {
+  static boolean isValid(Acl.Principal principal) {
+    if (principal.id().indexOf('\n') >= 0) {
       return false;
     }
-    return switch (who.scheme()) {
-      case WORLD -> who.equals(ANYONE);
-      case DIGEST -> who.id().split(":").length == 2;
-      case IP -> Acl.isRange(who.id());
-      case MUSTER -> !who.id().isEmpty();
-      case SASL -> SASL_ID.matcher(who.id()).matches();
-      case X509 -> isSubject(who.id());
+    return switch (principal.scheme()) {
+      case WORLD -> principal.equals(ANYONE);
+      case DIGEST -> principal.id().split(":").length == 2;
+      case IP -> Acl.isRange(principal.id());
+      case MUSTER -> !principal.id().isEmpty();
+      case SASL -> SASL_ID.matcher(principal.id()).matches();
+      case X509 -> isSubject(principal.id());
       default -> false;
     };
   }
@@ -81,20 +81,21 @@ final class Acls {
   }
 
   static Acl.Rule maskDigest(Acl.Rule rule) {
-    return rule.who().scheme().equals(DIGEST)
+    return rule.principal().scheme().equals(DIGEST)
         ? new Acl.Rule(
-            rule.permissions(), new Acl.Who(DIGEST, rule.who().id().replaceAll(":.*", ":x")))
+            rule.permissions(),
+            new Acl.Principal(DIGEST, rule.principal().id().replaceAll(":.*", ":x")))
         : rule;
   }
 
   /** Returns the identity for {@code name:password}. */
-  static Acl.Who digest(byte[] nameAndPassword) {
+  static Acl.Principal digest(byte[] nameAndPassword) {
     String text = new String(nameAndPassword, StandardCharsets.UTF_8);
     try {
       byte[] hash =
           MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8));
       String name = text.split(":", 2)[0];
-      return new Acl.Who(DIGEST, name + ":" + Base64.getEncoder().encodeToString(hash));
+      return new Acl.Principal(DIGEST, name + ":" + Base64.getEncoder().encodeToString(hash));
     } catch (NoSuchAlgorithmException impossible) {
       throw new IllegalStateException("SHA-1 is not available.", impossible);
     }

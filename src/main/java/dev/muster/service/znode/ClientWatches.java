@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** One client's watches. Valid only inside {@link ConsistentView#withWatches}. */
 public final class ClientWatches {
   private final State state;
-  private final Watches watches;
+  private final ZnodeWatches watches;
   private final ZnodeClient client;
 
   /** The kinds of watch, in the order of ZooKeeper's {@code WatcherType}. */
@@ -29,7 +29,7 @@ public final class ClientWatches {
     }
   }
 
-  ClientWatches(State state, Watches watches, ZnodeClient client) {
+  ClientWatches(State state, ZnodeWatches watches, ZnodeClient client) {
     this.state = state;
     this.watches = watches;
     this.client = client;
@@ -82,7 +82,7 @@ public final class ClientWatches {
 
   /** Restores a data or child watch after a reconnection, or fires it if a change was missed. */
   public void restore(String path, WatchType type, long seenRevision) {
-    Node node = Visibility.find(state, path);
+    Node node = ZnodeVisibility.find(state, path);
     if (node == null) {
       fire(WatchEvent.DELETED, path, Acl.OPEN);
     } else if (type == WatchType.CHILDREN && node.stat().childrenRevision() > seenRevision) {
@@ -99,7 +99,7 @@ public final class ClientWatches {
 
   /** Like {@link #restore}, for a node that did not exist. */
   public void restoreExists(String path) {
-    Node node = Visibility.find(state, path);
+    Node node = ZnodeVisibility.find(state, path);
     if (node == null) {
       add(path, WatchType.DATA);
     } else {
@@ -109,7 +109,7 @@ public final class ClientWatches {
 
   private void fire(int type, String text, Acl acl) {
     Path path = ZnodePaths.resolve(state, text);
-    if (path == null || Watches.mayNotify(client, path, acl)) {
+    if (path == null || ZnodeWatches.mayNotify(client, path, acl)) {
       client.onEvent(state.revision(), new WatchEvent(type, text, -1));
     }
   }

@@ -2,7 +2,7 @@ package dev.muster.service.znode;
 
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.error.MusterException;
-import dev.muster.service.znode.Transaction.Result;
+import dev.muster.service.znode.ZnodeTransaction.Result;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -11,7 +11,7 @@ import dev.muster.store.core.Guard;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.RejectedException;
@@ -66,8 +66,8 @@ final class CommandBuilder {
       fail(invalid.code(), invalid);
     } catch (InvalidInstanceException | LimitExceededException invalid) {
       fail(KeeperCode.BAD_ARGUMENTS, invalid);
-    } catch (MusterException full) {
-      fail(KeeperCode.QUOTA_EXCEEDED, full);
+    } catch (MusterException quotaExceeded) {
+      fail(KeeperCode.QUOTA_EXCEEDED, quotaExceeded);
     }
   }
 
@@ -133,22 +133,22 @@ final class CommandBuilder {
   }
 
   /** Returns the results of a rejected command, or throws if the session has ended or moved. */
-  List<Result> rejected(Reply.Refused reply) {
+  List<Result> rejected(Reply.Rejected reply) {
     LOG.debugf("session %x: %s", session.id(), reply.detail());
-    if (reply.index() == 0 || reply.why() == Refusal.NO_SESSION) {
+    if (reply.index() == 0 || reply.reason() == RejectionReason.NO_SESSION) {
       throw new RejectedException(reply);
     }
     Origin origin = origins.get(reply.index());
     return errors(
         origin.operation(),
-        origin.errorCode() == DEFAULT_CODE ? KeeperCode.of(reply.why()) : origin.errorCode());
+        origin.errorCode() == DEFAULT_CODE ? KeeperCode.of(reply.reason()) : origin.errorCode());
   }
 
-  private List<Result> errors(int culprit, int code) {
+  private List<Result> errors(int failedOperation, int code) {
     List<Result> results = new ArrayList<>(operations);
     for (int i = 0; i < operations; i++) {
-      int other = i < culprit ? KeeperCode.OK : KeeperCode.RUNTIME_INCONSISTENCY;
-      results.add(new Result(false, i == culprit ? code : other, "", null));
+      int other = i < failedOperation ? KeeperCode.OK : KeeperCode.RUNTIME_INCONSISTENCY;
+      results.add(new Result(false, i == failedOperation ? code : other, "", null));
     }
     return results;
   }
@@ -158,7 +158,7 @@ final class CommandBuilder {
     List<Result> results = new ArrayList<>(Collections.nCopies(operations, Result.CHECKED));
     for (int i = 0; i < changes.size(); i++) {
       if (!(changes.get(i) instanceof Change.Require)) {
-        Reply.Outcome outcome = reply.outcomes().get(i);
+        Reply.ChangeResult outcome = reply.results().get(i);
         ZnodeStat stat =
             events.hasNext()
                 ? ZnodeStat.of(CuratorInstances.render(state, outcome.path(), events.next().node()))
@@ -176,7 +176,8 @@ final class CommandBuilder {
    * Builds a stat without the number of children, for when a snapshot install has discarded the
    * events.
    */
-  private static @Nullable ZnodeStat approximateStat(Reply.Outcome outcome, @Nullable Bytes data) {
+  private static @Nullable ZnodeStat approximateStat(
+      Reply.ChangeResult outcome, @Nullable Bytes data) {
     return outcome.stat() == null
         ? null
         : new ZnodeStat(outcome.stat(), data == null ? 0 : data.length(), 0);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConsistentView implements AutoCloseable {
   private final ReplicatedStore store;
-  private final Watches watches = new Watches();
+  private final ZnodeWatches watches = new ZnodeWatches();
   private volatile State state = State.EMPTY;
 
   /** Guarded by this. */
@@ -79,8 +79,8 @@ public final class ConsistentView implements AutoCloseable {
    * Reads and changes watches atomically. The action must queue its response before it returns, so
    * that the response precedes the events of the new watches.
    */
-  public void withWatches(ZnodeClient client, Consumer<ClientWatches> work) {
-    updateWatches(() -> work.accept(new ClientWatches(state(), watches, client)));
+  public void withWatches(ZnodeClient client, Consumer<ClientWatches> action) {
+    updateWatches(() -> action.accept(new ClientWatches(state(), watches, client)));
   }
 
   public void removeWatches(ZnodeClient client) {
@@ -199,9 +199,9 @@ public final class ConsistentView implements AutoCloseable {
   }
 
   private void unsubscribe() {
-    CompletableFuture<Changes> now = subscription;
-    if (now != null && !now.isDone()) {
-      now.cancel(false);
+    CompletableFuture<Changes> current = subscription;
+    if (current != null && !current.isDone()) {
+      current.cancel(false);
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.muster.service.znode;
 
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
+import dev.muster.store.core.NodeLifetime;
 
 /**
  * The kind of node to create.
@@ -26,20 +26,20 @@ public record CreateMode(int flags, long ttlMillis, boolean container) {
     return flags == SEQUENTIAL || flags == EPHEMERAL_SEQUENTIAL || flags == TTL_SEQUENTIAL;
   }
 
-  Life life(long session) {
+  NodeLifetime lifetime(long session) {
     if (container) {
-      return Life.container();
+      return NodeLifetime.container();
     }
     if (hasTtl(flags)
         && ttlMillis >= Limits.NODE_TTL_MILLIS_MIN
         && ttlMillis <= ZnodeLimits.TTL_MILLIS_MAX) {
-      return new Life.Ttl(ttlMillis);
+      return new NodeLifetime.Ttl(ttlMillis);
     }
     if (flags < 0 || flags > CONTAINER || ttlMillis >= 0) {
       throw new ZnodeException(KeeperCode.BAD_ARGUMENTS);
     }
     return flags == EPHEMERAL || flags == EPHEMERAL_SEQUENTIAL
-        ? new Life.Ephemeral(session)
-        : Life.persistent();
+        ? new NodeLifetime.Ephemeral(session)
+        : NodeLifetime.persistent();
   }
 }

@@ -5,16 +5,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.Health;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.discovery.Port;
-import dev.muster.discovery.Presence;
-import dev.muster.discovery.Registration;
-import dev.muster.discovery.ServiceSettings;
-import dev.muster.discovery.StoredInstance;
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.Port;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.discovery.registration.Presence;
+import dev.muster.discovery.registration.Registration;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
@@ -133,7 +133,7 @@ final class CuratorInstances {
     Instance instance = StoredInstance.decode(node.data());
     boolean hasWeight = ServiceSettings.of(service).weight(path.name(), instance) > 0;
     boolean isOverridden = hasWeight != (instance.weight() > 0);
-    boolean isEnabled = hasWeight && InstanceStatus.isServed(node, Health.WARNING);
+    boolean isEnabled = hasWeight && InstanceStatus.receivesTraffic(node, Health.WARNING);
     Stat stat = node.stat();
     Stat newest =
         settings != null && settings.stat().modifiedRevision() > stat.modifiedRevision()
@@ -155,7 +155,7 @@ final class CuratorInstances {
                 + (isOverridden ? OVERRIDDEN_VERSION_OFFSET : 0),
             stat.attributesVersion(),
             stat.childrenCreated(),
-            stat.life()),
+            stat.lifetime()),
         node.children());
   }
 
@@ -195,7 +195,7 @@ final class CuratorInstances {
         .put(SSL_PORT, instance.port(HTTPS))
         .putNull(PAYLOAD) // The reader's payload class is unknown.
         .put("registrationTimeUTC", node.stat().createdMillis())
-        .put("serviceType", node.stat().life().isEphemeral() ? "DYNAMIC" : "PERMANENT")
+        .put("serviceType", node.stat().lifetime().isEphemeral() ? "DYNAMIC" : "PERMANENT")
         .putNull("uriSpec");
   }
 }

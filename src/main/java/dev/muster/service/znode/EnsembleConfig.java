@@ -45,19 +45,19 @@ public final class EnsembleConfig implements LeaderTask {
   }
 
   @Override
-  public void begin(LeaderTerm newTenure) {
-    leaderTerm = newTenure;
+  public void begin(LeaderTerm term) {
+    leaderTerm = term;
     nextPollMillis = 0;
   }
 
   @Override
-  public void tick(long tenureMillis) {
-    if (tenureMillis < nextPollMillis || !update.isDone()) {
+  public void tick(long termMillis) {
+    if (termMillis < nextPollMillis || !update.isDone()) {
       return;
     }
     Node node = store.local().tree().find(ZnodePaths.CONFIG);
     if (node != null) { // The first ZooKeeper session creates it.
-      nextPollMillis = tenureMillis + POLL_MILLIS;
+      nextPollMillis = termMillis + POLL_MILLIS;
       Guard fence = leaderTerm.fence();
       update = publish(members.get(), node, fence);
     }

@@ -1,6 +1,6 @@
 package dev.muster.service.znode;
 
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 
 /** ZooKeeper's error codes, as in {@code KeeperException.Code}. */
 public final class KeeperCode {
@@ -30,8 +30,8 @@ public final class KeeperCode {
   private KeeperCode() {}
 
   /** Returns the code for a command that the state machine rejected. */
-  static int of(Refusal why) {
-    return switch (why) {
+  static int of(RejectionReason reason) {
+    return switch (reason) {
       case NODE_EXISTS -> NODE_EXISTS;
       case NO_NODE, NO_PARENT -> NO_NODE;
       case NOT_EMPTY -> NOT_EMPTY;

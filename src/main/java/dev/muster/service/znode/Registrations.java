@@ -1,13 +1,13 @@
 package dev.muster.service.znode;
 
-import dev.muster.discovery.Admission;
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.registration.Admission;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import org.jspecify.annotations.Nullable;
@@ -27,26 +27,27 @@ final class Registrations {
   }
 
   /** Returns whether this is the empty container that Curator creates for a service. */
-  boolean isNewService(Path path, byte @Nullable [] data, Life life) {
+  boolean isNewService(Path path, byte @Nullable [] data, NodeLifetime lifetime) {
     if (path.depth() != InstanceKey.SERVICE_DEPTH
         || !path.isAtOrUnder(InstanceKey.SERVICES)
         || !ZnodePaths.isNamespace(state, path.segment(1))
-        || !life.equals(Life.container())
+        || !lifetime.equals(NodeLifetime.container())
         || (data != null && data.length > 0)) {
       return false;
     }
     Node services = state.tree().find(InstanceKey.namespacePath(path.segment(1)));
     if (services != null && services.child(path.name()) == null) {
-      DiscoveryLimits.demandRoomForService(services);
+      DiscoveryLimits.checkServiceLimit(services);
     }
     return InstanceKey.servicePath(path.segment(1), path.name()).equals(path);
   }
 
-  Change.Create create(Path path, byte @Nullable [] data, Life life, boolean sequential) {
+  Change.Create create(
+      Path path, byte @Nullable [] data, NodeLifetime lifetime, boolean sequential) {
     CuratorInstances.Parsed parsed = CuratorInstances.read(data);
     String id = sequential ? path.name() + ZnodePaths.FIRST_NUMBER : path.name();
     return new Change.Create(
-        path, parsed.stored(), admit(path, id, parsed.instance()), life, sequential);
+        path, parsed.stored(), admit(path, id, parsed.instance()), lifetime, sequential);
   }
 
   /** Updates an instance. Its attributes update too if it has moved to another host. */

@@ -1,9 +1,9 @@
 package dev.muster.service.znode;
 
 import dev.muster.store.core.Limits;
-import dev.muster.store.memory.Account;
 import dev.muster.store.memory.ClientMemory;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.memory.MemoryAccount;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -19,12 +19,12 @@ final class WatchTable<W> {
    */
   private static final long WATCH_BYTES = 256;
 
-  private final Map<W, Account> accounts = new HashMap<>();
+  private final Map<W, MemoryAccount> accounts = new HashMap<>();
   private final Map<String, Map<W, Integer>> byPath = new HashMap<>();
   private final Map<W, Set<String>> byWatcher = new HashMap<>();
 
   /** The number of recursive watches. Without any, events skip the walk over ancestors. */
-  private int recursive;
+  private int recursiveCount;
 
   /** Adds a watch. Fails if the path is too long or the watcher or the node is at its limit. */
   void add(String path, W watcher, int mode) {
@@ -42,11 +42,12 @@ final class WatchTable<W> {
     set(path, watcher, before, before | mode);
   }
 
-  private Account account(W watcher) {
+  private MemoryAccount account(W watcher) {
     return accounts.computeIfAbsent(
         watcher,
         first ->
-            Heap.CLIENTS.account(ClientMemory.Use.ZOOKEEPER_WATCHES, Account.WATCHES_KEPT_BYTES));
+            Heap.CLIENTS.account(
+                ClientMemory.Use.ZOOKEEPER_WATCHES, MemoryAccount.WATCHES_RETAINED_BYTES));
   }
 
   /**
@@ -70,7 +71,7 @@ final class WatchTable<W> {
     if (before == after) {
       return;
     }
-    count(before, after);
+    updateRecursiveCount(before, after);
     Map<W, Integer> watchers = byPath.get(path);
     if (watchers == null) {
       return;
@@ -87,9 +88,9 @@ final class WatchTable<W> {
     unindex(path, watcher);
   }
 
-  private void count(int before, int after) {
-    recursive += (after & WatchMode.RECURSIVE) / WatchMode.RECURSIVE;
-    recursive -= (before & WatchMode.RECURSIVE) / WatchMode.RECURSIVE;
+  private void updateRecursiveCount(int before, int after) {
+    recursiveCount += (after & WatchMode.RECURSIVE) / WatchMode.RECURSIVE;
+    recursiveCount -= (before & WatchMode.RECURSIVE) / WatchMode.RECURSIVE;
   }
 
   private void unindex(String path, W watcher) {
@@ -107,7 +108,7 @@ final class WatchTable<W> {
     for (String path : Set.copyOf(byWatcher.getOrDefault(watcher, Set.of()))) {
       remove(path, watcher, WatchMode.ANY);
     }
-    Account account = accounts.remove(watcher);
+    MemoryAccount account = accounts.remove(watcher);
     if (account != null) {
       account.close();
     }
@@ -116,25 +117,25 @@ final class WatchTable<W> {
   /** Returns the watchers of a changed path, and removes their one-time watches. */
   Set<W> trigger(String path) {
     Set<W> triggered = new LinkedHashSet<>();
-    Map<W, Integer> here = byPath.get(path);
-    if (here != null) {
-      Iterator<Map.Entry<W, Integer>> each = here.entrySet().iterator();
-      while (each.hasNext()) {
-        Map.Entry<W, Integer> watcher = each.next();
+    Map<W, Integer> watchers = byPath.get(path);
+    if (watchers != null) {
+      Iterator<Map.Entry<W, Integer>> iterator = watchers.entrySet().iterator();
+      while (iterator.hasNext()) {
+        Map.Entry<W, Integer> watcher = iterator.next();
         triggered.add(watcher.getKey());
-        int left = watcher.getValue() & ~WatchMode.ONCE;
-        if (left == 0) {
+        int remainingModes = watcher.getValue() & ~WatchMode.ONCE;
+        if (remainingModes == 0) {
           unindex(path, watcher.getKey());
-          each.remove();
+          iterator.remove();
         } else {
-          watcher.setValue(left);
+          watcher.setValue(remainingModes);
         }
       }
-      if (here.isEmpty()) {
+      if (watchers.isEmpty()) {
         byPath.remove(path);
       }
     }
-    if (recursive > 0) {
+    if (recursiveCount > 0) {
       for (int end = path.lastIndexOf('/'); end >= 0 && path.length() > 1; ) {
         addRecursive(end == 0 ? "/" : path.substring(0, end), triggered);
         end = end == 0 ? -1 : path.lastIndexOf('/', end - 1);

@@ -1,10 +1,10 @@
 package dev.muster.service.znode;
 
-import dev.muster.access.ClientCertificate;
-import dev.muster.access.Holder;
-import dev.muster.access.Identity;
-import dev.muster.access.Token;
-import dev.muster.access.Tokens;
+import dev.muster.access.identity.ClientCertificate;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.identity.Principal;
+import dev.muster.access.token.Token;
+import dev.muster.access.token.Tokens;
 import dev.muster.error.MusterException;
 import dev.muster.service.ConnectionAccess;
 import dev.muster.service.Policy;
@@ -43,7 +43,7 @@ public final class ZnodeAuthenticator {
   }
 
   ConnectionAccess byCertificate(String address, @Nullable X509Certificate certificate) {
-    List<Holder> names = names(certificate);
+    List<Principal> names = names(certificate);
     return new ConnectionAccess(
         policy,
         address,
@@ -52,20 +52,20 @@ public final class ZnodeAuthenticator {
 
   /** Identifies the client by its SASL id. It keeps the roles of its certificate. */
   ConnectionAccess bySasl(String address, String id, @Nullable X509Certificate certificate) {
-    var holder = new Holder(Holder.Kind.SASL, id);
-    List<Holder> names = names(certificate);
+    var principal = new Principal(Principal.Kind.SASL, id);
+    List<Principal> names = names(certificate);
     return new ConnectionAccess(
         policy,
         address,
         () -> {
-          var who =
+          var identity =
               new Identity(
                   Identity.Kind.SASL,
-                  holder.toString(),
+                  principal.toString(),
                   authentication.byCertificate(names).roles());
           return trusted
               ? Identity.ANYONE
-              : withSharedRoles(authentication.withRolesOf(who, holder));
+              : withSharedRoles(authentication.withRolesOf(identity, principal));
         });
   }
 
@@ -74,13 +74,13 @@ public final class ZnodeAuthenticator {
         policy, address, () -> withSharedRoles(authentication.bySecret(secret)));
   }
 
-  private Identity withSharedRoles(Identity who) {
-    return authentication.withRolesOf(who, Holder.ANY_ZOOKEEPER_CLIENT);
+  private Identity withSharedRoles(Identity identity) {
+    return authentication.withRolesOf(identity, Principal.ANY_ZOOKEEPER_CLIENT);
   }
 
-  private static List<Holder> names(@Nullable X509Certificate certificate) {
+  private static List<Principal> names(@Nullable X509Certificate certificate) {
     try {
-      return certificate == null ? List.of() : ClientCertificate.names(certificate);
+      return certificate == null ? List.of() : ClientCertificate.principals(certificate);
     } catch (MusterException unreadable) {
       return List.of();
     }
@@ -99,7 +99,7 @@ public final class ZnodeAuthenticator {
     return token != null && tokens.isExpired(token);
   }
 
-  boolean isSuperUser(Acl.Who id) {
+  boolean isSuperUser(Acl.Principal id) {
     return superUser.filter(id.id()::equals).isPresent();
   }
 }

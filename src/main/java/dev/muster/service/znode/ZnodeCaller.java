@@ -1,13 +1,13 @@
 package dev.muster.service.znode;
 
-import dev.muster.access.Address;
-import dev.muster.access.Identity;
-import dev.muster.access.Rights;
-import dev.muster.access.Token;
-import dev.muster.access.Tokens;
-import dev.muster.access.TreeAddresses;
-import dev.muster.access.Verb;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.TreeAddresses;
+import dev.muster.access.permission.Verb;
+import dev.muster.access.role.EffectivePermissions;
+import dev.muster.access.token.Token;
+import dev.muster.access.token.Tokens;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -34,7 +34,7 @@ public final class ZnodeCaller {
   private final @Nullable X509Certificate certificate;
   private volatile ConnectionAccess access;
   private volatile @Nullable Token token;
-  private volatile List<Acl.Who> aclIds;
+  private volatile List<Acl.Principal> aclIds;
   private volatile boolean superUser;
   private volatile boolean hasSaslId;
 
@@ -44,22 +44,23 @@ public final class ZnodeCaller {
     this.address = address;
     this.certificate = certificate;
     this.access = authenticator.byCertificate(address, certificate);
-    Acl.Who ip = new Acl.Who(Acls.IP, address);
+    Acl.Principal ip = new Acl.Principal(Acls.IP, address);
     this.aclIds =
         certificate == null
             ? List.of(ip)
-            : List.of(ip, new Acl.Who(Acls.X509, certificate.getSubjectX500Principal().getName()));
+            : List.of(
+                ip, new Acl.Principal(Acls.X509, certificate.getSubjectX500Principal().getName()));
   }
 
   /** Returns whether the credential is a token that may not have been replicated here yet. */
   public boolean isUnknownToken(@Nullable String scheme, byte @Nullable [] credential) {
-    String secret = tokenIn(scheme, credential);
+    String secret = extractToken(scheme, credential);
     return secret != null && authenticator.findToken(secret) == null;
   }
 
   /** Adds a credential, or fails with {@code AUTH_FAILED}. A token replaces an earlier one. */
   public void authenticate(@Nullable String scheme, byte @Nullable [] credential) {
-    String secret = tokenIn(scheme, credential);
+    String secret = extractToken(scheme, credential);
     if (secret != null) {
       useToken(secret);
     } else if (Acls.DIGEST.equals(scheme)) {
@@ -72,7 +73,7 @@ public final class ZnodeCaller {
 
   /** Adds the id that a SASL handshake verified. Returns false if an ACL could not contain it. */
   public boolean addSaslId(String name, boolean bypassesAcls) {
-    var id = new Acl.Who(Acls.SASL, name);
+    var id = new Acl.Principal(Acls.SASL, name);
     if (!Acls.isValid(id)
         || name.getBytes(StandardCharsets.UTF_8).length > ZnodeLimits.CREDENTIAL_BYTES_MAX) {
       return false;
@@ -101,7 +102,8 @@ public final class ZnodeCaller {
    * Extracts an API token, or returns null. Clients that only support digest authentication send
    * their token as the password.
    */
-  private static @Nullable String tokenIn(@Nullable String scheme, byte @Nullable [] credential) {
+  private static @Nullable String extractToken(
+      @Nullable String scheme, byte @Nullable [] credential) {
     String text = credential == null ? "" : new String(credential, StandardCharsets.UTF_8);
     if (Acls.MUSTER.equals(scheme)) {
       return text;
@@ -119,7 +121,7 @@ public final class ZnodeCaller {
     token = found;
     access = authenticator.byToken(address, secret);
     aclIds =
-        Stream.concat(idsWithoutToken(), Stream.of(new Acl.Who(Acls.MUSTER, found.name())))
+        Stream.concat(idsWithoutToken(), Stream.of(new Acl.Principal(Acls.MUSTER, found.name())))
             .toList();
   }
 
@@ -129,11 +131,11 @@ public final class ZnodeCaller {
         || aclIds.size() >= ZnodeLimits.CREDENTIALS_MAX) {
       throw new ZnodeException(KeeperCode.AUTH_FAILED);
     }
-    Acl.Who id = Acls.digest(credential);
+    Acl.Principal id = Acls.digest(credential);
     addAclId(id, authenticator.isSuperUser(id));
   }
 
-  private void addAclId(Acl.Who id, boolean bypassesAcls) {
+  private void addAclId(Acl.Principal id, boolean bypassesAcls) {
     aclIds = Stream.concat(aclIds.stream(), Stream.of(id)).distinct().toList();
     if (bypassesAcls) {
       superUser = true;
@@ -141,26 +143,26 @@ public final class ZnodeCaller {
   }
 
   /** Returns the caller's identities without password hashes. */
-  public List<Acl.Who> whoAmI() {
-    List<Acl.Who> ids = new ArrayList<>();
+  public List<Acl.Principal> whoAmI() {
+    List<Acl.Principal> ids = new ArrayList<>();
     Identity identity = access.identity();
     if (!identity.name().isEmpty() && identity.kind() != Identity.Kind.SASL) {
-      ids.add(new Acl.Who(Acls.MUSTER, identity.name()));
+      ids.add(new Acl.Principal(Acls.MUSTER, identity.name()));
     }
     idsWithoutToken().map(ZnodeCaller::withoutHash).forEach(ids::add);
     if (superUser) {
-      ids.add(new Acl.Who("super", ""));
+      ids.add(new Acl.Principal("super", ""));
     }
     return ids;
   }
 
-  private static Acl.Who withoutHash(Acl.Who id) {
+  private static Acl.Principal withoutHash(Acl.Principal id) {
     return id.scheme().equals(Acls.DIGEST)
-        ? new Acl.Who(Acls.DIGEST, id.id().split(":", 2)[0])
+        ? new Acl.Principal(Acls.DIGEST, id.id().split(":", 2)[0])
         : id;
   }
 
-  private Stream<Acl.Who> idsWithoutToken() {
+  private Stream<Acl.Principal> idsWithoutToken() {
     return aclIds.stream().filter(id -> !id.scheme().equals(Acls.MUSTER));
   }
 
@@ -170,12 +172,12 @@ public final class ZnodeCaller {
         || (certificate != null && certificate.getNotAfter().toInstant().isBefore(Instant.now()));
   }
 
-  List<Acl.Who> aclIds() {
+  List<Acl.Principal> aclIds() {
     return aclIds;
   }
 
   /** Returns whether the ACL grants any of the permissions. */
-  boolean passes(Acl acl, int permissions) {
+  boolean isPermittedBy(Acl acl, int permissions) {
     return superUser || acl == Acl.OPEN || acl.permits(permissions, aclIds);
   }
 
@@ -185,16 +187,18 @@ public final class ZnodeCaller {
   }
 
   boolean may(Verb verb, Path path) {
-    Rights rights = access.rights();
-    return rights == Rights.ALL
-        || rights.give(verb, address(path))
+    EffectivePermissions granted = access.rights();
+    return granted == EffectivePermissions.ALL
+        || granted.allows(verb, address(path))
         || (verb == Verb.READ && isPublic(path));
   }
 
   /** Returns whether the caller may read the node or one of its descendants. */
   boolean canSee(Path path) {
-    Rights rights = access.rights();
-    return rights == Rights.ALL || rights.leadTo(Verb.READ, address(path)) || isPublic(path);
+    EffectivePermissions granted = access.rights();
+    return granted == EffectivePermissions.ALL
+        || granted.allowsAtOrBelow(Verb.READ, address(path))
+        || isPublic(path);
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.muster.service.znode;
 
-import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.InvalidPathException;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Path;
@@ -106,9 +106,9 @@ final class ZnodePaths {
   }
 
   private static Path replace(Path path, int index, String name) {
-    Path replaced = path.ancestor(index).beginning(name);
-    for (String below : path.segments().subList(index + 1, path.depth())) {
-      replaced = replaced.beginning(below);
+    Path replaced = path.ancestor(index).sequentialPrefix(name);
+    for (String segment : path.segments().subList(index + 1, path.depth())) {
+      replaced = replaced.sequentialPrefix(segment);
     }
     return replaced;
   }

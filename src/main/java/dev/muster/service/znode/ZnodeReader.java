@@ -17,7 +17,7 @@ public final class ZnodeReader {
   private final State state;
   private final ZnodeClient client;
   private final ZnodeCaller caller;
-  private final @Nullable Watches watches;
+  private final @Nullable ZnodeWatches watches;
 
   /**
    * Creates a reader that cannot set watches. {@link ClientWatches#reader} returns one that can.
@@ -26,7 +26,7 @@ public final class ZnodeReader {
     this(snapshot.state, client, null);
   }
 
-  ZnodeReader(State state, ZnodeClient client, @Nullable Watches watches) {
+  ZnodeReader(State state, ZnodeClient client, @Nullable ZnodeWatches watches) {
     this.state = state;
     this.client = client;
     this.caller = client.caller();
@@ -89,7 +89,7 @@ public final class ZnodeReader {
     if (watch && watches != null) {
       watches.children.add(text, client, WatchMode.ONCE);
     }
-    return new WithStat<>(Visibility.children(path, node, caller), ZnodeStat.of(node));
+    return new WithStat<>(ZnodeVisibility.children(path, node, caller), ZnodeStat.of(node));
   }
 
   /** Returns a node's ACL. Password hashes are masked unless the caller may change the ACL. */
@@ -97,7 +97,7 @@ public final class ZnodeReader {
     Node node = readable(resolve(path), Acl.READ | Acl.ADMIN);
     Acl acl = Acl.of(node);
     return new WithStat<>(
-        caller.passes(acl, Acl.ADMIN)
+        caller.isPermittedBy(acl, Acl.ADMIN)
             ? acl.rules()
             : acl.rules().stream().map(Acls::maskDigest).toList(),
         ZnodeStat.of(node));
@@ -106,7 +106,7 @@ public final class ZnodeReader {
   public int countDescendants(String text) {
     Path path = resolve(text);
     Node node = readable(path, Acl.READ);
-    long count = path.isRoot() ? Visibility.nodesBelowRoot(node) : node.subtreeNodes() - 1;
+    long count = path.isRoot() ? ZnodeVisibility.nodesBelowRoot(node) : node.subtreeNodes() - 1;
     return (int) Math.min(Integer.MAX_VALUE, count);
   }
 
@@ -139,14 +139,14 @@ public final class ZnodeReader {
   }
 
   private Node find(Path path, int aclPermissions) {
-    Node node = Visibility.isHidden(path) ? null : state.tree().find(path);
+    Node node = ZnodeVisibility.isHidden(path) ? null : state.tree().find(path);
     if (node == null) {
       throw new ZnodeException(KeeperCode.NO_NODE);
     }
-    if (!caller.passes(Acl.of(node), aclPermissions)) {
+    if (!caller.isPermittedBy(Acl.of(node), aclPermissions)) {
       throw caller.denyByNode(Action.READ, path);
     }
-    return Quotas.withUsage(state, caller, path, CuratorInstances.render(state, path, node));
+    return ZnodeQuotas.withUsage(state, caller, path, CuratorInstances.render(state, path, node));
   }
 
   private void watchData(String path, boolean watch) {

@@ -16,7 +16,7 @@ public final class ZnodeService {
   private final ZnodeAuthenticator authenticator;
   private final ConsistentView view;
   private final ZnodeSessions sessions;
-  private final Quotas quotas;
+  private final ZnodeQuotas quotas;
 
   public ZnodeService(
       ReplicatedStore store,
@@ -27,7 +27,7 @@ public final class ZnodeService {
     this.authenticator = authenticator;
     this.view = new ConsistentView(store);
     this.sessions = new ZnodeSessions(store, sessions, view);
-    this.quotas = new Quotas(enforcesQuotas);
+    this.quotas = new ZnodeQuotas(enforcesQuotas);
   }
 
   public ZnodeCaller connect(String address, @Nullable X509Certificate certificate) {
@@ -42,8 +42,8 @@ public final class ZnodeService {
     return view;
   }
 
-  public Transaction begin(ZnodeCaller caller, ZnodeSession session) {
-    return new Transaction(store, quotas, caller, session);
+  public ZnodeTransaction begin(ZnodeCaller caller, ZnodeSession session) {
+    return new ZnodeTransaction(store, quotas, caller, session);
   }
 
   /**

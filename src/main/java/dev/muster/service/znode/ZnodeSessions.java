@@ -5,7 +5,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Session;
 import dev.muster.store.replicated.RejectedException;
@@ -126,9 +126,9 @@ public final class ZnodeSessions {
               new Command.Transact(
                   List.of(new Guard.Absent(ZnodePaths.CONFIG)),
                   List.of(
-                      new Change.Ensure(ZnodePaths.QUOTA, Life.persistent()),
-                      new Change.Ensure(ZnodePaths.CONFIG, Life.persistent()),
-                      new Change.Protect(ZnodePaths.CONFIG, Acl.READABLE))));
+                      new Change.Ensure(ZnodePaths.QUOTA, NodeLifetime.persistent()),
+                      new Change.Ensure(ZnodePaths.CONFIG, NodeLifetime.persistent()),
+                      new Change.SetAcl(ZnodePaths.CONFIG, Acl.READABLE))));
     }
   }
 
@@ -142,6 +142,6 @@ public final class ZnodeSessions {
     if (reply instanceof Reply.Done done) {
       return done.revision();
     }
-    throw new RejectedException((Reply.Refused) reply);
+    throw new RejectedException((Reply.Rejected) reply);
   }
 }

@@ -57,7 +57,8 @@ final class BlockInput {
     return new Input(source, writer, content, 0, length);
   }
 
-  private UnreadableException damaged(String what) {
-    return new UnreadableException(source + " is damaged in block " + (blocks + 1) + ": " + what);
+  private UnreadableException damaged(String problem) {
+    return new UnreadableException(
+        source + " is damaged in block " + (blocks + 1) + ": " + problem);
   }
 }

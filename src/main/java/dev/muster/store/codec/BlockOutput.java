@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
  * The checksum is cumulative over all lengths and contents, so it also detects lost, repeated and
  * reordered blocks.
  */
-final class BlockOutput implements SnapshotWriter.Blocks {
+final class BlockOutput implements SnapshotWriter.BlockSink {
   static final int FRAME_BYTES = 8;
 
   private final OutputStream out;

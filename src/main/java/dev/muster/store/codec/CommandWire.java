@@ -1,7 +1,7 @@
 package dev.muster.store.codec;
 
 import static dev.muster.store.codec.CoreWire.FEATURE;
-import static dev.muster.store.codec.CoreWire.LIFE;
+import static dev.muster.store.codec.CoreWire.LIFETIME;
 import static dev.muster.store.codec.CoreWire.SESSION_ID;
 import static dev.muster.store.codec.Wire.BOOL;
 import static dev.muster.store.codec.Wire.BYTES;
@@ -30,13 +30,16 @@ final class CommandWire {
   private static final Wire<PSortedMap<String, String>> ATTRIBUTES =
       new Interner<>(CoreWire.ATTRIBUTES);
 
-  private static final Wire<Acl.Who> WHO =
-      record(Acl.Who::new, TEXT.from(Acl.Who::scheme), TEXT.from(Acl.Who::id));
+  private static final Wire<Acl.Principal> PRINCIPAL =
+      record(Acl.Principal::new, TEXT.from(Acl.Principal::scheme), TEXT.from(Acl.Principal::id));
 
   private static final Wire<Acl> ACL =
       record(
           Acl::new,
-          list(record(Acl.Rule::new, INT.from(Acl.Rule::permissions), WHO.from(Acl.Rule::who)))
+          list(record(
+                  Acl.Rule::new,
+                  INT.from(Acl.Rule::permissions),
+                  PRINCIPAL.from(Acl.Rule::principal)))
               .from(Acl::rules));
 
   static final OneOf<Guard> GUARD =
@@ -86,16 +89,18 @@ final class CommandWire {
                   INT.from(Guard.AttributesVersion::version))),
           row(
               9,
-              Guard.Lighter.class,
+              Guard.SubtreeBytesBelow.class,
               record(
-                  Guard.Lighter::new,
-                  list(PATH).from(Guard.Lighter::paths),
-                  LONG.from(Guard.Lighter::bytes))),
+                  Guard.SubtreeBytesBelow::new,
+                  list(PATH).from(Guard.SubtreeBytesBelow::paths),
+                  LONG.from(Guard.SubtreeBytesBelow::bytes))),
           row(
               10,
-              Guard.Fewer.class,
+              Guard.SubtreeNodesBelow.class,
               record(
-                  Guard.Fewer::new, PATH.from(Guard.Fewer::path), LONG.from(Guard.Fewer::nodes))),
+                  Guard.SubtreeNodesBelow::new,
+                  PATH.from(Guard.SubtreeNodesBelow::path),
+                  LONG.from(Guard.SubtreeNodesBelow::nodes))),
           row(
               11,
               Guard.SessionHeld.class,
@@ -110,7 +115,7 @@ final class CommandWire {
                   Guard.Permitted::new,
                   PATH.from(Guard.Permitted::path),
                   INT.from(Guard.Permitted::permissions),
-                  list(WHO).from(Guard.Permitted::knownAs))));
+                  list(PRINCIPAL).from(Guard.Permitted::principals))));
 
   static final OneOf<Change> CHANGE =
       oneOf(
@@ -124,7 +129,7 @@ final class CommandWire {
                   PATH.from(Change.Create::path),
                   BYTES.from(Change.Create::data),
                   ATTRIBUTES.from(Change.Create::attributes),
-                  LIFE.from(Change.Create::life),
+                  LIFETIME.from(Change.Create::lifetime),
                   BOOL.from(Change.Create::sequential))),
           row(
               2,
@@ -132,7 +137,7 @@ final class CommandWire {
               record(
                   Change.Ensure::new,
                   PATH.from(Change.Ensure::path),
-                  LIFE.from(Change.Ensure::life))),
+                  LIFETIME.from(Change.Ensure::lifetime))),
           row(
               3,
               Change.Put.class,
@@ -170,11 +175,11 @@ final class CommandWire {
               record(Change.Require::new, GUARD.from(Change.Require::guard))),
           row(
               10,
-              Change.Protect.class,
+              Change.SetAcl.class,
               record(
-                  Change.Protect::new,
-                  PATH.from(Change.Protect::path),
-                  ACL.from(Change.Protect::acl))),
+                  Change.SetAcl::new,
+                  PATH.from(Change.SetAcl::path),
+                  ACL.from(Change.SetAcl::acl))),
           row(
               11,
               Change.Add.class,

@@ -12,7 +12,7 @@ import static dev.muster.store.codec.Wire.sortedMap;
 
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.InvalidPathException;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import org.pcollections.PSortedMap;
@@ -38,17 +38,21 @@ final class CoreWire {
 
   static final Wire<Feature> FEATURE = enumeration("feature", Feature.values(), Feature::number);
 
-  static final OneOf<Life> LIFE =
+  static final OneOf<NodeLifetime> LIFETIME =
       oneOf(
           "life",
-          Life.class,
-          row(1, Life.Persistent.class, constant(new Life.Persistent())),
-          row(2, Life.Container.class, constant(new Life.Container())),
-          row(3, Life.Ttl.class, record(Life.Ttl::new, LONG.from(Life.Ttl::ttlMillis))),
+          NodeLifetime.class,
+          row(1, NodeLifetime.Persistent.class, constant(new NodeLifetime.Persistent())),
+          row(2, NodeLifetime.Container.class, constant(new NodeLifetime.Container())),
+          row(
+              3,
+              NodeLifetime.Ttl.class,
+              record(NodeLifetime.Ttl::new, LONG.from(NodeLifetime.Ttl::ttlMillis))),
           row(
               4,
-              Life.Ephemeral.class,
-              record(Life.Ephemeral::new, SESSION_ID.from(Life.Ephemeral::session))));
+              NodeLifetime.Ephemeral.class,
+              record(
+                  NodeLifetime.Ephemeral::new, SESSION_ID.from(NodeLifetime.Ephemeral::session))));
 
   /**
    * Encodes revisions and times relative to the node's creation. Most nodes never change, so each
@@ -69,7 +73,7 @@ final class CoreWire {
     out.zigzag(stat.version());
     out.zigzag(stat.attributesVersion());
     out.zigzag(stat.childrenCreated());
-    LIFE.write(out, stat.life());
+    LIFETIME.write(out, stat.lifetime());
   }
 
   private static Stat readStat(Input in) {
@@ -86,6 +90,6 @@ final class CoreWire {
         in.zigzagInt(),
         in.zigzagInt(),
         in.zigzagInt(),
-        LIFE.read(in));
+        LIFETIME.read(in));
   }
 }

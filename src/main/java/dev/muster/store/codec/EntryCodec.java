@@ -60,11 +60,11 @@ public final class EntryCodec {
     try {
       Entry entry =
           new Entry(LONG.read(in), TEXT.read(in), LONG.read(in), LONG.read(in), COMMANDS.read(in));
-      in.end();
+      in.expectEnd();
       return entry;
-    } catch (IllegalArgumentException refused) {
+    } catch (IllegalArgumentException invalid) {
       // A record's constructor rejected its fields, so no node can have proposed this entry.
-      throw in.damaged(String.valueOf(refused.getMessage()), refused);
+      throw in.damaged(String.valueOf(invalid.getMessage()), invalid);
     }
   }
 }

@@ -13,7 +13,7 @@ public final class EntryEncoder {
   private static final int HEAD_BYTES = 128;
 
   /** A larger buffer is released once its entry is finished. */
-  private static final int CAPACITY_KEPT_MAX = 4 << 20;
+  private static final int RETAINED_CAPACITY_MAX = 4 << 20;
 
   private final String writer;
   private Output commands = new Output(CAPACITY);
@@ -67,7 +67,7 @@ public final class EntryEncoder {
 
   private void clear() {
     count = 0;
-    if (commands.buffer().length > CAPACITY_KEPT_MAX) {
+    if (commands.buffer().length > RETAINED_CAPACITY_MAX) {
       commands = new Output(CAPACITY);
     } else {
       commands.clear();

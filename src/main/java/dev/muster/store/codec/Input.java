@@ -90,7 +90,7 @@ final class Input {
   }
 
   long fixed() {
-    need(Long.BYTES);
+    requireBytes(Long.BYTES);
     long value = 0;
     for (int i = 0; i < Long.BYTES; i++) {
       value = (value << 8) | (buffer[position++] & 0xFF);
@@ -138,13 +138,13 @@ final class Input {
   }
 
   /** Fails if any bytes remain. */
-  void end() {
+  void expectEnd() {
     if (position != limit) {
       throw damaged(remaining() + " unexpected trailing bytes");
     }
   }
 
-  private void need(int bytes) {
+  private void requireBytes(int bytes) {
     if (remaining() < bytes) {
       throw damaged("unexpected end of data");
     }
@@ -152,14 +152,14 @@ final class Input {
 
   /** Returns the error for a type number that this version does not know. */
   UnreadableException unknown(String kind, long number) {
-    String holds = source + " contains " + kind + " number " + Long.toUnsignedString(number);
+    String message = source + " contains " + kind + " number " + Long.toUnsignedString(number);
     return new UnreadableException(
         writer.equals(Version.CURRENT)
-            ? holds
+            ? message
                 + ", which is unknown to the version that wrote it (Muster "
                 + writer
                 + "): the data is damaged"
-            : holds
+            : message
                 + ", written by Muster "
                 + writer
                 + "; this is Muster "
@@ -167,18 +167,18 @@ final class Input {
                 + ": upgrade this node");
   }
 
-  UnreadableException damaged(String what) {
-    return damaged(what, null);
+  UnreadableException damaged(String problem) {
+    return damaged(problem, null);
   }
 
-  UnreadableException damaged(String what, @Nullable Throwable cause) {
+  UnreadableException damaged(String problem, @Nullable Throwable cause) {
     return new UnreadableException(
         source
             + (writer.isEmpty() ? "" : ", written by Muster " + writer + ",")
             + " is damaged at byte "
             + (position - start)
             + ": "
-            + what,
+            + problem,
         cause);
   }
 }

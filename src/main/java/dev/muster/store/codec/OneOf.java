@@ -63,7 +63,7 @@ final class OneOf<T> implements Wire<T> {
   }
 
   /** Returns whether a number is still read but no longer written. */
-  boolean isOld(int number) {
+  boolean isLegacy(int number) {
     Row<?> row = byNumber[number];
     return row != null && byType.get(row.type()) != row;
   }

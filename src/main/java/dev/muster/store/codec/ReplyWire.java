@@ -12,7 +12,7 @@ import static dev.muster.store.codec.Wire.record;
 import static dev.muster.store.codec.Wire.row;
 
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Stat;
 
@@ -20,15 +20,16 @@ import dev.muster.store.core.Stat;
 final class ReplyWire {
   private ReplyWire() {}
 
-  static final Wire<Refusal> REFUSAL = enumeration("refusal", Refusal.values(), Refusal::number);
+  static final Wire<RejectionReason> REJECTION_REASON =
+      enumeration("refusal", RejectionReason.values(), RejectionReason::number);
 
   /** The flags after a result's path. They announce a stat, a sum, or both in that order. */
   private static final int WITH_STAT = 1;
 
   private static final int WITH_SUM = 2;
 
-  static final Wire<Reply.Outcome> OUTCOME =
-      Wire.of(ReplyWire::writeOutcome, ReplyWire::readOutcome);
+  static final Wire<Reply.ChangeResult> CHANGE_RESULT =
+      Wire.of(ReplyWire::writeResult, ReplyWire::readResult);
 
   static final OneOf<Reply> REPLY =
       oneOf(
@@ -40,31 +41,32 @@ final class ReplyWire {
               record(
                   Reply.Done::new,
                   LONG.from(Reply.Done::revision),
-                  list(OUTCOME).from(Reply.Done::outcomes))),
+                  list(CHANGE_RESULT).from(Reply.Done::results))),
           row( // Legacy row without the revision. It is only read.
               2,
-              Reply.Refused.class,
+              Reply.Rejected.class,
               record(
-                  (why, index, detail, actual) -> new Reply.Refused(why, index, detail, actual, 0),
-                  REFUSAL.from(Reply.Refused::why),
-                  INT.from(Reply.Refused::index),
-                  TEXT.from(Reply.Refused::detail),
-                  LONG.from(Reply.Refused::actual))),
+                  (reason, index, detail, actual) ->
+                      new Reply.Rejected(reason, index, detail, actual, 0),
+                  REJECTION_REASON.from(Reply.Rejected::reason),
+                  INT.from(Reply.Rejected::index),
+                  TEXT.from(Reply.Rejected::detail),
+                  LONG.from(Reply.Rejected::actual))),
           row(
               3,
-              Reply.Refused.class,
+              Reply.Rejected.class,
               record(
-                  Reply.Refused::new,
-                  REFUSAL.from(Reply.Refused::why),
-                  INT.from(Reply.Refused::index),
-                  TEXT.from(Reply.Refused::detail),
-                  LONG.from(Reply.Refused::actual),
-                  LONG.from(Reply.Refused::revision))));
+                  Reply.Rejected::new,
+                  REJECTION_REASON.from(Reply.Rejected::reason),
+                  INT.from(Reply.Rejected::index),
+                  TEXT.from(Reply.Rejected::detail),
+                  LONG.from(Reply.Rejected::actual),
+                  LONG.from(Reply.Rejected::revision))));
 
-  private static void writeOutcome(Output out, Reply.Outcome outcome) {
-    Stat stat = outcome.stat();
-    Long sum = outcome.sum();
-    PATH.write(out, outcome.path());
+  private static void writeResult(Output out, Reply.ChangeResult result) {
+    Stat stat = result.stat();
+    Long sum = result.sum();
+    PATH.write(out, result.path());
     out.octet((stat == null ? 0 : WITH_STAT) | (sum == null ? 0 : WITH_SUM));
     if (stat != null) {
       STAT.write(out, stat);
@@ -74,15 +76,15 @@ final class ReplyWire {
     }
   }
 
-  private static Reply.Outcome readOutcome(Input in) {
+  private static Reply.ChangeResult readResult(Input in) {
     Path path = PATH.read(in);
-    int with = in.octet();
-    if (with > (WITH_STAT | WITH_SUM)) {
-      throw in.unknown("outcome", with);
+    int flags = in.octet();
+    if (flags > (WITH_STAT | WITH_SUM)) {
+      throw in.unknown("outcome", flags);
     }
-    return new Reply.Outcome(
+    return new Reply.ChangeResult(
         path,
-        (with & WITH_STAT) == 0 ? null : STAT.read(in),
-        (with & WITH_SUM) == 0 ? null : LONG.read(in));
+        (flags & WITH_STAT) == 0 ? null : STAT.read(in),
+        (flags & WITH_SUM) == 0 ? null : LONG.read(in));
   }
 }

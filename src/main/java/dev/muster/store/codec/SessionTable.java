@@ -35,7 +35,7 @@ final class SessionTable {
   }
 
   /** Adds a node to its session. Returns false if there is no such session. */
-  boolean own(long session, Path path) {
+  boolean addEphemeral(long session, Path path) {
     int index = Arrays.binarySearch(ids, session);
     if (index < 0) {
       return false;
@@ -50,14 +50,14 @@ final class SessionTable {
   }
 
   PSortedMap<Long, Session> toMap() {
-    SortedRun<Long, Session> run = SortedRun.start(ids.length);
+    SortedMapBuilder<Long, Session> run = SortedMapBuilder.start(ids.length);
     for (int index = 0; index < ids.length; index++) {
       Session session = sessions.get(index);
       PSortedSet<Path> owned = session.ephemerals();
       for (int path = last[index]; path != NONE; path = previous[path]) {
         owned = owned.plus(paths.get(path));
       }
-      run.add(ids[index], session.owningAll(owned));
+      run.add(ids[index], session.withEphemerals(owned));
     }
     return run.toMap();
   }

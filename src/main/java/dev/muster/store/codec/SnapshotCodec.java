@@ -64,11 +64,11 @@ public final class SnapshotCodec {
     if (format < 1 || format > FORMAT) {
       throw header.unknown("format", format);
     }
-    header.end();
+    header.expectEnd();
     try {
       return new SnapshotReader(blocks, format, writer).read();
-    } catch (IllegalArgumentException refused) {
-      throw header.damaged(String.valueOf(refused.getMessage()), refused);
+    } catch (IllegalArgumentException invalid) {
+      throw header.damaged(String.valueOf(invalid.getMessage()), invalid);
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.muster.store.codec;
 
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Proposer;
 import dev.muster.store.core.Session;
@@ -29,7 +29,7 @@ final class SnapshotReader {
   private final Wire<Session> session;
   private Input in;
 
-  private final TreeSet<Path> perishable = new TreeSet<>();
+  private final TreeSet<Path> expirable = new TreeSet<>();
 
   /** The previous node's attributes. Siblings often have equal ones, and then share them. */
   private PSortedMap<String, String> attributes = TreePMap.empty();
@@ -45,15 +45,15 @@ final class SnapshotReader {
     SnapshotWire.Head head = SnapshotWire.HEAD.read(in);
     SessionTable sessions = sessions();
     PSortedMap<String, Proposer> proposers = proposers();
-    Node root = node(null, SnapshotWire.LEAF.read(item()), sessions);
-    in.end();
+    Node root = node(null, SnapshotWire.NODE.read(nextItem()), sessions);
+    in.expectEnd();
     in = blocks.next(writer);
-    in.end();
+    in.expectEnd();
     return new State(
         head.applied(),
         head.revision(),
         head.timeMillis(),
-        new Tree(root, TreePSet.fromSortedSet(perishable)),
+        new Tree(root, TreePSet.fromSortedSet(expirable)),
         sessions.toMap(),
         proposers,
         head.settings(),
@@ -64,7 +64,7 @@ final class SnapshotReader {
     long count = in.varint();
     List<Session> sessions = new ArrayList<>(capacity(count));
     for (int i = 0; i < count; i++) {
-      Session next = session.read(item());
+      Session next = session.read(nextItem());
       if (i > 0 && sessions.get(i - 1).id() >= next.id()) {
         throw outOfOrder(next.id());
       }
@@ -74,50 +74,51 @@ final class SnapshotReader {
   }
 
   private PSortedMap<String, Proposer> proposers() throws IOException {
-    long count = item().varint();
-    SortedRun<String, Proposer> run = run(count);
+    long count = nextItem().varint();
+    SortedMapBuilder<String, Proposer> builder = newMapBuilder(count);
     for (long i = 0; i < count; i++) {
-      SnapshotWire.Named named = SnapshotWire.PROPOSER.read(item());
-      add(run, named.name(), named.proposer());
+      SnapshotWire.NamedProposer named = SnapshotWire.PROPOSER.read(nextItem());
+      add(builder, named.name(), named.proposer());
     }
-    return run.toMap();
+    return builder.toMap();
   }
 
   /** Reads a node's descendants and returns the node. The root has no parent. */
-  private Node node(@Nullable Path parent, SnapshotWire.Leaf leaf, SessionTable sessions)
+  private Node node(@Nullable Path parent, SnapshotWire.NodeRecord leaf, SessionTable sessions)
       throws IOException {
     if (!leaf.attributes().equals(attributes)) {
       attributes = leaf.attributes();
     }
     PSortedMap<String, String> shared = attributes;
     Path path = parent == null ? Path.ROOT : parent.trustedChild(leaf.name());
-    Life life = leaf.stat().life();
-    if (life.isPerishable()) {
-      perishable.add(path);
-    } else if (life instanceof Life.Ephemeral owner && !sessions.own(owner.session(), path)) {
+    NodeLifetime lifetime = leaf.stat().lifetime();
+    if (lifetime.isExpirable()) {
+      expirable.add(path);
+    } else if (lifetime instanceof NodeLifetime.Ephemeral owner
+        && !sessions.addEphemeral(owner.session(), path)) {
       throw in.damaged(path + " belongs to a session that does not exist");
     }
-    SortedRun<String, Node> children = run(leaf.children());
+    SortedMapBuilder<String, Node> children = newMapBuilder(leaf.children());
     if (path.depth() >= DEPTH_MAX) {
       throw in.damaged("the tree is deeper than " + DEPTH_MAX);
     }
     for (int i = 0; i < leaf.children(); i++) {
-      SnapshotWire.Leaf child = SnapshotWire.LEAF.read(item());
+      SnapshotWire.NodeRecord child = SnapshotWire.NODE.read(nextItem());
       add(children, child.name(), node(path, child, sessions));
     }
     return Node.assemble(leaf.data(), shared, leaf.stat(), children.toMap());
   }
 
   /** Returns the input at the next item. An item never crosses a block boundary. */
-  private Input item() throws IOException {
+  private Input nextItem() throws IOException {
     if (in.remaining() == 0) {
       in = blocks.next(writer);
     }
     return in;
   }
 
-  private <K extends Comparable<K>, V> SortedRun<K, V> run(long count) {
-    return SortedRun.start(capacity(count));
+  private <K extends Comparable<K>, V> SortedMapBuilder<K, V> newMapBuilder(long count) {
+    return SortedMapBuilder.start(capacity(count));
   }
 
   private int capacity(long count) {
@@ -127,8 +128,8 @@ final class SnapshotReader {
     return (int) Math.min(count, CAPACITY_MAX);
   }
 
-  private <K extends Comparable<K>, V> void add(SortedRun<K, V> run, K key, V value) {
-    if (!run.add(key, value)) {
+  private <K extends Comparable<K>, V> void add(SortedMapBuilder<K, V> builder, K key, V value) {
+    if (!builder.add(key, value)) {
       throw outOfOrder(key);
     }
   }

@@ -29,7 +29,7 @@ import org.pcollections.TreePVector;
 
 /**
  * The items of a snapshot, in order: a {@link #HEAD}, a count and the {@link #SESSION}s, a count
- * and the {@link #PROPOSER}s, and a {@link #LEAF} for each tree node. Sessions and proposers are
+ * and the {@link #PROPOSER}s, and a {@link #NODE} for each tree node. Sessions and proposers are
  * sorted by key. Nodes are in pre-order, with siblings sorted by name.
  *
  * <p>Subtree totals, expirable paths and the sessions' ephemeral paths are derived from the tree
@@ -46,13 +46,14 @@ final class SnapshotWire {
     }
   }
 
-  record Named(String name, Proposer proposer) {}
+  record NamedProposer(String name, Proposer proposer) {}
 
   /** A node without its children, which follow it in the snapshot. */
-  record Leaf(
+  record NodeRecord(
       String name, Bytes data, PSortedMap<String, String> attributes, Stat stat, int children) {
-    static Leaf of(String name, Node node) {
-      return new Leaf(name, node.data(), node.attributes(), node.stat(), node.children().size());
+    static NodeRecord of(String name, Node node) {
+      return new NodeRecord(
+          name, node.data(), node.attributes(), node.stat(), node.children().size());
     }
   }
 
@@ -89,31 +90,32 @@ final class SnapshotWire {
             SESSION_1.write(out, session);
             out.fixed(session.holder());
           },
-          in -> SESSION_1.read(in).heldBy(in.fixed()));
+          in -> SESSION_1.read(in).withHolder(in.fixed()));
 
-  static final Wire<Proposer.Answers> ANSWERS =
+  static final Wire<Proposer.EntryReplies> ENTRY_REPLIES =
       record(
-          Proposer.Answers::new,
-          LONG.from(Proposer.Answers::sequence),
-          list(ReplyWire.REPLY).from(Proposer.Answers::replies));
+          Proposer.EntryReplies::new,
+          LONG.from(Proposer.EntryReplies::sequence),
+          list(ReplyWire.REPLY).from(Proposer.EntryReplies::replies));
 
-  static final Wire<Named> PROPOSER =
+  static final Wire<NamedProposer> PROPOSER =
       record(
-          (name, incarnation, sequence, answers) ->
-              new Named(name, new Proposer(incarnation, sequence, TreePVector.from(answers))),
-          TEXT.from(Named::name),
+          (name, incarnation, sequence, recentReplies) ->
+              new NamedProposer(
+                  name, new Proposer(incarnation, sequence, TreePVector.from(recentReplies))),
+          TEXT.from(NamedProposer::name),
           LONG.from(named -> named.proposer().incarnation()),
           LONG.from(named -> named.proposer().sequence()),
-          list(ANSWERS).from(named -> named.proposer().answers()));
+          list(ENTRY_REPLIES).from(named -> named.proposer().recentReplies()));
 
-  static final Wire<Leaf> LEAF =
+  static final Wire<NodeRecord> NODE =
       record(
-          Leaf::new,
-          TEXT.from(Leaf::name),
-          BYTES.from(Leaf::data),
-          ATTRIBUTES.from(Leaf::attributes),
-          STAT.from(Leaf::stat),
-          INT.from(Leaf::children));
+          NodeRecord::new,
+          TEXT.from(NodeRecord::name),
+          BYTES.from(NodeRecord::data),
+          ATTRIBUTES.from(NodeRecord::attributes),
+          STAT.from(NodeRecord::stat),
+          INT.from(NodeRecord::children));
 
   /** Sorts by the permanent numbers, so that reordering the enum does not change the encoding. */
   private static List<Feature> featuresByNumber(Settings settings) {

@@ -15,56 +15,56 @@ final class SnapshotWriter {
   private static final int BLOCK_BYTES = 64 << 10;
 
   /** Receives the blocks in order. The array is reused after the call returns. */
-  interface Blocks {
+  interface BlockSink {
     void accept(byte[] content, int length) throws IOException;
   }
 
-  private final Blocks blocks;
+  private final BlockSink blocks;
   private final Output out = new Output(2 * BLOCK_BYTES);
 
-  private SnapshotWriter(Blocks blocks) {
+  private SnapshotWriter(BlockSink blocks) {
     this.blocks = blocks;
   }
 
-  static void write(State state, Blocks blocks) throws IOException {
+  static void write(State state, BlockSink blocks) throws IOException {
     SnapshotWriter writer = new SnapshotWriter(blocks);
-    writer.state(state);
-    writer.passOn();
+    writer.writeState(state);
+    writer.flush();
   }
 
-  private void state(State state) throws IOException {
+  private void writeState(State state) throws IOException {
     SnapshotWire.HEAD.write(out, SnapshotWire.Head.of(state));
     out.varint(state.sessions().size());
     for (Session session : state.sessions().values()) {
       SnapshotWire.SESSION.write(out, session);
-      itemEnds();
+      flushIfFull();
     }
     out.varint(state.proposers().size());
     for (Map.Entry<String, Proposer> proposer : state.proposers().entrySet()) {
       SnapshotWire.PROPOSER.write(
-          out, new SnapshotWire.Named(proposer.getKey(), proposer.getValue()));
-      itemEnds();
+          out, new SnapshotWire.NamedProposer(proposer.getKey(), proposer.getValue()));
+      flushIfFull();
     }
-    node("", state.tree().root());
+    writeNode("", state.tree().root());
   }
 
-  private void node(String name, Node node) throws IOException {
-    SnapshotWire.LEAF.write(out, SnapshotWire.Leaf.of(name, node));
-    itemEnds();
+  private void writeNode(String name, Node node) throws IOException {
+    SnapshotWire.NODE.write(out, SnapshotWire.NodeRecord.of(name, node));
+    flushIfFull();
     if (!node.children().isEmpty()) {
       for (Map.Entry<String, Node> child : node.children().entrySet()) {
-        node(child.getKey(), child.getValue());
+        writeNode(child.getKey(), child.getValue());
       }
     }
   }
 
-  private void itemEnds() throws IOException {
+  private void flushIfFull() throws IOException {
     if (out.size() >= BLOCK_BYTES) {
-      passOn();
+      flush();
     }
   }
 
-  private void passOn() throws IOException {
+  private void flush() throws IOException {
     if (out.size() > 0) {
       blocks.accept(out.buffer(), out.size());
       out.clear();

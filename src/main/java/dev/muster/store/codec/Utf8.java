@@ -87,7 +87,7 @@ final class Utf8 {
       }
       at += more + 1;
       boolean overlong = (more == 2 && point < 0x800) || (more == 3 && point < 0x10000);
-      if (overlong || point > Character.MAX_CODE_POINT || pairsUp(text, point)) {
+      if (overlong || point > Character.MAX_CODE_POINT || completesPair(text, point)) {
         return null;
       }
       text.appendCodePoint(point);
@@ -104,7 +104,7 @@ final class Utf8 {
   /**
    * Returns whether this completes a surrogate pair, whose canonical form has four bytes, not six.
    */
-  private static boolean pairsUp(StringBuilder text, int point) {
+  private static boolean completesPair(StringBuilder text, int point) {
     return point >= Character.MIN_LOW_SURROGATE
         && point <= Character.MAX_LOW_SURROGATE
         && text.length() > 0

@@ -92,7 +92,7 @@ interface Wire<T> {
 
   /** Encodes a map in key order, so that equal maps have equal encodings. */
   static <K extends Comparable<K>, V> Wire<PSortedMap<K, V>> sortedMap(Wire<K> key, Wire<V> value) {
-    PSortedMap<K, V> empty = SortedRun.<K, V>start(0).toMap();
+    PSortedMap<K, V> empty = SortedMapBuilder.<K, V>start(0).toMap();
     return of(
         (out, map) -> {
           out.varint(map.size());
@@ -108,13 +108,13 @@ interface Wire<T> {
           if (count == 0) {
             return empty; // Millions of nodes share this instance.
           }
-          SortedRun<K, V> run = SortedRun.start(count);
+          SortedMapBuilder<K, V> builder = SortedMapBuilder.start(count);
           for (int i = 0; i < count; i++) {
-            if (!run.add(key.read(in), value.read(in))) {
+            if (!builder.add(key.read(in), value.read(in))) {
               throw in.damaged("the keys of a map are not in order");
             }
           }
-          return run.toMap();
+          return builder.toMap();
         });
   }
 

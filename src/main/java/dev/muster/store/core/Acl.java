@@ -23,7 +23,7 @@ public record Acl(List<Rule> rules) {
   public static final int ADMIN = 16;
   public static final int ALL = READ | WRITE | CREATE | DELETE | ADMIN;
 
-  private static final Who ANYONE = new Who("world", "anyone");
+  private static final Principal ANYONE = new Principal("world", "anyone");
   public static final Acl OPEN = new Acl(List.of(new Rule(ALL, ANYONE)));
 
   /** Read-only for everyone. */
@@ -32,14 +32,14 @@ public record Acl(List<Rule> rules) {
   private static final String IP = "ip";
 
   /** An identity within an authentication scheme. */
-  public record Who(String scheme, String id) {}
+  public record Principal(String scheme, String id) {}
 
   /**
    * Grants permissions to a principal.
    *
    * @param permissions a bit mask of {@link #READ} and the other flags
    */
-  public record Rule(int permissions, Who who) {}
+  public record Rule(int permissions, Principal principal) {}
 
   private record Parsed(String text, Acl acl) {}
 
@@ -76,8 +76,9 @@ public record Acl(List<Rule> rules) {
       int space = line.indexOf(' ');
       int colon = line.indexOf(':', space + 1);
       if (space > 0 && space < 3 && colon > 0 && isNumber(line, space)) {
-        Who who = new Who(line.substring(space + 1, colon), line.substring(colon + 1));
-        rules.add(new Rule(Integer.parseInt(line.substring(0, space)), who));
+        Principal principal =
+            new Principal(line.substring(space + 1, colon), line.substring(colon + 1));
+        rules.add(new Rule(Integer.parseInt(line.substring(0, space)), principal));
       }
     }
     return rules;
@@ -93,26 +94,28 @@ public record Acl(List<Rule> rules) {
   }
 
   /** Returns whether any of the principals has at least one of the permissions. */
-  public boolean permits(int permissions, List<Who> knownAs) {
+  public boolean permits(int permissions, List<Principal> principals) {
     for (Rule rule : rules) {
       if ((rule.permissions & permissions) != 0
-          && (rule.who.equals(ANYONE)
-              || knownAs.stream().anyMatch(who -> matches(rule.who, who)))) {
+          && (rule.principal.equals(ANYONE)
+              || principals.stream().anyMatch(principal -> matches(rule.principal, principal)))) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean matches(Who rule, Who who) {
-    return rule.scheme.equals(who.scheme)
-        && (rule.scheme.equals(IP) ? contains(rule.id, who.id) : rule.id.equals(who.id));
+  private static boolean matches(Principal rule, Principal principal) {
+    return rule.scheme.equals(principal.scheme)
+        && (rule.scheme.equals(IP)
+            ? contains(rule.id, principal.id)
+            : rule.id.equals(principal.id));
   }
 
   /** Returns whether the text is an IP address or a CIDR range such as {@code 10.0.0.0/8}. */
   public static boolean isRange(String text) {
     byte @Nullable [] network = network(text);
-    return network != null && bits(text, network) >= 0;
+    return network != null && prefixLength(text, network) >= 0;
   }
 
   private static byte @Nullable [] network(String range) {
@@ -121,7 +124,7 @@ public record Acl(List<Rule> rules) {
   }
 
   /** Returns the range's prefix length, or -1 if it is invalid. */
-  private static int bits(String range, byte[] network) {
+  private static int prefixLength(String range, byte[] network) {
     int slash = range.indexOf('/');
     int bits = slash < 0 ? network.length * 8 : IpAddress.prefix(range.substring(slash + 1));
     return bits > network.length * 8 ? -1 : bits;
@@ -133,7 +136,7 @@ public record Acl(List<Rule> rules) {
     if (wanted == null || actual == null || wanted.length != actual.length) {
       return false;
     }
-    int bits = bits(range, wanted);
+    int bits = prefixLength(range, wanted);
     if (bits < 0) {
       return false;
     }
@@ -154,9 +157,9 @@ public record Acl(List<Rule> rules) {
       text.append(text.isEmpty() ? "" : "\n")
           .append(rule.permissions)
           .append(' ')
-          .append(rule.who.scheme)
+          .append(rule.principal.scheme)
           .append(':')
-          .append(rule.who.id);
+          .append(rule.principal.id);
     }
     return text.toString();
   }

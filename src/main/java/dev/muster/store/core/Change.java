@@ -12,7 +12,7 @@ public sealed interface Change {
   Path path();
 
   /** Applies the change and returns null, or returns a rejection, which discards the draft. */
-  Reply.@Nullable Refused applyTo(Draft draft);
+  Reply.@Nullable Rejected applyTo(Draft draft);
 
   /** Returns the data that the change writes, for limit checks. */
   default @Nullable Bytes data() {
@@ -25,7 +25,7 @@ public sealed interface Change {
   }
 
   /** Returns the lifetime of the nodes that the change creates, for limit checks. */
-  default @Nullable Life life() {
+  default @Nullable NodeLifetime lifetime() {
     return null;
   }
 
@@ -36,44 +36,48 @@ public sealed interface Change {
    *     padded to ten digits
    */
   record Create(
-      Path path, Bytes data, PSortedMap<String, String> attributes, Life life, boolean sequential)
+      Path path,
+      Bytes data,
+      PSortedMap<String, String> attributes,
+      NodeLifetime lifetime,
+      boolean sequential)
       implements Change {
 
     public static Create persistent(Path path, Bytes data) {
-      return new Create(path, data, TreePMap.empty(), Life.persistent(), false);
+      return new Create(path, data, TreePMap.empty(), NodeLifetime.persistent(), false);
     }
 
     /** Returns a copy with one more attribute. */
     public Create with(String attribute, String value) {
-      return new Create(path, data, attributes.plus(attribute, value), life, sequential);
+      return new Create(path, data, attributes.plus(attribute, value), lifetime, sequential);
     }
 
     @Override
-    public Reply.@Nullable Refused applyTo(Draft draft) {
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
       return draft.create(this);
     }
   }
 
   /** Creates the node and its ancestors, without data, if they do not exist. */
-  record Ensure(Path path, Life life) implements Change {
+  record Ensure(Path path, NodeLifetime lifetime) implements Change {
     public Ensure {
-      if (life.isEphemeral()) {
+      if (lifetime.isEphemeral()) {
         throw new IllegalArgumentException("Ephemeral nodes cannot have children.");
       }
     }
 
     @Override
-    public Reply.@Nullable Refused applyTo(Draft draft) {
-      return draft.ensure(path, life);
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
+      return draft.ensure(path, lifetime);
     }
   }
 
   /** Sets a node's data and attributes, or creates a persistent node under an existing parent. */
   record Put(Path path, Bytes data, PSortedMap<String, String> attributes) implements Change {
     @Override
-    public Reply.@Nullable Refused applyTo(Draft draft) {
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
       return draft.find(path) == null
-          ? draft.create(new Create(path, data, attributes, Life.persistent(), false))
+          ? draft.create(new Create(path, data, attributes, NodeLifetime.persistent(), false))
           : draft.set(path, data, attributes);
     }
   }
@@ -81,7 +85,7 @@ public sealed interface Change {
   /** Sets the data of an existing node, and keeps its attributes. */
   record SetData(Path path, Bytes data) implements Change {
     @Override
-    public Reply.@Nullable Refused applyTo(Draft draft) {
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
       return draft.set(path, data, null);
     }
   }
@@ -89,7 +93,7 @@ public sealed interface Change {
   /** Sets the attributes of an existing node, and keeps its data. */
   record SetAttributes(Path path, PSortedMap<String, String> attributes) implements Change {
     @Override
-    public Reply.@Nullable Refused applyTo(Draft draft) {
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
       return draft.set(path, null, attributes);
     }
   }
@@ -101,7 +105,7 @@ public sealed interface Change {
    */
   record Add(Path path, long delta) implements Change {
     @Override
-    public Reply.@Nullable Refused applyTo(Draft draft) {
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
       return draft.add(path, delta);
     }
   }
@@ -109,7 +113,7 @@ public sealed interface Change {
   /** Deletes a node without children. */
   record Delete(Path path) implements Change {
     @Override
-    public Reply.@Nullable Refused applyTo(Draft draft) {
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
       return draft.delete(path);
     }
   }
@@ -120,16 +124,16 @@ public sealed interface Change {
    */
   record DeleteSubtree(Path path) implements Change {
     @Override
-    public Reply.@Nullable Refused applyTo(Draft draft) {
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
       return draft.deleteSubtree(path);
     }
   }
 
   /** Sets the {@link Acl} of an existing node, without changing its modified revision. */
-  record Protect(Path path, Acl acl) implements Change {
+  record SetAcl(Path path, Acl acl) implements Change {
     @Override
-    public Reply.@Nullable Refused applyTo(Draft draft) {
-      return draft.protect(path, acl);
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
+      return draft.setAcl(path, acl);
     }
   }
 
@@ -143,7 +147,7 @@ public sealed interface Change {
     }
 
     @Override
-    public Reply.@Nullable Refused applyTo(Draft draft) {
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
       return draft.require(guard, path());
     }
   }
@@ -156,7 +160,7 @@ public sealed interface Change {
     }
 
     @Override
-    public Reply.@Nullable Refused applyTo(Draft draft) {
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
       draft.setDataBudget(bytes);
       return null;
     }

@@ -29,25 +29,25 @@ public sealed interface Command {
     }
 
     private Reply applyTo(Draft draft, long limitBytes) {
-      Reply.@Nullable Refused refused = Guard.firstRefusal(guards, draft);
-      if (refused != null) {
-        return refused;
+      Reply.@Nullable Rejected rejected = Guard.checkAll(guards, draft);
+      if (rejected != null) {
+        return rejected;
       }
       // Blames the change that exceeded the budget, unless a later change frees enough.
-      Reply.@Nullable Refused overBudget = null;
+      Reply.@Nullable Rejected overBudget = null;
       for (int i = 0; i < changes.size(); i++) {
-        refused = changes.get(i).applyTo(draft);
-        if (refused != null) {
-          return refused.at(guards.size() + i);
+        rejected = changes.get(i).applyTo(draft);
+        if (rejected != null) {
+          return rejected.withIndex(guards.size() + i);
         }
-        refused = draft.checkNetGrowth(limitBytes);
-        if (refused == null) {
+        rejected = draft.checkNetGrowth(limitBytes);
+        if (rejected == null) {
           overBudget = null;
         } else if (overBudget == null) {
-          overBudget = refused.at(guards.size() + i);
+          overBudget = rejected.withIndex(guards.size() + i);
         }
       }
-      return overBudget == null ? draft.done() : overBudget;
+      return overBudget == null ? draft.toReply() : overBudget;
     }
   }
 
@@ -71,8 +71,8 @@ public sealed interface Command {
   record OpenSession(long id, long ttlMillis, String owner, Bytes secret) implements Command {
     @Override
     public Reply applyTo(Draft draft) {
-      Reply.@Nullable Refused refused = draft.openSession(this);
-      return refused == null ? draft.done() : refused;
+      Reply.@Nullable Rejected rejected = draft.openSession(this);
+      return rejected == null ? draft.toReply() : rejected;
     }
 
     /** Omits the secret. */
@@ -89,8 +89,8 @@ public sealed interface Command {
   record HoldSession(long id, long holder) implements Command {
     @Override
     public Reply applyTo(Draft draft) {
-      Reply.@Nullable Refused refused = draft.holdSession(id, holder);
-      return refused == null ? draft.done() : refused;
+      Reply.@Nullable Rejected rejected = draft.holdSession(id, holder);
+      return rejected == null ? draft.toReply() : rejected;
     }
   }
 
@@ -98,8 +98,8 @@ public sealed interface Command {
   record SetTimeToLive(long id, long ttlMillis) implements Command {
     @Override
     public Reply applyTo(Draft draft) {
-      Reply.@Nullable Refused refused = draft.setTimeToLive(id, ttlMillis);
-      return refused == null ? draft.done() : refused;
+      Reply.@Nullable Rejected rejected = draft.setTimeToLive(id, ttlMillis);
+      return rejected == null ? draft.toReply() : rejected;
     }
   }
 
@@ -115,12 +115,12 @@ public sealed interface Command {
 
     @Override
     public Reply applyTo(Draft draft) {
-      Reply.@Nullable Refused refused = Guard.firstRefusal(guards, draft);
-      if (refused != null) {
-        return refused;
+      Reply.@Nullable Rejected rejected = Guard.checkAll(guards, draft);
+      if (rejected != null) {
+        return rejected;
       }
       ids.forEach(draft::closeSession);
-      return draft.done();
+      return draft.toReply();
     }
   }
 
@@ -129,7 +129,7 @@ public sealed interface Command {
     @Override
     public Reply applyTo(Draft draft) {
       draft.enable(feature);
-      return draft.done();
+      return draft.toReply();
     }
   }
 
@@ -138,7 +138,7 @@ public sealed interface Command {
     @Override
     public Reply applyTo(Draft draft) {
       draft.setDataBudget(bytes);
-      return draft.done();
+      return draft.toReply();
     }
   }
 }

@@ -27,7 +27,7 @@ public final class Draft {
   private PSortedMap<Long, Session> sessions;
   private Settings settings;
   private final List<Event> events = new ArrayList<>();
-  private final List<Path> outcomes = new ArrayList<>();
+  private final List<Path> resultPaths = new ArrayList<>();
 
   /** The results of additions, by the index of the change. */
   private final SortedMap<Integer, Long> sums = new TreeMap<>();
@@ -61,18 +61,18 @@ public final class Draft {
 
   // Tree nodes
 
-  Reply.@Nullable Refused create(Change.Create create) {
+  Reply.@Nullable Rejected create(Change.Create create) {
     if (create.path().isRoot()) {
-      return Reply.Refused.of(Refusal.ROOT, "the root exists and cannot be created");
+      return Reply.Rejected.of(RejectionReason.ROOT, "the root exists and cannot be created");
     }
     Path parentPath = create.path().parent();
     Node parent = find(parentPath);
     if (parent == null) {
-      return Reply.Refused.of(Refusal.NO_PARENT, parentPath + " does not exist");
+      return Reply.Rejected.of(RejectionReason.NO_PARENT, parentPath + " does not exist");
     }
-    if (parent.stat().life().isEphemeral()) {
-      return Reply.Refused.of(
-          Refusal.EPHEMERAL_PARENT, parentPath + " is ephemeral and cannot have children");
+    if (parent.stat().lifetime().isEphemeral()) {
+      return Reply.Rejected.of(
+          RejectionReason.EPHEMERAL_PARENT, parentPath + " is ephemeral and cannot have children");
     }
     Path path = create.path();
     if (create.sequential()) {
@@ -81,57 +81,59 @@ public final class Draft {
       path = parentPath.trustedChild(name);
       int bytes = Limits.utf8Length(path.toString());
       if (bytes > Limits.PATH_BYTES_MAX) {
-        return Reply.Refused.of(
-            Refusal.PATH_TOO_LONG,
+        return Reply.Rejected.of(
+            RejectionReason.PATH_TOO_LONG,
             "with its suffix, path.bytes would be " + bytes + "; at most " + Limits.PATH_BYTES_MAX);
       }
     }
     if (path.name().isEmpty()) {
-      return Reply.Refused.of(Refusal.NO_NODE, "a node has a name: " + path);
+      return Reply.Rejected.of(RejectionReason.NO_NODE, "a node has a name: " + path);
     }
-    Node present = parent.child(path.name());
-    if (present != null) {
-      return Reply.Refused.of(
-          Refusal.NODE_EXISTS, path + " exists", present.stat().modifiedRevision());
+    Node existing = parent.child(path.name());
+    if (existing != null) {
+      return Reply.Rejected.of(
+          RejectionReason.NODE_EXISTS, path + " exists", existing.stat().modifiedRevision());
     }
     Node node =
         Node.leaf(
-            create.data(), create.attributes(), Stat.created(revision, timeMillis, create.life()));
-    Reply.@Nullable Refused refused = checkBudget(Node.weightAsChild(path.name(), node));
-    if (refused == null && create.life() instanceof Life.Ephemeral ephemeral) {
-      refused = own(ephemeral.session(), path);
+            create.data(),
+            create.attributes(),
+            Stat.created(revision, timeMillis, create.lifetime()));
+    Reply.@Nullable Rejected rejected = checkBudget(Node.bytesAsChild(path.name(), node));
+    if (rejected == null && create.lifetime() instanceof NodeLifetime.Ephemeral ephemeral) {
+      rejected = addEphemeral(ephemeral.session(), path);
     }
-    if (refused != null) {
-      return refused;
+    if (rejected != null) {
+      return rejected;
     }
     replace(path, node, Event.Type.CREATED);
-    outcomes.add(path);
+    resultPaths.add(path);
     return null;
   }
 
-  Reply.@Nullable Refused ensure(Path path, Life life) {
+  Reply.@Nullable Rejected ensure(Path path, NodeLifetime lifetime) {
     for (int depth = 1; depth <= path.depth(); depth++) {
-      Path step = path.ancestor(depth);
-      if (find(step) == null) {
-        Reply.@Nullable Refused refused =
-            create(new Change.Create(step, Bytes.EMPTY, TreePMap.empty(), life, false));
-        if (refused != null) {
-          return refused;
+      Path ancestor = path.ancestor(depth);
+      if (find(ancestor) == null) {
+        Reply.@Nullable Rejected rejected =
+            create(new Change.Create(ancestor, Bytes.EMPTY, TreePMap.empty(), lifetime, false));
+        if (rejected != null) {
+          return rejected;
         }
-        outcomes.remove(
-            outcomes.size() - 1); // An Ensure has one result, however many nodes it creates.
+        resultPaths.remove(
+            resultPaths.size() - 1); // An Ensure has one result, however many nodes it creates.
       }
     }
-    outcomes.add(path);
+    resultPaths.add(path);
     return null;
   }
 
   /** Sets the data, the attributes or both. A null argument keeps the current value. */
-  Reply.@Nullable Refused set(
+  Reply.@Nullable Rejected set(
       Path path, @Nullable Bytes data, @Nullable PSortedMap<String, String> attributes) {
     Node node = find(path);
     if (node == null) {
-      return Reply.Refused.of(Refusal.NO_NODE, path + " does not exist");
+      return Reply.Rejected.of(RejectionReason.NO_NODE, path + " does not exist");
     }
     Stat stat = node.stat();
     if (data != null) {
@@ -145,44 +147,44 @@ public final class Draft {
             data == null ? node.data() : data,
             attributes == null ? node.attributes() : attributes,
             stat);
-    Reply.@Nullable Refused refused = checkBudget(changed.subtreeBytes() - node.subtreeBytes());
-    if (refused != null) {
-      return refused;
+    Reply.@Nullable Rejected rejected = checkBudget(changed.subtreeBytes() - node.subtreeBytes());
+    if (rejected != null) {
+      return rejected;
     }
     replace(path, changed, data == null ? Event.Type.ATTRIBUTES_CHANGED : Event.Type.DATA_CHANGED);
-    outcomes.add(path);
+    resultPaths.add(path);
     return null;
   }
 
-  Reply.@Nullable Refused add(Path path, long delta) {
+  Reply.@Nullable Rejected add(Path path, long delta) {
     Node node = find(path);
     long sum = delta;
-    Reply.@Nullable Refused refused = null;
+    Reply.@Nullable Rejected rejected = null;
     if (node == null) {
-      refused = create(Change.Create.persistent(path, number(delta)));
+      rejected = create(Change.Create.persistent(path, number(delta)));
     } else {
       Long number = number(node.data());
       if (number == null) {
-        return Reply.Refused.of(
-            Refusal.NOT_A_NUMBER, "the data of " + path + " is no whole number");
+        return Reply.Rejected.of(
+            RejectionReason.NOT_A_NUMBER, "the data of " + path + " is no whole number");
       }
       sum = number + delta;
       if (delta < 0 ? sum > number : sum < number) {
-        return Reply.Refused.of(
-            Refusal.NUMBER_OVERFLOW,
+        return Reply.Rejected.of(
+            RejectionReason.NUMBER_OVERFLOW,
             path + " is " + number + "; adding " + delta + " would leave the 64 bits that it has",
             number);
       }
       if (delta == 0) {
-        outcomes.add(path);
+        resultPaths.add(path);
       } else {
-        refused = set(path, number(sum), null);
+        rejected = set(path, number(sum), null);
       }
     }
-    if (refused == null) {
-      sums.put(outcomes.size() - 1, sum);
+    if (rejected == null) {
+      sums.put(resultPaths.size() - 1, sum);
     }
-    return refused;
+    return rejected;
   }
 
   private static Bytes number(long number) {
@@ -196,51 +198,51 @@ public final class Draft {
       long number = Long.parseLong(text);
       // Java versions accept different digit characters, but all format a number the same way.
       return Long.toString(number).equals(text) ? number : null;
-    } catch (NumberFormatException none) {
+    } catch (NumberFormatException malformed) {
       return null;
     }
   }
 
-  Reply.@Nullable Refused protect(Path path, Acl acl) {
+  Reply.@Nullable Rejected setAcl(Path path, Acl acl) {
     Node node = find(path);
     if (node == null) {
-      return Reply.Refused.of(Refusal.NO_NODE, path + " does not exist");
+      return Reply.Rejected.of(RejectionReason.NO_NODE, path + " does not exist");
     }
     PSortedMap<String, String> attributes =
         acl.equals(Acl.OPEN)
             ? node.attributes().minus(Acl.ATTRIBUTE)
             : node.attributes().plus(Acl.ATTRIBUTE, acl.toString());
     Node changed = node.withContent(node.data(), attributes, node.stat().aclSet(revision));
-    Reply.@Nullable Refused refused = checkBudget(changed.subtreeBytes() - node.subtreeBytes());
-    if (refused != null) {
-      return refused;
+    Reply.@Nullable Rejected rejected = checkBudget(changed.subtreeBytes() - node.subtreeBytes());
+    if (rejected != null) {
+      return rejected;
     }
     replace(path, changed, Event.Type.ATTRIBUTES_CHANGED);
-    outcomes.add(path);
+    resultPaths.add(path);
     return null;
   }
 
-  Reply.@Nullable Refused require(Guard guard, Path path) {
-    Reply.@Nullable Refused refused = guard.check(this);
-    outcomes.add(path);
-    return refused;
+  Reply.@Nullable Rejected require(Guard guard, Path path) {
+    Reply.@Nullable Rejected rejected = guard.check(this);
+    resultPaths.add(path);
+    return rejected;
   }
 
-  Reply.@Nullable Refused delete(Path path) {
+  Reply.@Nullable Rejected delete(Path path) {
     Node node = find(path);
     if (node != null && !path.isRoot() && !node.children().isEmpty()) {
-      return Reply.Refused.of(
-          Refusal.NOT_EMPTY, path + " has " + node.children().size() + " children");
+      return Reply.Rejected.of(
+          RejectionReason.NOT_EMPTY, path + " has " + node.children().size() + " children");
     }
     return deleteAll(path); // The limit on changes per transaction bounds these.
   }
 
-  Reply.@Nullable Refused deleteSubtree(Path path) {
+  Reply.@Nullable Rejected deleteSubtree(Path path) {
     Node node = path.isRoot() ? null : find(path);
     long deletedAfter = deletedNodes + (node == null ? 0 : node.subtreeNodes());
     if (deletedAfter > Limits.SUBTREE_DELETE_NODES_MAX) {
-      return Reply.Refused.of(
-          Refusal.SUBTREE_TOO_LARGE,
+      return Reply.Rejected.of(
+          RejectionReason.SUBTREE_TOO_LARGE,
           path
               + " would make it "
               + deletedAfter
@@ -253,16 +255,16 @@ public final class Draft {
     return deleteAll(path);
   }
 
-  private Reply.@Nullable Refused deleteAll(Path path) {
+  private Reply.@Nullable Rejected deleteAll(Path path) {
     if (path.isRoot()) {
-      return Reply.Refused.of(Refusal.ROOT, "the root cannot be deleted");
+      return Reply.Rejected.of(RejectionReason.ROOT, "the root cannot be deleted");
     }
     Node node = find(path);
     if (node == null) {
-      return Reply.Refused.of(Refusal.NO_NODE, path + " does not exist");
+      return Reply.Rejected.of(RejectionReason.NO_NODE, path + " does not exist");
     }
     remove(path, node);
-    outcomes.add(path);
+    resultPaths.add(path);
     return null;
   }
 
@@ -275,10 +277,10 @@ public final class Draft {
     if (last == null) {
       throw new IllegalStateException("lost " + path + " while deleting it");
     }
-    if (last.stat().life() instanceof Life.Ephemeral ephemeral) {
+    if (last.stat().lifetime() instanceof NodeLifetime.Ephemeral ephemeral) {
       Session owner = sessions.get(ephemeral.session());
       if (owner != null) {
-        sessions = sessions.plus(owner.id(), owner.disowning(path));
+        sessions = sessions.plus(owner.id(), owner.withoutEphemeral(path));
       }
     }
     tree = tree.with(path, null, revision, timeMillis);
@@ -291,7 +293,7 @@ public final class Draft {
   }
 
   /** Checks a single change. {@link Feature#BUDGET_RESERVE} replaces this by the check below. */
-  private Reply.@Nullable Refused checkBudget(long growthBytes) {
+  private Reply.@Nullable Rejected checkBudget(long growthBytes) {
     long after = tree.root().subtreeBytes() + growthBytes;
     return settings.has(Feature.BUDGET_RESERVE)
             || growthBytes <= 0
@@ -306,7 +308,7 @@ public final class Draft {
    *
    * @param limitBytes applies instead of the budget if it is larger
    */
-  Reply.@Nullable Refused checkNetGrowth(long limitBytes) {
+  Reply.@Nullable Rejected checkNetGrowth(long limitBytes) {
     long after = tree.root().subtreeBytes();
     long budget = Math.max(base.settings().dataBudgetBytes(), settings.dataBudgetBytes());
     return !settings.has(Feature.BUDGET_RESERVE)
@@ -316,9 +318,9 @@ public final class Draft {
         : overBudget(after);
   }
 
-  private Reply.Refused overBudget(long bytes) {
-    return Reply.Refused.of(
-        Refusal.DATA_BUDGET,
+  private Reply.Rejected overBudget(long bytes) {
+    return Reply.Rejected.of(
+        RejectionReason.DATA_BUDGET,
         "the tree would weigh "
             + bytes
             + " bytes; the cluster's data budget is "
@@ -329,29 +331,29 @@ public final class Draft {
 
   // Sessions
 
-  Reply.@Nullable Refused openSession(Command.OpenSession open) {
+  Reply.@Nullable Rejected openSession(Command.OpenSession open) {
     if (sessions.containsKey(open.id())) {
-      return Reply.Refused.of(
-          Refusal.SESSION_EXISTS, "session " + Long.toHexString(open.id()) + " exists");
+      return Reply.Rejected.of(
+          RejectionReason.SESSION_EXISTS, "session " + Long.toHexString(open.id()) + " exists");
     }
     if (sessions.size() >= Limits.SESSIONS_MAX) {
-      return Reply.Refused.of(
-          Refusal.TOO_MANY_SESSIONS,
+      return Reply.Rejected.of(
+          RejectionReason.TOO_MANY_SESSIONS,
           "the cluster holds " + sessions.size() + " sessions, as many as it may");
     }
     sessions = sessions.plus(open.id(), Session.opened(open, timeMillis));
     return null;
   }
 
-  Reply.@Nullable Refused holdSession(long id, long holder) {
-    return change(id, session -> session.heldBy(holder));
+  Reply.@Nullable Rejected holdSession(long id, long holder) {
+    return updateSession(id, session -> session.withHolder(holder));
   }
 
-  Reply.@Nullable Refused setTimeToLive(long id, long ttlMillis) {
-    return change(id, session -> session.livingFor(ttlMillis));
+  Reply.@Nullable Rejected setTimeToLive(long id, long ttlMillis) {
+    return updateSession(id, session -> session.withTtl(ttlMillis));
   }
 
-  private Reply.@Nullable Refused change(long id, UnaryOperator<Session> change) {
+  private Reply.@Nullable Rejected updateSession(long id, UnaryOperator<Session> change) {
     Session session = sessions.get(id);
     if (session == null) {
       return Guard.noSession(id);
@@ -374,21 +376,21 @@ public final class Draft {
     sessions = sessions.minus(id);
   }
 
-  private Reply.@Nullable Refused own(long sessionId, Path path) {
+  private Reply.@Nullable Rejected addEphemeral(long sessionId, Path path) {
     Session session = sessions.get(sessionId);
     if (session == null) {
       return Guard.noSession(sessionId);
     }
     if (session.ephemerals().size() >= Limits.SESSION_EPHEMERALS_MAX) {
-      return Reply.Refused.of(
-          Refusal.TOO_MANY_EPHEMERALS,
+      return Reply.Rejected.of(
+          RejectionReason.TOO_MANY_EPHEMERALS,
           "session "
               + Long.toHexString(sessionId)
               + " owns "
               + session.ephemerals().size()
               + " nodes, as many as it may");
     }
-    sessions = sessions.plus(sessionId, session.owning(path));
+    sessions = sessions.plus(sessionId, session.withEphemeral(path));
     return null;
   }
 
@@ -404,25 +406,26 @@ public final class Draft {
     if (settings.dataBudgetBytes() != bytes) {
       settings = settings.withDataBudget(bytes);
     }
-    outcomes.add(Path.ROOT);
+    resultPaths.add(Path.ROOT);
   }
 
-  Reply.Done done() {
-    List<Reply.Outcome> described = new ArrayList<>(outcomes.size());
-    for (Path path : outcomes) {
+  Reply.Done toReply() {
+    List<Reply.ChangeResult> results = new ArrayList<>(resultPaths.size());
+    for (Path path : resultPaths) {
       Node node = find(path);
-      described.add(
-          new Reply.Outcome(path, node == null ? null : node.stat(), sums.get(described.size())));
+      results.add(
+          new Reply.ChangeResult(
+              path, node == null ? null : node.stat(), sums.get(results.size())));
     }
-    return new Reply.Done(changed() ? revision : base.revision(), described);
+    return new Reply.Done(isChanged() ? revision : base.revision(), results);
   }
 
-  private boolean changed() {
+  private boolean isChanged() {
     return tree != base.tree() || sessions != base.sessions() || settings != base.settings();
   }
 
-  State seal() {
-    return changed() ? base.changed(revision, tree, sessions, settings) : base;
+  State toState() {
+    return isChanged() ? base.changed(revision, tree, sessions, settings) : base;
   }
 
   List<Event> events() {

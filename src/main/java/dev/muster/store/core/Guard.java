@@ -11,7 +11,7 @@ public sealed interface Guard {
    * Returns null if the guard holds, or else the rejection. Snapshots and their digests contain the
    * message, so rewording it needs a {@link Feature}.
    */
-  Reply.@Nullable Refused check(Draft draft);
+  Reply.@Nullable Rejected check(Draft draft);
 
   /** Returns the guarded path, if there is exactly one. */
   default @Nullable Path path() {
@@ -20,39 +20,41 @@ public sealed interface Guard {
 
   record Exists(Path path) implements Guard {
     @Override
-    public Reply.@Nullable Refused check(Draft draft) {
+    public Reply.@Nullable Rejected check(Draft draft) {
       return draft.find(path) == null ? noNode(path) : null;
     }
   }
 
   record Absent(Path path) implements Guard {
     @Override
-    public Reply.@Nullable Refused check(Draft draft) {
+    public Reply.@Nullable Rejected check(Draft draft) {
       Node node = draft.find(path);
       return node == null
           ? null
-          : Reply.Refused.of(Refusal.NODE_EXISTS, path + " exists", node.stat().modifiedRevision());
+          : Reply.Rejected.of(
+              RejectionReason.NODE_EXISTS, path + " exists", node.stat().modifiedRevision());
     }
   }
 
   /** Requires the node's data to have this version. */
   record Version(Path path, int version) implements Guard {
     @Override
-    public Reply.@Nullable Refused check(Draft draft) {
-      return compare(draft, path, Stat::version, version, Refusal.VERSION_CONFLICT, "has version");
+    public Reply.@Nullable Rejected check(Draft draft) {
+      return compare(
+          draft, path, Stat::version, version, RejectionReason.VERSION_CONFLICT, "has version");
     }
   }
 
   /** Requires the node's attributes to have this version, regardless of its data. */
   record AttributesVersion(Path path, int version) implements Guard {
     @Override
-    public Reply.@Nullable Refused check(Draft draft) {
+    public Reply.@Nullable Rejected check(Draft draft) {
       return compare(
           draft,
           path,
           Stat::attributesVersion,
           version,
-          Refusal.VERSION_CONFLICT,
+          RejectionReason.VERSION_CONFLICT,
           "has attributes of version");
     }
   }
@@ -60,13 +62,13 @@ public sealed interface Guard {
   /** Requires that this revision last set the node's data or attributes. */
   record Modified(Path path, long revision) implements Guard {
     @Override
-    public Reply.@Nullable Refused check(Draft draft) {
+    public Reply.@Nullable Rejected check(Draft draft) {
       return compare(
           draft,
           path,
           Stat::modifiedRevision,
           revision,
-          Refusal.REVISION_CONFLICT,
+          RejectionReason.REVISION_CONFLICT,
           "was last modified by revision");
     }
   }
@@ -74,13 +76,13 @@ public sealed interface Guard {
   /** Requires that this revision created the node, which makes the revision a fencing token. */
   record Created(Path path, long revision) implements Guard {
     @Override
-    public Reply.@Nullable Refused check(Draft draft) {
+    public Reply.@Nullable Rejected check(Draft draft) {
       return compare(
           draft,
           path,
           Stat::createdRevision,
           revision,
-          Refusal.REVISION_CONFLICT,
+          RejectionReason.REVISION_CONFLICT,
           "was created by revision");
     }
   }
@@ -91,25 +93,25 @@ public sealed interface Guard {
    */
   record Unchanged(Path path, long sinceRevision) implements Guard {
     @Override
-    public Reply.@Nullable Refused check(Draft draft) {
+    public Reply.@Nullable Rejected check(Draft draft) {
       long actual = draft.tree().subtreeRevision(path);
       return actual <= sinceRevision
           ? null
-          : Reply.Refused.of(
-              Refusal.SUBTREE_CHANGED,
+          : Reply.Rejected.of(
+              RejectionReason.SUBTREE_CHANGED,
               path + " changed at revision " + actual + ", after " + sinceRevision,
               actual);
     }
   }
 
   /** Requires the total size of the subtrees to be less than {@code bytes}. */
-  record Lighter(List<Path> paths, long bytes) implements Guard {
-    public Lighter {
+  record SubtreeBytesBelow(List<Path> paths, long bytes) implements Guard {
+    public SubtreeBytesBelow {
       paths = List.copyOf(paths);
     }
 
     @Override
-    public Reply.@Nullable Refused check(Draft draft) {
+    public Reply.@Nullable Rejected check(Draft draft) {
       long actual = 0;
       for (Path each : paths) {
         Node node = draft.find(each);
@@ -117,23 +119,23 @@ public sealed interface Guard {
       }
       return actual < bytes
           ? null
-          : Reply.Refused.of(
-              Refusal.TOO_HEAVY,
+          : Reply.Rejected.of(
+              RejectionReason.TOO_HEAVY,
               paths + " weigh " + actual + " bytes, not less than " + bytes,
               actual);
     }
   }
 
   /** Requires the subtree, including its root, to have fewer than {@code nodes} nodes. */
-  record Fewer(Path path, long nodes) implements Guard {
+  record SubtreeNodesBelow(Path path, long nodes) implements Guard {
     @Override
-    public Reply.@Nullable Refused check(Draft draft) {
+    public Reply.@Nullable Rejected check(Draft draft) {
       Node node = draft.find(path);
       long actual = node == null ? 0 : node.subtreeNodes();
       return actual < nodes
           ? null
-          : Reply.Refused.of(
-              Refusal.TOO_HEAVY,
+          : Reply.Rejected.of(
+              RejectionReason.TOO_HEAVY,
               path + " has " + actual + " nodes, not fewer than " + nodes,
               actual);
     }
@@ -141,7 +143,7 @@ public sealed interface Guard {
 
   record SessionAlive(long session) implements Guard {
     @Override
-    public Reply.@Nullable Refused check(Draft draft) {
+    public Reply.@Nullable Rejected check(Draft draft) {
       return draft.session(session) == null ? noSession(session) : null;
     }
   }
@@ -149,15 +151,15 @@ public sealed interface Guard {
   /** Requires the session to exist and to have this {@link Session#holder}. */
   record SessionHeld(long session, long holder) implements Guard {
     @Override
-    public Reply.@Nullable Refused check(Draft draft) {
+    public Reply.@Nullable Rejected check(Draft draft) {
       Session found = draft.session(session);
       if (found == null) {
         return noSession(session);
       }
       return found.holder() == holder
           ? null
-          : Reply.Refused.of(
-              Refusal.SESSION_MOVED,
+          : Reply.Rejected.of(
+              RejectionReason.SESSION_MOVED,
               "session " + Long.toHexString(session) + " is held by another connection now");
     }
   }
@@ -165,56 +167,62 @@ public sealed interface Guard {
   /**
    * Requires the node to exist and its {@link Acl} to grant at least one of the permissions.
    *
-   * @param knownAs all of the caller's identities
+   * @param principals all of the caller's identities
    */
-  record Permitted(Path path, int permissions, List<Acl.Who> knownAs) implements Guard {
+  record Permitted(Path path, int permissions, List<Acl.Principal> principals) implements Guard {
     public Permitted {
-      knownAs = List.copyOf(knownAs);
+      principals = List.copyOf(principals);
     }
 
     @Override
-    public Reply.@Nullable Refused check(Draft draft) {
+    public Reply.@Nullable Rejected check(Draft draft) {
       Node node = draft.find(path);
       if (node == null) {
         return noNode(path);
       }
-      return Acl.of(node).permits(permissions, knownAs)
+      return Acl.of(node).permits(permissions, principals)
           ? null
-          : Reply.Refused.of(Refusal.NOT_PERMITTED, "the access control list of " + path);
+          : Reply.Rejected.of(RejectionReason.NOT_PERMITTED, "the access control list of " + path);
     }
   }
 
   /** Returns the rejection of the first failing guard with its index, or null if all hold. */
-  static Reply.@Nullable Refused firstRefusal(List<Guard> guards, Draft draft) {
+  static Reply.@Nullable Rejected checkAll(List<Guard> guards, Draft draft) {
     for (int i = 0; i < guards.size(); i++) {
-      Reply.@Nullable Refused refused = guards.get(i).check(draft);
-      if (refused != null) {
-        return refused.at(i);
+      Reply.@Nullable Rejected rejected = guards.get(i).check(draft);
+      if (rejected != null) {
+        return rejected.withIndex(i);
       }
     }
     return null;
   }
 
   /** Checks that the node exists and that a field of its stat has the expected value. */
-  private static Reply.@Nullable Refused compare(
-      Draft draft, Path path, ToLongFunction<Stat> of, long expected, Refusal why, String what) {
+  private static Reply.@Nullable Rejected compare(
+      Draft draft,
+      Path path,
+      ToLongFunction<Stat> field,
+      long expected,
+      RejectionReason reason,
+      String description) {
     Node node = draft.find(path);
     if (node == null) {
       return noNode(path);
     }
-    long actual = of.applyAsLong(node.stat());
+    long actual = field.applyAsLong(node.stat());
     return actual == expected
         ? null
-        : Reply.Refused.of(why, path + " " + what + " " + actual + ", not " + expected, actual);
+        : Reply.Rejected.of(
+            reason, path + " " + description + " " + actual + ", not " + expected, actual);
   }
 
-  private static Reply.Refused noNode(Path path) {
-    return Reply.Refused.of(Refusal.NO_NODE, path + " does not exist");
+  private static Reply.Rejected noNode(Path path) {
+    return Reply.Rejected.of(RejectionReason.NO_NODE, path + " does not exist");
   }
 
-  static Reply.Refused noSession(long session) {
-    return Reply.Refused.of(
-        Refusal.NO_SESSION,
+  static Reply.Rejected noSession(long session) {
+    return Reply.Rejected.of(
+        RejectionReason.NO_SESSION,
         "session " + Long.toHexString(session) + " does not exist or has ended");
   }
 }

@@ -33,7 +33,7 @@ public final class Limits {
   public static final int SESSION_SECRET_BYTES_MAX = 64;
   public static final int SESSION_EPHEMERALS_MAX = 10_000;
   public static final int SESSIONS_MAX = 1_200_000;
-  public static final int SESSIONS_CLOSED_AT_ONCE_MAX = 256;
+  public static final int SESSIONS_PER_CLOSE_MAX = 256;
 
   public static final long NODE_TTL_MILLIS_MIN = 1;
 
@@ -78,7 +78,7 @@ public final class Limits {
       between("session.id", open.id(), 1, Long.MAX_VALUE, "");
     } else if (command instanceof Command.CloseSessions close) {
       atMost("transaction.guards", close.guards().size(), TRANSACTION_GUARDS_MAX, "guards");
-      atMost("sessions.closed", close.ids().size(), SESSIONS_CLOSED_AT_ONCE_MAX, "sessions");
+      atMost("sessions.closed", close.ids().size(), SESSIONS_PER_CLOSE_MAX, "sessions");
     } else if (command instanceof Command.SetTimeToLive set) {
       checkTimeToLive(set.ttlMillis());
     } else if (command instanceof Command.SetDataBudget budget) {
@@ -112,12 +112,12 @@ public final class Limits {
       if (attributes != null) {
         bytes += checkAttributes(attributes);
       }
-      if (change instanceof Change.Protect protect) {
+      if (change instanceof Change.SetAcl protect) {
         bytes += checkAttributes(TreePMap.singleton(Acl.ATTRIBUTE, protect.acl().toString()));
       } else if (change instanceof Change.Require require) {
         bytes += bytes(require.guard());
       }
-      if (change.life() instanceof Life.Ttl ttl) {
+      if (change.lifetime() instanceof NodeLifetime.Ttl ttl) {
         between("node.ttl", ttl.ttlMillis(), NODE_TTL_MILLIS_MIN, NODE_TTL_MILLIS_MAX, "ms");
       }
       if (change instanceof Change.SetDataBudget budget) {
@@ -131,13 +131,13 @@ public final class Limits {
   private static long bytes(Guard guard) {
     Path path = guard.path();
     long bytes = path == null ? 0 : utf8Length(path.toString());
-    if (guard instanceof Guard.Lighter lighter) {
-      for (Path each : lighter.paths()) {
+    if (guard instanceof Guard.SubtreeBytesBelow sizeGuard) {
+      for (Path each : sizeGuard.paths()) {
         bytes += utf8Length(each.toString());
       }
     } else if (guard instanceof Guard.Permitted permitted) {
-      for (Acl.Who who : permitted.knownAs()) {
-        bytes += utf8Length(who.scheme()) + utf8Length(who.id());
+      for (Acl.Principal principal : permitted.principals()) {
+        bytes += utf8Length(principal.scheme()) + utf8Length(principal.id());
       }
     }
     return bytes;

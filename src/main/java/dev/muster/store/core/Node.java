@@ -40,14 +40,14 @@ public record Node(
     long dataBytes = data.length();
     for (Map.Entry<String, Node> child : children.entrySet()) {
       nodes += child.getValue().subtreeNodes;
-      bytes += weightAsChild(child.getKey(), child.getValue());
+      bytes += bytesAsChild(child.getKey(), child.getValue());
       dataBytes += child.getValue().subtreeDataBytes;
     }
     return new Node(data, attributes, stat, children, nodes, bytes, dataBytes);
   }
 
   /** Returns how much a subtree adds to its parent's size. */
-  static long weightAsChild(String name, @Nullable Node node) {
+  static long bytesAsChild(String name, @Nullable Node node) {
     return node == null ? 0 : node.subtreeBytes + name.length();
   }
 
@@ -89,7 +89,7 @@ public record Node(
     } else if (after == null) {
       newStat = stat.childDeleted(revision, timeMillis);
     } else {
-      newStat = stat.touchedBelow(revision);
+      newStat = stat.descendantChanged(revision);
     }
     return new Node(
         data,
@@ -97,7 +97,7 @@ public record Node(
         newStat,
         after == null ? children.minus(name) : children.plus(name, after),
         subtreeNodes + nodes(after) - nodes(before),
-        subtreeBytes + weightAsChild(name, after) - weightAsChild(name, before),
+        subtreeBytes + bytesAsChild(name, after) - bytesAsChild(name, before),
         subtreeDataBytes + dataBytes(after) - dataBytes(before));
   }
 

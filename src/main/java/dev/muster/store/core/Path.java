@@ -13,8 +13,8 @@ import java.util.Locale;
 public final class Path implements Comparable<Path> {
   public static final Path ROOT = new Path("/", List.of());
 
-  /** The empty {@link #beginning} under the root. */
-  private static final Path NAMELESS = new Path("//", List.of(""));
+  /** The empty {@link #sequentialPrefix} under the root. */
+  private static final Path EMPTY_ROOT_PREFIX = new Path("//", List.of(""));
 
   private final String text;
   private final List<String> segments;
@@ -48,8 +48,8 @@ public final class Path implements Comparable<Path> {
     if (text.equals("/")) {
       return ROOT;
     }
-    if (text.equals(NAMELESS.text)) {
-      return NAMELESS;
+    if (text.equals(EMPTY_ROOT_PREFIX.text)) {
+      return EMPTY_ROOT_PREFIX;
     }
     if (!text.startsWith("/")) {
       throw new InvalidPathException("A path must start with '/': " + printable(text));
@@ -83,8 +83,8 @@ public final class Path implements Comparable<Path> {
    * Returns the path from which a sequential child is created. The name is not validated and may be
    * empty, because a number will be appended to it.
    */
-  public Path beginning(String name) {
-    return isRoot() && name.isEmpty() ? NAMELESS : append(name);
+  public Path sequentialPrefix(String name) {
+    return isRoot() && name.isEmpty() ? EMPTY_ROOT_PREFIX : append(name);
   }
 
   /** Returns the path of a child whose name comes from the tree, without validating it. */

@@ -11,11 +11,11 @@ public final class PlainText {
   private PlainText() {}
 
   /** Returns the index of the first invalid character, if any. */
-  public static OptionalInt firstFault(String text) {
+  public static OptionalInt firstInvalidIndex(String text) {
     for (int i = 0; i < text.length(); ) {
       int point = text.codePointAt(i);
-      boolean half = point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE;
-      if (half || Character.isISOControl(point)) {
+      boolean surrogate = point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE;
+      if (surrogate || Character.isISOControl(point)) {
         return OptionalInt.of(i);
       }
       i += Character.charCount(point);
@@ -24,12 +24,12 @@ public final class PlainText {
   }
 
   /** Returns an error message that gives the invalid character and its position. */
-  public static String describe(String text, int fault) {
-    String hex = Integer.toHexString(0x10000 + text.charAt(fault)).substring(1);
+  public static String describe(String text, int index) {
+    String hex = Integer.toHexString(0x10000 + text.charAt(index)).substring(1);
     return "character U+"
         + hex.toUpperCase(Locale.ROOT)
         + " at position "
-        + fault
+        + index
         + " is not allowed";
   }
 }

@@ -11,14 +11,14 @@ import org.pcollections.TreePVector;
  * The deduplication state of a proposing node, which ensures that each entry is applied once.
  *
  * @param sequence the sequence number of the last applied entry
- * @param answers the replies to the last {@link Limits#ENTRIES_IN_FLIGHT_MAX} entries, oldest
+ * @param recentReplies the replies to the last {@link Limits#ENTRIES_IN_FLIGHT_MAX} entries, oldest
  *     first, for a proposer that catches up from a snapshot instead of applying its own entries
  */
-public record Proposer(long incarnation, long sequence, PVector<Answers> answers) {
+public record Proposer(long incarnation, long sequence, PVector<EntryReplies> recentReplies) {
 
   /** The replies to one entry's commands. */
-  public record Answers(long sequence, List<Reply> replies) {
-    public Answers {
+  public record EntryReplies(long sequence, List<Reply> replies) {
+    public EntryReplies {
       replies = List.copyOf(replies);
     }
   }
@@ -44,7 +44,7 @@ public record Proposer(long incarnation, long sequence, PVector<Answers> answers
     }
   }
 
-  static Verdict judge(@Nullable Proposer known, Entry entry) {
+  static Verdict classify(@Nullable Proposer known, Entry entry) {
     if (known == null || entry.incarnation() > known.incarnation) {
       return entry.sequence() == 1 ? Verdict.APPLIED : Verdict.OUT_OF_ORDER;
     }
@@ -58,15 +58,15 @@ public record Proposer(long incarnation, long sequence, PVector<Answers> answers
   }
 
   static Proposer after(@Nullable Proposer known, Entry entry, List<Reply> replies) {
-    PVector<Answers> answers =
+    PVector<EntryReplies> recentReplies =
         known == null || known.incarnation != entry.incarnation()
             ? TreePVector.empty()
-            : known.answers;
-    answers = answers.plus(new Answers(entry.sequence(), replies));
-    if (answers.size() > Limits.ENTRIES_IN_FLIGHT_MAX) {
-      answers = answers.minus(0);
+            : known.recentReplies;
+    recentReplies = recentReplies.plus(new EntryReplies(entry.sequence(), replies));
+    if (recentReplies.size() > Limits.ENTRIES_IN_FLIGHT_MAX) {
+      recentReplies = recentReplies.minus(0);
     }
-    return new Proposer(entry.incarnation(), entry.sequence(), answers);
+    return new Proposer(entry.incarnation(), entry.sequence(), recentReplies);
   }
 
   /**
@@ -77,28 +77,28 @@ public record Proposer(long incarnation, long sequence, PVector<Answers> answers
    * it continues under a new incarnation. One of its entries could be applied twice only if it
    * stayed in flight while that many other nodes started.
    */
-  static PSortedMap<String, Proposer> remember(
+  static PSortedMap<String, Proposer> putAndEvict(
       PSortedMap<String, Proposer> all, String name, Proposer newest) {
-    PSortedMap<String, Proposer> remembered = all.plus(name, newest);
-    while (remembered.size() > Limits.PROPOSERS_MAX) {
+    PSortedMap<String, Proposer> updated = all.plus(name, newest);
+    while (updated.size() > Limits.PROPOSERS_MAX) {
       String oldest = "";
       long lowest = Long.MAX_VALUE;
-      for (Map.Entry<String, Proposer> other : remembered.entrySet()) {
+      for (Map.Entry<String, Proposer> other : updated.entrySet()) {
         if (!other.getKey().equals(name) && other.getValue().incarnation() < lowest) {
           oldest = other.getKey();
           lowest = other.getValue().incarnation();
         }
       }
-      remembered = remembered.minus(oldest);
+      updated = updated.minus(oldest);
     }
-    return remembered;
+    return updated;
   }
 
   /** Returns the replies to an entry, or null if they are no longer retained. */
-  public @Nullable List<Reply> answersTo(long wantedSequence) {
-    for (Answers kept : answers) {
-      if (kept.sequence() == wantedSequence) {
-        return kept.replies();
+  public @Nullable List<Reply> repliesTo(long wantedSequence) {
+    for (EntryReplies retained : recentReplies) {
+      if (retained.sequence() == wantedSequence) {
+        return retained.replies();
       }
     }
     return null;

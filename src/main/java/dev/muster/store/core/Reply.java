@@ -10,11 +10,11 @@ public sealed interface Reply {
    * The whole command was applied.
    *
    * @param revision the store revision after the command, which is new unless nothing changed
-   * @param outcomes one result per change of a transaction, in order; empty for other commands
+   * @param results one result per change of a transaction, in order; empty for other commands
    */
-  record Done(long revision, List<Outcome> outcomes) implements Reply {
+  record Done(long revision, List<ChangeResult> results) implements Reply {
     public Done {
-      outcomes = List.copyOf(outcomes);
+      results = List.copyOf(results);
     }
   }
 
@@ -26,22 +26,22 @@ public sealed interface Reply {
    * @param actual the version, revision, size or number that was found, or -1 if none applies
    * @param revision the revision of the state that rejected the command
    */
-  record Refused(Refusal why, int index, String detail, long actual, long revision)
+  record Rejected(RejectionReason reason, int index, String detail, long actual, long revision)
       implements Reply {
-    static Refused of(Refusal why, String detail) {
-      return new Refused(why, 0, detail, -1, 0);
+    static Rejected of(RejectionReason reason, String detail) {
+      return new Rejected(reason, 0, detail, -1, 0);
     }
 
-    static Refused of(Refusal why, String detail, long actual) {
-      return new Refused(why, 0, detail, actual, 0);
+    static Rejected of(RejectionReason reason, String detail, long actual) {
+      return new Rejected(reason, 0, detail, actual, 0);
     }
 
-    Refused at(int newIndex) {
-      return new Refused(why, newIndex, detail, actual, revision);
+    Rejected withIndex(int newIndex) {
+      return new Rejected(reason, newIndex, detail, actual, revision);
     }
 
-    Refused by(long newRevision) {
-      return new Refused(why, index, detail, actual, newRevision);
+    Rejected withRevision(long newRevision) {
+      return new Rejected(reason, index, detail, actual, newRevision);
     }
   }
 
@@ -52,5 +52,5 @@ public sealed interface Reply {
    * @param stat the node's stat after the transaction, or null if the node was deleted
    * @param sum the new value after a {@link Change.Add}, or null for other changes
    */
-  record Outcome(Path path, @Nullable Stat stat, @Nullable Long sum) {}
+  record ChangeResult(Path path, @Nullable Stat stat, @Nullable Long sum) {}
 }

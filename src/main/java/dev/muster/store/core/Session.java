@@ -27,23 +27,23 @@ public record Session(
         open.id(), open.ttlMillis(), open.owner(), open.secret(), timeMillis, 0, TreePSet.empty());
   }
 
-  Session owning(Path path) {
-    return owningAll(ephemerals.plus(path));
+  Session withEphemeral(Path path) {
+    return withEphemerals(ephemerals.plus(path));
   }
 
-  Session disowning(Path path) {
-    return owningAll(ephemerals.minus(path));
+  Session withoutEphemeral(Path path) {
+    return withEphemerals(ephemerals.minus(path));
   }
 
-  public Session owningAll(PSortedSet<Path> paths) {
+  public Session withEphemerals(PSortedSet<Path> paths) {
     return new Session(id, ttlMillis, owner, secret, openedMillis, holder, paths);
   }
 
-  public Session heldBy(long newHolder) {
+  public Session withHolder(long newHolder) {
     return new Session(id, ttlMillis, owner, secret, openedMillis, newHolder, ephemerals);
   }
 
-  Session livingFor(long newTtlMillis) {
+  Session withTtl(long newTtlMillis) {
     return new Session(id, newTtlMillis, owner, secret, openedMillis, holder, ephemerals);
   }
 

@@ -23,13 +23,23 @@ public record Stat(
     int version,
     int attributesVersion,
     int childrenCreated,
-    Life life) {
+    NodeLifetime lifetime) {
 
-  static final Stat ROOT = new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Life.persistent());
+  static final Stat ROOT = new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NodeLifetime.persistent());
 
-  static Stat created(long revision, long timeMillis, Life life) {
+  static Stat created(long revision, long timeMillis, NodeLifetime lifetime) {
     return new Stat(
-        revision, timeMillis, revision, timeMillis, revision, timeMillis, revision, 0, 0, 0, life);
+        revision,
+        timeMillis,
+        revision,
+        timeMillis,
+        revision,
+        timeMillis,
+        revision,
+        0,
+        0,
+        0,
+        lifetime);
   }
 
   Stat recreated(long revision) {
@@ -44,7 +54,7 @@ public record Stat(
         version,
         attributesVersion,
         childrenCreated,
-        life);
+        lifetime);
   }
 
   Stat dataSet(long revision, long timeMillis) {
@@ -72,7 +82,7 @@ public record Stat(
         newVersion,
         newAttributesVersion,
         childrenCreated,
-        life);
+        lifetime);
   }
 
   Stat childCreated(long revision, long timeMillis) {
@@ -95,10 +105,10 @@ public record Stat(
         version,
         attributesVersion,
         newChildrenCreated,
-        life);
+        lifetime);
   }
 
-  Stat touchedBelow(long revision) {
+  Stat descendantChanged(long revision) {
     return touched(revision, attributesVersion);
   }
 
@@ -114,6 +124,6 @@ public record Stat(
         version,
         newAttributesVersion,
         childrenCreated,
-        life);
+        lifetime);
   }
 }

@@ -34,16 +34,16 @@ public record State(
    *
    * @param position the entry's log position; positions increase, with gaps for Raft's own entries
    */
-  public Step apply(long position, Entry entry) {
+  public ApplyResult apply(long position, Entry entry) {
     if (position <= applied) {
       throw new IllegalArgumentException(
           "Cannot apply entry " + position + " after entry " + applied + ".");
     }
     Proposer known = proposers.get(entry.proposer());
-    Proposer.Verdict verdict = Proposer.judge(known, entry);
+    Proposer.Verdict verdict = Proposer.classify(known, entry);
     if (verdict != Proposer.Verdict.APPLIED) {
-      long newChain = Chain.verdict(chain, position, entry, verdict);
-      return new Step(
+      long newChain = ChainHash.mixVerdict(chain, position, entry, verdict);
+      return new ApplyResult(
           new State(position, revision, timeMillis, tree, sessions, proposers, settings, newChain),
           verdict,
           List.of(),
@@ -67,18 +67,19 @@ public record State(
       Draft draft = new Draft(next);
       Reply reply = command.applyTo(draft);
       if (reply instanceof Reply.Done) {
-        next = draft.seal();
+        next = draft.toState();
         events.addAll(draft.events());
         replies.add(reply);
       } else {
-        replies.add(((Reply.Refused) reply).by(next.revision()));
+        replies.add(((Reply.Rejected) reply).withRevision(next.revision()));
       }
       states.add(next);
     }
-    return new Step(
-        next.answered(
-            Proposer.remember(proposers, entry.proposer(), Proposer.after(known, entry, replies)),
-            Chain.effects(chain, position, entry, next, replies, events)),
+    return new ApplyResult(
+        next.withProposers(
+            Proposer.putAndEvict(
+                proposers, entry.proposer(), Proposer.after(known, entry, replies)),
+            ChainHash.mixEffects(chain, position, entry, next, replies, events)),
         verdict,
         replies,
         states,
@@ -102,7 +103,7 @@ public record State(
         position,
         firstRevision,
         timeMillis,
-        new Tree(marked, draft.tree().perishable()),
+        new Tree(marked, draft.tree().expirable()),
         TreePMap.empty(),
         TreePMap.empty(),
         settings,
@@ -120,7 +121,7 @@ public record State(
         applied, newRevision, timeMillis, newTree, newSessions, proposers, newSettings, chain);
   }
 
-  private State answered(PSortedMap<String, Proposer> newProposers, long newChain) {
+  private State withProposers(PSortedMap<String, Proposer> newProposers, long newChain) {
     return new State(
         applied, revision, timeMillis, tree, sessions, newProposers, settings, newChain);
   }

@@ -7,9 +7,9 @@ import org.pcollections.TreePSet;
 /**
  * An immutable tree. A change copies the nodes on the path to the root and shares the rest.
  *
- * @param perishable the paths of the TTL and container nodes, which the leader checks for expiry
+ * @param expirable the paths of the TTL and container nodes, which the leader checks for expiry
  */
-public record Tree(Node root, PSortedSet<Path> perishable) {
+public record Tree(Node root, PSortedSet<Path> expirable) {
   static final Tree EMPTY = new Tree(Node.EMPTY_ROOT, TreePSet.empty());
 
   public @Nullable Node find(Path path) {
@@ -39,14 +39,16 @@ public record Tree(Node root, PSortedSet<Path> perishable) {
   /** Returns a copy with a node created, replaced or, if null, deleted. Its parent must exist. */
   Tree with(Path path, @Nullable Node leaf, long revision, long timeMillis) {
     Node newRoot =
-        path.isRoot() ? present(leaf, path) : rebuild(root, path, 0, leaf, revision, timeMillis);
-    PSortedSet<Path> stillPerishable = perishable;
+        path.isRoot()
+            ? requireNode(leaf, path)
+            : rebuild(root, path, 0, leaf, revision, timeMillis);
+    PSortedSet<Path> newExpirable = expirable;
     if (leaf == null) {
-      stillPerishable = perishable.minus(path);
-    } else if (leaf.stat().life().isPerishable()) {
-      stillPerishable = perishable.plus(path);
+      newExpirable = expirable.minus(path);
+    } else if (leaf.stat().lifetime().isExpirable()) {
+      newExpirable = expirable.plus(path);
     }
-    return new Tree(newRoot, stillPerishable);
+    return new Tree(newRoot, newExpirable);
   }
 
   private static Node rebuild(
@@ -56,11 +58,11 @@ public record Tree(Node root, PSortedSet<Path> perishable) {
     Node after =
         depth == path.depth() - 1
             ? leaf
-            : rebuild(present(before, path), path, depth + 1, leaf, revision, timeMillis);
+            : rebuild(requireNode(before, path), path, depth + 1, leaf, revision, timeMillis);
     return node.withChild(name, before, after, revision, timeMillis);
   }
 
-  private static Node present(@Nullable Node node, Path path) {
+  private static Node requireNode(@Nullable Node node, Path path) {
     if (node == null) {
       throw new IllegalStateException("A node is missing along the path " + path);
     }

@@ -4,10 +4,10 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.muster.store.core.Session;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Peers;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.UnansweredException;
 import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.peer.PeerRequestException;
+import dev.muster.store.replicated.peer.Peers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -34,12 +34,12 @@ import org.jspecify.annotations.Nullable;
  * that it did not record.
  */
 public final class HeartbeatRelay implements Heartbeats {
-  static final int BATCH_MAX = Peers.QUESTION_BYTES_MAX / Long.BYTES;
+  static final int BATCH_MAX = Peers.REQUEST_BYTES_MAX / Long.BYTES;
 
   /** A renewal is retried for a third of its TTL, within these bounds, so it outlasts elections. */
-  static final long PATIENCE_MILLIS_MIN = 1_000;
+  static final long RETRY_WINDOW_MILLIS_MIN = 1_000;
 
-  static final long PATIENCE_MILLIS_MAX = 5_000;
+  static final long RETRY_WINDOW_MILLIS_MAX = 5_000;
 
   /** A node that has known no leader for this long stops retrying, so that clients move on. */
   static final long LEADERLESS_MILLIS_MAX = 3_000;
@@ -96,9 +96,10 @@ public final class HeartbeatRelay implements Heartbeats {
 
   /** Starts recording the renewals that members send to this node. */
   public void start() {
-    peers.onQuestion(Peers.Topic.HEARTBEATS, this::respond);
+    peers.onRequest(Peers.Topic.HEARTBEATS, this::respond);
     // Older members send the same request as a message, and expect no response.
-    peers.onMessage(Peers.Topic.HEARTBEATS, message -> decode(message).forEach(expiry::heard));
+    peers.onMessage(
+        Peers.Topic.HEARTBEATS, message -> decode(message).forEach(expiry::recordHeartbeat));
   }
 
   @Override
@@ -106,10 +107,11 @@ public final class HeartbeatRelay implements Heartbeats {
     if (renewLocally(session.id())) {
       return CompletableFuture.completedFuture(null);
     }
-    long patience =
-        Math.max(PATIENCE_MILLIS_MIN, Math.min(session.ttlMillis() / 3, PATIENCE_MILLIS_MAX));
+    long retryWindow =
+        Math.max(
+            RETRY_WINDOW_MILLIS_MIN, Math.min(session.ttlMillis() / 3, RETRY_WINDOW_MILLIS_MAX));
     var renewal =
-        new Renewal(session.id(), clockMillis.getAsLong() + patience, new CompletableFuture<>());
+        new Renewal(session.id(), clockMillis.getAsLong() + retryWindow, new CompletableFuture<>());
     enqueue(List.of(renewal));
     return renewal.result;
   }
@@ -124,7 +126,7 @@ public final class HeartbeatRelay implements Heartbeats {
   private boolean renewLocally(long session) {
     Confirmation last = confirmation;
     return last != null
-        && expiry.heard(session)
+        && expiry.recordHeartbeat(session)
         && last.covers(expiry.leaderTerm(), clockMillis.getAsLong())
         && last.term.isCurrent(store.local());
   }
@@ -148,7 +150,8 @@ public final class HeartbeatRelay implements Heartbeats {
       if (inFlight) {
         response = response.whenComplete((unrecorded, failure) -> sendQueued());
       }
-      var unused = response.whenComplete((unrecorded, failure) -> settle(batch, unrecorded));
+      var unused =
+          response.whenComplete((unrecorded, failure) -> completeOrRetry(batch, unrecorded));
       if (inFlight) {
         return;
       }
@@ -176,7 +179,7 @@ public final class HeartbeatRelay implements Heartbeats {
     leaderlessSinceMillis = Long.MAX_VALUE;
     byte[] request = encode(batch.stream().map(Renewal::session).toList());
     return peers
-        .ask(leader, Peers.Topic.HEARTBEATS, request, TIMEOUT)
+        .request(leader, Peers.Topic.HEARTBEATS, request, TIMEOUT)
         .exceptionallyCompose(failure -> sendToOlderLeader(request, failure))
         .thenCompose(
             response -> {
@@ -194,9 +197,9 @@ public final class HeartbeatRelay implements Heartbeats {
   /** During a rolling upgrade, the leader may be of a version that cannot confirm renewals. */
   private CompletableFuture<byte[]> sendToOlderLeader(byte[] request, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (cause instanceof UnansweredException unanswered
-        && unanswered.reason() == UnansweredException.Reason.NOT_UNDERSTOOD
-        && peers.toLeader(Peers.Topic.HEARTBEATS, request)) {
+    if (cause instanceof PeerRequestException peerFailure
+        && peerFailure.reason() == PeerRequestException.Reason.UNSUPPORTED
+        && peers.sendToLeader(Peers.Topic.HEARTBEATS, request)) {
       return store
           .confirmed()
           .orTimeout(TIMEOUT.toMillis(), MILLISECONDS)
@@ -210,9 +213,9 @@ public final class HeartbeatRelay implements Heartbeats {
    *
    * @param unrecorded null if no leader confirmed the batch
    */
-  private void settle(List<Renewal> batch, @Nullable Set<Long> unrecorded) {
+  private void completeOrRetry(List<Renewal> batch, @Nullable Set<Long> unrecorded) {
     long now = clockMillis.getAsLong();
-    boolean cutOff = leaderlessSinceMillis <= now - LEADERLESS_MILLIS_MAX;
+    boolean partitioned = leaderlessSinceMillis <= now - LEADERLESS_MILLIS_MAX;
     List<Renewal> again = new ArrayList<>();
     for (Renewal renewal : batch) {
       // A session that exists but was not recorded is being closed. A retry finds it gone.
@@ -220,7 +223,7 @@ public final class HeartbeatRelay implements Heartbeats {
           && !(unrecorded.contains(renewal.session)
               && store.local().sessions().containsKey(renewal.session))) {
         renewal.result.complete(null);
-      } else if (cutOff || now >= renewal.deadlineMillis) {
+      } else if (partitioned || now >= renewal.deadlineMillis) {
         renewal.result.completeExceptionally(unconfirmed());
       } else {
         again.add(renewal);
@@ -237,7 +240,7 @@ public final class HeartbeatRelay implements Heartbeats {
     if (term == null) {
       return CompletableFuture.completedFuture(encode(List.of(NOT_LEADER)));
     }
-    List<Long> unrecorded = expiry.heardAll(decode(request));
+    List<Long> unrecorded = expiry.recordHeartbeats(decode(request));
     return confirm(term)
         .handle(
             (confirmed, failure) -> {

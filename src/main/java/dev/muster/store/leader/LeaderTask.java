@@ -11,10 +11,10 @@ public interface LeaderTask {
   /**
    * Proposes the commands that are due.
    *
-   * @param tenureMillis the time since the term began, excluding pauses of the process such as a
-   *     stop signal, a garbage collection or a suspended machine
+   * @param termMillis the time since the term began, excluding pauses of the process such as a stop
+   *     signal, a garbage collection or a suspended machine
    */
-  void tick(long tenureMillis);
+  void tick(long termMillis);
 
   /** Ends the term, because this node no longer runs the leader tasks. */
   void end();

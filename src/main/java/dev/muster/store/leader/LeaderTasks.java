@@ -1,6 +1,6 @@
 package dev.muster.store.leader;
 
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -23,26 +23,26 @@ public final class LeaderTasks implements AutoCloseable {
   /**
    * The most that the term's clock advances per tick. A longer gap means that the process paused.
    */
-  static final long TICK_COUNTED_MILLIS_MAX = 2 * TICK_MILLIS;
+  static final long TICK_ADVANCE_MILLIS_MAX = 2 * TICK_MILLIS;
 
   private static final Logger LOG = Logger.getLogger(LeaderTasks.class);
 
   private final ReplicatedStore store;
   private final List<LeaderTask> leaderTasks;
   private final FeatureActivation features;
-  private final ScheduledExecutorService thread =
+  private final ScheduledExecutorService scheduler =
       Executors.newSingleThreadScheduledExecutor(
           task -> {
-            Thread created = new Thread(task, "muster-leader-tasks");
-            created.setDaemon(true);
-            return created;
+            Thread thread = new Thread(task, "muster-leader-tasks");
+            thread.setDaemon(true);
+            return thread;
           });
 
   private long term = -1;
   private @Nullable CompletableFuture<Reply> claim;
   private @Nullable LeaderTerm leaderTerm;
-  private boolean complained;
-  private long tenureMillis;
+  private boolean claimFailureLogged;
+  private long termMillis;
   private long lastTickNanos;
 
   public LeaderTasks(ReplicatedStore store, List<LeaderTask> leaderTasks) {
@@ -53,8 +53,8 @@ public final class LeaderTasks implements AutoCloseable {
 
   public void start() {
     var unused =
-        thread.scheduleWithFixedDelay(
-            () -> guarded(() -> tick(System.nanoTime())),
+        scheduler.scheduleWithFixedDelay(
+            () -> runLoggingErrors(() -> tick(System.nanoTime())),
             TICK_MILLIS,
             TICK_MILLIS,
             TimeUnit.MILLISECONDS);
@@ -81,9 +81,9 @@ public final class LeaderTasks implements AutoCloseable {
     }
     if (leaderTerm != null) {
       long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - lastTickNanos);
-      tenureMillis += Math.min(elapsedMillis, TICK_COUNTED_MILLIS_MAX);
+      termMillis += Math.min(elapsedMillis, TICK_ADVANCE_MILLIS_MAX);
       lastTickNanos = nowNanos;
-      forEachDuty(duty -> duty.tick(tenureMillis));
+      forEachTask(task -> task.tick(termMillis));
     }
   }
 
@@ -101,34 +101,35 @@ public final class LeaderTasks implements AutoCloseable {
     if (reply instanceof Reply.Done done) {
       LeaderTerm claimed = new LeaderTerm(done.revision());
       leaderTerm = claimed;
-      tenureMillis = 0;
+      termMillis = 0;
       lastTickNanos = nowNanos;
-      forEachDuty(duty -> duty.begin(claimed));
-    } else if (reply instanceof Reply.Refused refused) {
-      boolean overtaken =
-          refused.why() == Refusal.REVISION_CONFLICT || refused.why() == Refusal.NODE_EXISTS;
-      if (!overtaken && !complained) {
-        complained = true;
-        LOG.errorf("Failed to claim the leader tasks; retrying: %s", refused.detail());
+      forEachTask(task -> task.begin(claimed));
+    } else if (reply instanceof Reply.Rejected rejected) {
+      boolean conflict =
+          rejected.reason() == RejectionReason.REVISION_CONFLICT
+              || rejected.reason() == RejectionReason.NODE_EXISTS;
+      if (!conflict && !claimFailureLogged) {
+        claimFailureLogged = true;
+        LOG.errorf("Failed to claim the leader tasks; retrying: %s", rejected.detail());
       }
     }
   }
 
   private void resign() {
     if (leaderTerm != null) {
-      forEachDuty(LeaderTask::end);
+      forEachTask(LeaderTask::end);
     }
     leaderTerm = null;
     claim = null;
-    complained = false;
+    claimFailureLogged = false;
   }
 
   /** Calls every task, even if one of them throws. */
-  private void forEachDuty(Consumer<LeaderTask> task) {
-    leaderTasks.forEach(duty -> guarded(() -> task.accept(duty)));
+  private void forEachTask(Consumer<LeaderTask> action) {
+    leaderTasks.forEach(task -> runLoggingErrors(() -> action.accept(task)));
   }
 
-  private static void guarded(Runnable task) {
+  private static void runLoggingErrors(Runnable task) {
     try {
       task.run();
     } catch (
@@ -140,9 +141,9 @@ public final class LeaderTasks implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    scheduler.shutdownNow();
     try {
-      if (!thread.awaitTermination(2, TimeUnit.SECONDS)) {
+      if (!scheduler.awaitTermination(2, TimeUnit.SECONDS)) {
         LOG.warn("A leader task is still running during shutdown");
       }
     } catch (InterruptedException interrupted) {

@@ -4,8 +4,8 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.List;
@@ -24,9 +24,9 @@ public record LeaderTerm(long claimedRevision) {
    * Returns the command that claims the tasks. It fails if another claim was made after the given
    * state, because a deposed leader's delayed claim would otherwise lock out its successor.
    */
-  static Command claim(State known, String node, long term) {
-    Node last = known.tree().find(PATH);
-    Guard onTop =
+  static Command claim(State state, String node, long term) {
+    Node last = state.tree().find(PATH);
+    Guard unchanged =
         last == null
             ? new Guard.Absent(PATH)
             : new Guard.Modified(PATH, last.stat().modifiedRevision());
@@ -34,9 +34,9 @@ public record LeaderTerm(long claimedRevision) {
     // space.
     String claim = String.format(Locale.ROOT, "%-96s", node + " term " + term);
     return new Command.Transact(
-        List.of(onTop),
+        List.of(unchanged),
         List.of(
-            new Change.Ensure(PATH.parent(), Life.persistent()),
+            new Change.Ensure(PATH.parent(), NodeLifetime.persistent()),
             new Change.Put(PATH, Bytes.utf8(claim), Change.attributes(Map.of()))));
   }
 

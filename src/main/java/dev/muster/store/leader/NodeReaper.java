@@ -3,8 +3,8 @@ package dev.muster.store.leader;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeReaper implements LeaderTask {
   /** Limits the nodes scanned per tick, so that other tasks can run. The next tick continues. */
-  static final int LOOKED_AT_MAX = 10_000;
+  static final int SCANNED_PER_TICK_MAX = 10_000;
 
-  static final int COMMANDS_UNDER_WAY_MAX = 256;
+  static final int COMMANDS_IN_FLIGHT_MAX = 256;
 
   private final ReplicatedStore store;
   private final Predicate<Path> isShortLived;
@@ -33,12 +33,12 @@ public final class NodeReaper implements LeaderTask {
   private final LongSupplier clockMillis;
 
   /** Guarded by this, because replies arrive on other threads. */
-  private final Set<Path> underWay = new HashSet<>();
+  private final Set<Path> inFlight = new HashSet<>();
 
   private LeaderTerm leaderTerm = new LeaderTerm(0);
 
   /** The path at which the scan resumes, or null to start from the beginning. */
-  private @Nullable Path lookedAt;
+  private @Nullable Path resumeAt;
 
   /**
    * Creates the task.
@@ -61,51 +61,51 @@ public final class NodeReaper implements LeaderTask {
   }
 
   @Override
-  public synchronized void begin(LeaderTerm newTenure) {
-    leaderTerm = newTenure;
-    lookedAt = null;
-    underWay.clear();
+  public synchronized void begin(LeaderTerm newTerm) {
+    leaderTerm = newTerm;
+    resumeAt = null;
+    inFlight.clear();
   }
 
   @Override
   public synchronized void end() {
-    underWay.clear();
+    inFlight.clear();
   }
 
   @Override
-  public synchronized void tick(long tenureMillis) {
+  public synchronized void tick(long termMillis) {
     State state = store.local();
     long now = clockMillis.getAsLong();
-    SortedSet<Path> all = state.tree().perishable();
-    int looks = 0;
-    for (Path path : lookedAt == null ? all : all.tailSet(lookedAt)) {
-      if (looks++ >= LOOKED_AT_MAX || underWay.size() >= COMMANDS_UNDER_WAY_MAX) {
-        lookedAt = path;
+    SortedSet<Path> all = state.tree().expirable();
+    int scanned = 0;
+    for (Path path : resumeAt == null ? all : all.tailSet(resumeAt)) {
+      if (scanned++ >= SCANNED_PER_TICK_MAX || inFlight.size() >= COMMANDS_IN_FLIGHT_MAX) {
+        resumeAt = path;
         return;
       }
       Node node = state.tree().find(path);
-      if (node != null && isOver(path, node, now) && !underWay.contains(path)) {
-        propose(path, node);
+      if (node != null && isExpired(path, node, now) && !inFlight.contains(path)) {
+        proposeDelete(path, node);
       }
     }
-    lookedAt = null;
+    resumeAt = null;
   }
 
-  private boolean isOver(Path path, Node node, long nowMillis) {
+  private boolean isExpired(Path path, Node node, long nowMillis) {
     Stat stat = node.stat();
     if (!node.children().isEmpty()) {
       return false;
     }
-    if (stat.life() instanceof Life.Ttl ttl) {
+    if (stat.lifetime() instanceof NodeLifetime.Ttl ttl) {
       return nowMillis - Math.max(stat.modifiedMillis(), stat.childrenMillis()) > ttl.ttlMillis();
     }
-    boolean wasUsed = stat.childrenCreated() != 0;
-    boolean isLeft = nowMillis - stat.childrenMillis() > graceMillis;
-    return isShortLived.test(path) ? wasUsed || isLeft : wasUsed && isLeft;
+    boolean hadChildren = stat.childrenCreated() != 0;
+    boolean gracePassed = nowMillis - stat.childrenMillis() > graceMillis;
+    return isShortLived.test(path) ? hadChildren || gracePassed : hadChildren && gracePassed;
   }
 
-  private void propose(Path path, Node node) {
-    underWay.add(path);
+  private void proposeDelete(Path path, Node node) {
+    inFlight.add(path);
     LeaderTerm proposedIn = leaderTerm;
     Command reap =
         new Command.Transact(
@@ -114,12 +114,12 @@ public final class NodeReaper implements LeaderTask {
                 new Guard.Created(path, node.stat().createdRevision()),
                 new Guard.Unchanged(path, node.stat().subtreeRevision())),
             List.of(new Change.Delete(path)));
-    var unused = store.submit(reap).whenComplete((reply, failed) -> settled(proposedIn, path));
+    var unused = store.submit(reap).whenComplete((reply, failed) -> onCompleted(proposedIn, path));
   }
 
-  private synchronized void settled(LeaderTerm proposedIn, Path path) {
+  private synchronized void onCompleted(LeaderTerm proposedIn, Path path) {
     if (proposedIn.equals(leaderTerm)) {
-      underWay.remove(path);
+      inFlight.remove(path);
     }
   }
 }

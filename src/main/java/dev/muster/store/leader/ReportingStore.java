@@ -2,7 +2,7 @@ package dev.muster.store.leader;
 
 import dev.muster.store.core.Command;
 import dev.muster.store.core.LimitExceededException;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -30,8 +30,8 @@ public final class ReportingStore extends ForwardingStore {
     /** Any other limit. */
     LIMIT;
 
-    static Reason of(Refusal refusal) {
-      return switch (refusal) {
+    static Reason of(RejectionReason cause) {
+      return switch (cause) {
         case DATA_BUDGET -> CAPACITY;
         case NODE_EXISTS,
             NO_NODE,
@@ -63,8 +63,8 @@ public final class ReportingStore extends ForwardingStore {
       return super.propose(command)
           .thenApply(
               applied -> {
-                if (applied.reply() instanceof Reply.Refused refused) {
-                  report(Reason.of(refused.why()), command, refused.detail());
+                if (applied.reply() instanceof Reply.Rejected rejected) {
+                  report(Reason.of(rejected.reason()), command, rejected.detail());
                 }
                 return applied;
               });

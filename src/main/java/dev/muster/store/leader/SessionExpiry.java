@@ -38,71 +38,71 @@ public final class SessionExpiry implements LeaderTask {
    * Limits the sessions that one tick compares with the tracked ones, so that other tasks can run.
    * The next tick continues. A session without heartbeats gains time until the scan finds it.
    */
-  static final int LOOKED_AT_MAX = 50_000;
+  static final int SCANNED_PER_TICK_MAX = 50_000;
 
   /** Limits the deadlines that one tick takes from each queue. */
-  static final int DUE_LOOKED_AT_MAX = 50_000;
+  static final int DEADLINES_PER_TICK_MAX = 50_000;
 
   /** Limits the newly overdue sessions per tick, each of which needs a call to the policy. */
-  static final int FOUND_SILENT_MAX = 2_048;
+  static final int OVERDUE_PER_TICK_MAX = 2_048;
 
   /** Distant deadlines are checked at this interval, to drop closed sessions from the queue. */
-  static final long DUE_MILLIS_MAX = 60_000;
+  static final long CHECK_INTERVAL_MILLIS_MAX = 60_000;
 
   /**
    * A slower quorum check indicates a partition, during which heartbeats could not arrive either.
    */
-  static final long IN_TOUCH_MILLIS = 1_000;
+  static final long QUORUM_CHECK_MILLIS_MAX = 1_000;
 
   private final ReplicatedStore store;
-  private final Reprieve reprieve;
+  private final SessionExpiryPolicy policy;
   private final ToLongFunction<Session> granularityMillis;
 
   /** The tracked sessions by id. Guarded by this, because heartbeats arrive on other threads. */
-  private final NavigableMap<Long, Watched> watched = new TreeMap<>();
+  private final NavigableMap<Long, TrackedSession> tracked = new TreeMap<>();
 
   /** The tracked sessions that are neither closing nor extended, and some discarded entries. */
-  private final PriorityQueue<Watched> due = newQueue();
+  private final PriorityQueue<TrackedSession> deadlines = newQueue();
 
   /**
    * The sessions that the policy has extended. They have their own queue, so that a flood of newly
    * overdue sessions does not delay their expiry.
    */
-  private final PriorityQueue<Watched> keptDue = newQueue();
+  private final PriorityQueue<TrackedSession> extendedDeadlines = newQueue();
 
   private LeaderTerm leaderTerm = new LeaderTerm(0);
-  private boolean holdsTenure;
+  private boolean leading;
   private long nowMillis;
-  private final Closings<Watched> closings = new Closings<>();
+  private final SessionCloseQueue<TrackedSession> closeQueue = new SessionCloseQueue<>();
   private boolean closing;
 
   /** The sessions when the last scan began, or null before the first scan. */
-  private @Nullable PSortedMap<Long, Session> roundOf;
+  private @Nullable PSortedMap<Long, Session> scannedSessions;
 
   /** The last session id that the current scan has visited, or 0 between scans. */
-  private long lookedAt;
+  private long scanCursor;
 
   /** The start time of the latest successful quorum check. */
-  private long inTouchAtMillis;
+  private long quorumConfirmedMillis;
 
-  private boolean asking;
+  private boolean checkingQuorum;
 
   /** The leader's timers for one session. All times use the term's clock. */
-  private static final class Watched {
+  private static final class TrackedSession {
     final long id;
     final long ttlMillis;
     final long granularityMillis;
 
-    long heardAt;
+    long lastHeartbeatMillis;
 
     /** The end of the policy's extension, or 0 if there was none since the last heartbeat. */
-    long keptUntil;
+    long extendedUntilMillis;
 
     /** Whether the next heartbeat must be reported to the policy. */
-    boolean isNews = true;
+    boolean notifyPolicy = true;
 
     /** When to check the session next. This is the queue's sort key. */
-    long dueAt;
+    long nextCheckMillis;
 
     /** Whether the session has ended or a newer entry has replaced this one. */
     boolean discarded;
@@ -110,84 +110,87 @@ public final class SessionExpiry implements LeaderTask {
     /** A command that closes it may still commit, so heartbeats can no longer save it. */
     boolean expired;
 
-    Watched(Session session, long granularityMillis, long heardAt) {
+    TrackedSession(Session session, long granularityMillis, long lastHeartbeatMillis) {
       this.id = session.id();
       this.ttlMillis = session.ttlMillis();
       this.granularityMillis = granularityMillis;
-      this.heardAt = heardAt;
+      this.lastHeartbeatMillis = lastHeartbeatMillis;
     }
 
     /** Returns false if the TTL has changed, in which case tracking starts over. */
-    boolean isOf(Session session) {
+    boolean matches(Session session) {
       return id == session.id() && ttlMillis == session.ttlMillis();
     }
 
-    long silentAfter() {
-      long deadline = heardAt + ttlMillis;
+    long ttlDeadlineMillis() {
+      long deadline = lastHeartbeatMillis + ttlMillis;
       return deadline + Math.floorMod(-deadline, granularityMillis);
     }
 
-    long endsAt() {
-      return Math.max(silentAfter(), keptUntil);
+    long expiresAtMillis() {
+      return Math.max(ttlDeadlineMillis(), extendedUntilMillis);
     }
   }
 
-  private static PriorityQueue<Watched> newQueue() {
+  private static PriorityQueue<TrackedSession> newQueue() {
     return new PriorityQueue<>(
-        Comparator.comparingLong((Watched each) -> each.dueAt).thenComparingLong(each -> each.id));
+        Comparator.comparingLong((TrackedSession entry) -> entry.nextCheckMillis)
+            .thenComparingLong(entry -> entry.id));
   }
 
   public SessionExpiry(ReplicatedStore store) {
-    this(store, Reprieve.NONE);
+    this(store, SessionExpiryPolicy.NONE);
   }
 
-  public SessionExpiry(ReplicatedStore store, Reprieve reprieve) {
-    this(store, reprieve, session -> 1);
+  public SessionExpiry(ReplicatedStore store, SessionExpiryPolicy policy) {
+    this(store, policy, session -> 1);
   }
 
   /** Creates a task that rounds each session's deadline up to a multiple of its granularity. */
   public SessionExpiry(
-      ReplicatedStore store, Reprieve reprieve, ToLongFunction<Session> granularityMillis) {
+      ReplicatedStore store,
+      SessionExpiryPolicy policy,
+      ToLongFunction<Session> granularityMillis) {
     this.store = store;
-    this.reprieve = reprieve;
+    this.policy = policy;
     this.granularityMillis = granularityMillis;
   }
 
   @Override
-  public synchronized void begin(LeaderTerm newTenure) {
-    forget();
-    leaderTerm = newTenure;
-    holdsTenure = true;
+  public synchronized void begin(LeaderTerm newTerm) {
+    clear();
+    leaderTerm = newTerm;
+    leading = true;
     nowMillis = 0;
-    inTouchAtMillis = 0;
-    asking = false;
+    quorumConfirmedMillis = 0;
+    checkingQuorum = false;
   }
 
   @Override
   public synchronized void end() {
-    forget();
-    holdsTenure = false;
+    clear();
+    leading = false;
   }
 
-  private void forget() {
-    watched.clear();
-    due.clear();
-    keptDue.clear();
-    closings.clear();
-    roundOf = null;
-    lookedAt = 0;
+  private void clear() {
+    tracked.clear();
+    deadlines.clear();
+    extendedDeadlines.clear();
+    closeQueue.clear();
+    scannedSessions = null;
+    scanCursor = 0;
   }
 
   /** Returns the claim under which this node records heartbeats, or null if it has none. */
   synchronized @Nullable LeaderTerm leaderTerm() {
-    return holdsTenure ? leaderTerm : null;
+    return leading ? leaderTerm : null;
   }
 
   /** Records heartbeats, and returns the sessions that were not renewed. */
-  synchronized List<Long> heardAll(List<Long> ids) {
+  synchronized List<Long> recordHeartbeats(List<Long> ids) {
     List<Long> unrecorded = new ArrayList<>();
     for (Long id : ids) {
-      if (!heard(id)) {
+      if (!recordHeartbeat(id)) {
         unrecorded.add(id);
       }
     }
@@ -198,161 +201,169 @@ public final class SessionExpiry implements LeaderTask {
    * Records a heartbeat. Returns false if this node does not lead, or the session is unknown or
    * being closed. Thread-safe.
    */
-  public synchronized boolean heard(long id) {
-    Watched known = watched.get(id);
-    if (!holdsTenure || (known != null && known.expired)) {
+  public synchronized boolean recordHeartbeat(long id) {
+    TrackedSession entry = tracked.get(id);
+    if (!leading || (entry != null && entry.expired)) {
       return false;
     }
-    if (known == null || known.keptUntil > 0) {
+    if (entry == null || entry.extendedUntilMillis > 0) {
       Session session = store.local().sessions().get(id);
       if (session == null) {
         return false;
       }
-      if (known != null) {
-        known.discarded = true; // The old entry is queued for the end of its extension.
+      if (entry != null) {
+        entry.discarded = true; // The old entry is queued for the end of its extension.
       }
-      known = watch(session, latestNow());
+      entry = track(session, latestNow());
     }
-    known.heardAt = latestNow();
-    if (known.isNews) {
-      known.isNews = false;
-      reprieve.heard(id);
+    entry.lastHeartbeatMillis = latestNow();
+    if (entry.notifyPolicy) {
+      entry.notifyPolicy = false;
+      policy.onHeartbeat(id);
     }
     return true;
   }
 
   /** Returns the latest time that the clock can show at the next tick, so no TTL is cut short. */
   private long latestNow() {
-    return nowMillis + LeaderTasks.TICK_COUNTED_MILLIS_MAX;
+    return nowMillis + LeaderTasks.TICK_ADVANCE_MILLIS_MAX;
   }
 
   /** Returns the session's remaining TTL, or empty unless this node is the leader and tracks it. */
   public synchronized OptionalLong millisLeft(Session session) {
-    Watched known = watched.get(session.id());
-    if (known == null) {
+    TrackedSession entry = tracked.get(session.id());
+    if (entry == null) {
       return OptionalLong.empty();
     }
-    long silent = Math.max(0, nowMillis - known.heardAt);
-    return OptionalLong.of(Math.max(0, session.ttlMillis() - silent));
+    long elapsed = Math.max(0, nowMillis - entry.lastHeartbeatMillis);
+    return OptionalLong.of(Math.max(0, session.ttlMillis() - elapsed));
   }
 
-  synchronized int known() {
-    return watched.size();
+  synchronized int trackedCount() {
+    return tracked.size();
   }
 
   @Override
-  public synchronized void tick(long tenureMillis) {
-    nowMillis = tenureMillis;
-    PSortedMap<Long, Session> living = store.local().sessions();
-    lookAround(living);
-    endSilent(living);
+  public synchronized void tick(long termMillis) {
+    nowMillis = termMillis;
+    PSortedMap<Long, Session> sessions = store.local().sessions();
+    scanSessions(sessions);
+    expireOverdue(sessions);
   }
 
   // Tracking sessions
 
-  private Watched watch(Session session, long heardAt) {
-    Watched fresh = new Watched(session, granularityMillis.applyAsLong(session), heardAt);
-    watched.put(fresh.id, fresh);
-    enqueue(fresh);
-    return fresh;
+  private TrackedSession track(Session session, long lastHeartbeatMillis) {
+    TrackedSession entry =
+        new TrackedSession(session, granularityMillis.applyAsLong(session), lastHeartbeatMillis);
+    tracked.put(entry.id, entry);
+    enqueue(entry);
+    return entry;
   }
 
-  private void enqueue(Watched each) {
+  private void enqueue(TrackedSession entry) {
     // A time in the past would make the current tick process the entry again.
-    each.dueAt = Math.max(nowMillis, Math.min(each.endsAt(), nowMillis + DUE_MILLIS_MAX));
-    (each.keptUntil > 0 ? keptDue : due).add(each);
+    entry.nextCheckMillis =
+        Math.max(
+            nowMillis, Math.min(entry.expiresAtMillis(), nowMillis + CHECK_INTERVAL_MILLIS_MAX));
+    (entry.extendedUntilMillis > 0 ? extendedDeadlines : deadlines).add(entry);
   }
 
   /** Continues the scan that starts tracking new sessions and drops those that have ended. */
-  private void lookAround(PSortedMap<Long, Session> living) {
-    if (lookedAt == 0) {
-      if (living == roundOf) {
+  private void scanSessions(PSortedMap<Long, Session> sessions) {
+    if (scanCursor == 0) {
+      if (sessions == scannedSessions) {
         return; // No session has changed since the last scan.
       }
-      roundOf = living;
+      scannedSessions = sessions;
     }
-    long from = lookedAt;
-    List<Session> some = new ArrayList<>();
-    lookedAt = 0;
-    for (Session session : living.tailMap(from, false).values()) {
-      if (some.size() == LOOKED_AT_MAX) {
-        lookedAt = some.get(some.size() - 1).id();
+    long from = scanCursor;
+    List<Session> batch = new ArrayList<>();
+    scanCursor = 0;
+    for (Session session : sessions.tailMap(from, false).values()) {
+      if (batch.size() == SCANNED_PER_TICK_MAX) {
+        scanCursor = batch.get(batch.size() - 1).id();
         break;
       }
-      some.add(session);
+      batch.add(session);
     }
-    Iterator<Watched> known =
-        watched
-            .subMap(from, false, lookedAt == 0 ? Long.MAX_VALUE : lookedAt, true)
+    Iterator<TrackedSession> entries =
+        tracked
+            .subMap(from, false, scanCursor == 0 ? Long.MAX_VALUE : scanCursor, true)
             .values()
             .iterator();
-    List<Session> unknown = new ArrayList<>();
+    List<Session> untracked = new ArrayList<>();
     int next = 0;
-    while (known.hasNext()) {
-      Watched each = known.next();
-      while (next < some.size() && some.get(next).id() < each.id) {
-        unknown.add(some.get(next++));
+    while (entries.hasNext()) {
+      TrackedSession entry = entries.next();
+      while (next < batch.size() && batch.get(next).id() < entry.id) {
+        untracked.add(batch.get(next++));
       }
-      if (next < some.size() && each.isOf(some.get(next))) {
+      if (next < batch.size() && entry.matches(batch.get(next))) {
         next++;
       } else {
-        known.remove();
-        discard(each);
+        entries.remove();
+        discard(entry);
       }
     }
-    unknown.addAll(some.subList(next, some.size()));
-    unknown.forEach(session -> watch(session, nowMillis));
+    untracked.addAll(batch.subList(next, batch.size()));
+    untracked.forEach(session -> track(session, nowMillis));
   }
 
-  private void discard(Watched each) {
-    each.discarded = true;
-    reprieve.gone(each.id);
+  private void discard(TrackedSession entry) {
+    entry.discarded = true;
+    policy.onSessionEnded(entry.id);
   }
 
-  private void endSilent(PSortedMap<Long, Session> living) {
-    look(keptDue, DUE_LOOKED_AT_MAX, living);
-    look(due, FOUND_SILENT_MAX, living);
-    close();
+  private void expireOverdue(PSortedMap<Long, Session> sessions) {
+    processDeadlines(extendedDeadlines, DEADLINES_PER_TICK_MAX, sessions);
+    processDeadlines(deadlines, OVERDUE_PER_TICK_MAX, sessions);
+    proposeQueued();
   }
 
   /** Processes the entries that are due, until {@code overdueMax} sessions were found overdue. */
-  private void look(PriorityQueue<Watched> queue, int silentMax, PSortedMap<Long, Session> living) {
-    int silent = 0;
-    for (int looks = 0; looks < DUE_LOOKED_AT_MAX && silent < silentMax; looks++) {
-      Watched first = queue.peek();
-      if (first == null || nowMillis <= first.dueAt || closings.isFull()) {
+  private void processDeadlines(
+      PriorityQueue<TrackedSession> queue, int overdueMax, PSortedMap<Long, Session> sessions) {
+    int overdue = 0;
+    for (int processed = 0;
+        processed < DEADLINES_PER_TICK_MAX && overdue < overdueMax;
+        processed++) {
+      TrackedSession first = queue.peek();
+      if (first == null || nowMillis <= first.nextCheckMillis || closeQueue.isFull()) {
         return;
       }
-      boolean isSilent = !first.discarded && nowMillis > first.endsAt();
-      if (isSilent && inTouchAtMillis <= first.endsAt()) {
-        ask();
+      boolean isOverdue = !first.discarded && nowMillis > first.expiresAtMillis();
+      if (isOverdue && quorumConfirmedMillis <= first.expiresAtMillis()) {
+        checkQuorum();
         return;
       }
       queue.remove();
-      silent += isSilent ? 1 : 0;
-      Session session = first.discarded ? null : living.get(first.id);
+      overdue += isOverdue ? 1 : 0;
+      Session session = first.discarded ? null : sessions.get(first.id);
       if (session == null) {
         if (!first.discarded) {
-          watched.remove(first.id);
+          tracked.remove(first.id);
           discard(first);
         }
-      } else if (isKept(first, session)) {
+      } else if (shouldKeep(first, session)) {
         enqueue(first);
       } else {
-        closings.add(first, session.ephemerals().size());
+        closeQueue.add(first, session.ephemerals().size());
       }
     }
   }
 
   /** Proposes queued closes, up to the in-flight limit. */
-  private void close() {
+  private void proposeQueued() {
     if (closing) {
       return; // A command completed synchronously, inside the loop below.
     }
     closing = true;
     try {
-      for (List<Watched> some = closings.next(); !some.isEmpty(); some = closings.next()) {
-        proposeSilent(some);
+      for (List<TrackedSession> batch = closeQueue.nextBatch();
+          !batch.isEmpty();
+          batch = closeQueue.nextBatch()) {
+        closeIfOverdue(batch);
       }
     } finally {
       closing = false;
@@ -360,42 +371,42 @@ public final class SessionExpiry implements LeaderTask {
   }
 
   /** Proposes closing the sessions, except those that were renewed while they were queued. */
-  private void proposeSilent(List<Watched> some) {
-    List<Watched> silent = new ArrayList<>();
-    for (Watched each : some) {
-      if (!each.discarded && nowMillis <= each.endsAt()) {
-        enqueue(each);
-      } else if (!each.discarded) {
-        each.expired = true;
-        silent.add(each);
+  private void closeIfOverdue(List<TrackedSession> batch) {
+    List<TrackedSession> overdue = new ArrayList<>();
+    for (TrackedSession entry : batch) {
+      if (!entry.discarded && nowMillis <= entry.expiresAtMillis()) {
+        enqueue(entry);
+      } else if (!entry.discarded) {
+        entry.expired = true;
+        overdue.add(entry);
       }
     }
-    if (!silent.isEmpty()) {
-      propose(silent);
+    if (!overdue.isEmpty()) {
+      proposeClose(overdue);
     }
   }
 
   /** Returns whether the session was renewed or the policy extends it. */
-  private boolean isKept(Watched each, Session session) {
-    if (nowMillis <= each.endsAt()) {
+  private boolean shouldKeep(TrackedSession entry, Session session) {
+    if (nowMillis <= entry.expiresAtMillis()) {
       return true;
     }
-    if (each.expired) {
+    if (entry.expired) {
       return false;
     }
     long millis;
     try {
-      millis = reprieve.keepMillis(session, nowMillis - each.heardAt);
+      millis = policy.extensionMillis(session, nowMillis - entry.lastHeartbeatMillis);
     } catch (RuntimeException unexpected) {
       LOG.errorf(
           unexpected,
           "Expiring session %x: it missed its heartbeats and the protection check failed",
-          each.id);
+          entry.id);
       millis = 0;
     }
     if (millis > 0) {
-      each.keptUntil = nowMillis + millis;
-      each.isNews = true;
+      entry.extendedUntilMillis = nowMillis + millis;
+      entry.notifyPolicy = true;
     }
     return millis > 0;
   }
@@ -404,53 +415,57 @@ public final class SessionExpiry implements LeaderTask {
    * Starts a quorum check. Sessions are closed at the next tick, which {@link HeartbeatRelay}
    * relies on.
    */
-  private void ask() {
-    if (asking) {
+  private void checkQuorum() {
+    if (checkingQuorum) {
       return;
     }
-    asking = true;
-    LeaderTerm askedIn = leaderTerm;
-    long askedAt = nowMillis;
+    checkingQuorum = true;
+    LeaderTerm startedInTerm = leaderTerm;
+    long startedMillis = nowMillis;
     var unused =
         store
             .linearizable()
-            .whenComplete((state, failed) -> answered(askedIn, askedAt, failed == null));
+            .whenComplete(
+                (state, failed) -> onQuorumChecked(startedInTerm, startedMillis, failed == null));
   }
 
-  private synchronized void answered(LeaderTerm askedIn, long askedAt, boolean inTouch) {
-    if (!askedIn.equals(leaderTerm)) {
+  private synchronized void onQuorumChecked(
+      LeaderTerm startedInTerm, long startedMillis, boolean confirmed) {
+    if (!startedInTerm.equals(leaderTerm)) {
       return;
     }
-    asking = false;
-    long took = nowMillis - askedAt;
-    if (took > IN_TOUCH_MILLIS) {
-      for (Watched each : watched.values()) {
-        each.heardAt = Math.min(each.heardAt + took, latestNow());
-        each.keptUntil = each.keptUntil == 0 ? 0 : each.keptUntil + took;
+    checkingQuorum = false;
+    long elapsedMillis = nowMillis - startedMillis;
+    if (elapsedMillis > QUORUM_CHECK_MILLIS_MAX) {
+      for (TrackedSession entry : tracked.values()) {
+        entry.lastHeartbeatMillis =
+            Math.min(entry.lastHeartbeatMillis + elapsedMillis, latestNow());
+        entry.extendedUntilMillis =
+            entry.extendedUntilMillis == 0 ? 0 : entry.extendedUntilMillis + elapsedMillis;
       }
     }
-    if (inTouch) {
-      inTouchAtMillis = askedAt;
+    if (confirmed) {
+      quorumConfirmedMillis = startedMillis;
     }
   }
 
-  private void propose(List<Watched> silent) {
+  private void proposeClose(List<TrackedSession> overdue) {
     LeaderTerm proposedIn = leaderTerm;
-    List<Long> ids = silent.stream().map(each -> each.id).toList();
+    List<Long> ids = overdue.stream().map(entry -> entry.id).toList();
     CompletableFuture<Reply> reply =
         store.submit(new Command.CloseSessions(List.of(leaderTerm.fence()), ids));
-    closings.sent();
-    var unused = reply.whenComplete((done, failed) -> settled(proposedIn, silent));
+    closeQueue.markSent();
+    var unused = reply.whenComplete((done, failed) -> onCloseCompleted(proposedIn, overdue));
   }
 
   /**
    * Requeues the sessions whatever the command's result, so that any survivors are checked again.
    */
-  private synchronized void settled(LeaderTerm proposedIn, List<Watched> silent) {
+  private synchronized void onCloseCompleted(LeaderTerm proposedIn, List<TrackedSession> proposed) {
     if (proposedIn.equals(leaderTerm)) {
-      closings.settled();
-      silent.stream().filter(each -> !each.discarded).forEach(this::enqueue);
-      close();
+      closeQueue.markCompleted();
+      proposed.stream().filter(entry -> !entry.discarded).forEach(this::enqueue);
+      proposeQueued();
     }
   }
 }

@@ -72,13 +72,13 @@ public final class ClientMemory {
   }
 
   /** Opens an account that returns memory to the budget as soon as it is released. */
-  public Account account(Use use) {
+  public MemoryAccount account(Use use) {
     return account(use, 0);
   }
 
   /** Opens an account that keeps up to the given amount of released memory for its next use. */
-  public Account account(Use use, long keptBytes) {
-    return new Account(this, use, keptBytes);
+  public MemoryAccount account(Use use, long retainedBytes) {
+    return new MemoryAccount(this, use, retainedBytes);
   }
 
   /** Reserves memory, or counts a rejection and returns false. */

@@ -23,8 +23,8 @@ public final class DataDirectory {
   }
 
   /** Returns attributes for permissions such as {@code rw-------}, or none without POSIX. */
-  public static FileAttribute<?>[] ownerOnly(Path place, String permissions) {
-    return place.getFileSystem().supportedFileAttributeViews().contains("posix")
+  public static FileAttribute<?>[] ownerOnly(Path path, String permissions) {
+    return path.getFileSystem().supportedFileAttributeViews().contains("posix")
         ? new FileAttribute<?>[] {
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
         }

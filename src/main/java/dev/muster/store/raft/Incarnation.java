@@ -1,5 +1,6 @@
 package dev.muster.store.raft;
 
+import dev.muster.store.raft.log.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,17 +23,17 @@ final class Incarnation {
       String text = Files.readString(file, StandardCharsets.US_ASCII).trim();
       try {
         previous = Long.parseLong(text);
-      } catch (NumberFormatException damaged) {
+      } catch (NumberFormatException e) {
         throw new IOException(
             file
                 + " must contain a number, but contains '"
                 + text
                 + "'. Delete the file and restart the node.",
-            damaged);
+            e);
       }
     }
     long next = Math.max(clockMillis, previous + 1);
-    SmallFile.write(file, Long.toString(next));
+    AtomicFile.write(file, Long.toString(next));
     return next;
   }
 }

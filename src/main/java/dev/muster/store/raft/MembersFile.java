@@ -1,5 +1,6 @@
 package dev.muster.store.raft;
 
+import dev.muster.store.raft.log.AtomicFile;
 import dev.muster.store.raft.membership.Configuration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +29,7 @@ final class MembersFile {
     Path directory = Files.createDirectories(config.directory());
     Path file = directory.resolve(FILE);
     if (!Files.exists(file)) {
-      if (config.join() && Files.exists(directory.resolve(Stack.LOG_DIRECTORY))) {
+      if (config.join() && Files.exists(directory.resolve(RaftChannel.LOG_DIRECTORY))) {
         throw new IllegalStateException(
             ("The data in %s was restored from a backup, which has no member list, and with"
                     + " muster.cluster.join=true the list in the settings (%s) may be incomplete."
@@ -36,7 +37,7 @@ final class MembersFile {
                     + " start this node once with muster.cluster.join=false.")
                 .formatted(directory, String.join(",", config.members())));
       }
-      SmallFile.write(
+      AtomicFile.write(
           file, config.join() ? Configuration.NONE.encode() : String.join(",", config.members()));
     }
     String text = Files.readString(file).trim();
@@ -84,7 +85,7 @@ final class MembersFile {
 
   static void store(Path directory, Configuration committed) {
     try {
-      SmallFile.write(directory.resolve(FILE), committed.encode());
+      AtomicFile.write(directory.resolve(FILE), committed.encode());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,7 +1,7 @@
 package dev.muster.store.raft;
 
 import dev.muster.store.raft.membership.Configuration;
-import dev.muster.store.raft.tls.MemberFiles;
+import dev.muster.store.raft.tls.MemberTlsFiles;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public record RaftConfig(
     List<String> initialHosts,
     Path directory,
     long snapshotLogBytes,
-    @Nullable MemberFiles tls,
+    @Nullable MemberTlsFiles tls,
     boolean join) {
 
   /** The default cluster name. */
@@ -111,8 +111,8 @@ public record RaftConfig(
         CLUSTER, raftId, List.of(raftId), "127.0.0.1", 0, List.of(), directory, SNAPSHOT_LOG_BYTES);
   }
 
-  private static void check(boolean holds, String message) {
-    if (!holds) {
+  private static void check(boolean condition, String message) {
+    if (!condition) {
       throw new IllegalArgumentException(message);
     }
   }

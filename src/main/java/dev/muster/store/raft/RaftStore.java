@@ -5,19 +5,30 @@ import dev.muster.store.core.Event;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.raft.admission.FirstReleaseData;
+import dev.muster.store.raft.admission.HeapAdmission;
+import dev.muster.store.raft.admission.MemberCapabilities;
+import dev.muster.store.raft.admission.SessionAdmission;
+import dev.muster.store.raft.divergence.DivergedDirectory;
+import dev.muster.store.raft.divergence.DivergenceDetector;
+import dev.muster.store.raft.divergence.HashExchange;
 import dev.muster.store.raft.log.DirectoryLock;
 import dev.muster.store.raft.log.LogOptions;
 import dev.muster.store.raft.membership.Configuration;
 import dev.muster.store.raft.membership.ForwardingMembership;
+import dev.muster.store.raft.peer.ChannelPeers;
 import dev.muster.store.raft.proposals.Proposals;
+import dev.muster.store.raft.spi.Halt;
+import dev.muster.store.raft.spi.RaftListener;
+import dev.muster.store.raft.spi.RaftStatus;
 import dev.muster.store.replicated.ClusterMembership;
 import dev.muster.store.replicated.ClusterStatus;
-import dev.muster.store.replicated.Disk;
+import dev.muster.store.replicated.DiskUsage;
 import dev.muster.store.replicated.LiveState;
-import dev.muster.store.replicated.Peers;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.StoreListener;
 import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.peer.Peers;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.EventLog;
 import dev.muster.store.watch.Scope;
@@ -40,18 +51,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One node of the Raft-replicated store. Commands go through {@link Proposals} to the leader, and
- * the {@link StateMachine} applies them once they commit.
+ * the {@link StoreStateMachine} applies them once they commit.
  */
 public final class RaftStore implements ReplicatedStore, AutoCloseable {
   private static final Logger LOG = Logger.getLogger(RaftStore.class);
-  private static final Duration TIMEOUTS_EVERY = Duration.ofMillis(100);
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT_CHECK_INTERVAL = Duration.ofMillis(100);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   /** Shorter than an election, so that a new cluster's first leader knows its members. */
-  private static final Duration ANNOUNCE_EVERY = Duration.ofMillis(200);
+  private static final Duration ANNOUNCE_INTERVAL = Duration.ofMillis(200);
 
   /** Matches the JVM's DNS cache time. */
-  private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(5);
+  private static final Duration RESOLVE_INTERVAL = Duration.ofSeconds(5);
 
   /** A follower that lags by more entries is not ready. */
   private static final long READY_LAG_MAX = 10_000;
@@ -59,15 +70,15 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   private final RaftConfig config;
   private final DirectoryLock lock;
   private final ExecutorService completions;
-  private final Timers timers = new Timers();
+  private final PeriodicTasks timers = new PeriodicTasks();
   private final EventLog events;
   private final LiveState live;
   private final Proposals proposals;
   private final ChannelPeers peers;
-  private final Checkpoints checkpoints;
-  private final Watchdog watchdog;
-  private final ClockCheck clocks;
-  private final Stack stack;
+  private final HashExchange hashExchange;
+  private final RaftWatchdog watchdog;
+  private final ClockCheck clockCheck;
+  private final RaftChannel raftChannel;
   private final MemberCapabilities capabilities;
   private final HeapAdmission admission;
   private final SessionAdmission sessionAdmission;
@@ -108,16 +119,16 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     RaftStore store;
     try {
       store = new RaftStore(config, log, timeout, listener, halt, lock, capacityBytes);
-    } catch (Exception failed) {
+    } catch (Exception e) {
       lock.close();
-      throw failed;
+      throw e;
     }
     try {
       store.connect();
       return store;
-    } catch (Exception failed) {
+    } catch (Exception e) {
       store.close();
-      throw failed;
+      throw e;
     }
   }
 
@@ -132,10 +143,10 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
       throws Exception {
     this.config = config;
     this.lock = lock;
-    Evidence.moveAside(config.directory());
+    DivergedDirectory.moveAside(config.directory());
     Files.createDirectories(config.directory());
 
-    Halt keepingEvidence = Evidence.keepOnDivergence(config.directory(), halt);
+    Halt markingHalt = DivergedDirectory.markOnDivergence(config.directory(), halt);
     this.completions =
         Executors.newFixedThreadPool(2, new DefaultThreadFactory("muster-completions", true, true));
     this.events = new EventLog(completions);
@@ -145,49 +156,53 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
         new Proposals(
             config.raftId(),
             Incarnation.next(config.directory(), System.currentTimeMillis()),
-            new ToLeader(),
+            new LeaderForwarder(),
             System::currentTimeMillis,
             completions,
             timeout,
             listener,
-            keepingEvidence);
-    DivergenceGuard divergence =
-        new DivergenceGuard(
-            config.raftId(), () -> configuration().voters(), this::leaderName, keepingEvidence);
-    this.stack =
-        Stack.open(
+            markingHalt);
+    DivergenceDetector divergence =
+        new DivergenceDetector(
+            config.raftId(), () -> configuration().voters(), this::leaderName, markingHalt);
+    this.raftChannel =
+        RaftChannel.open(
             config,
             log,
-            new StateMachine(live, proposals, divergence, keepingEvidence),
-            keepingEvidence,
-            this::leaderChanged);
-    this.checkpoints =
-        new Checkpoints(
-            divergence, peers, () -> stack.status().inTouch().values(), Utils::extractRaftId);
+            new StoreStateMachine(live, proposals, divergence, markingHalt),
+            markingHalt,
+            this::onLeaderChanged);
+    this.hashExchange =
+        new HashExchange(
+            divergence,
+            peers,
+            () -> raftChannel.status().reachable().values(),
+            Utils::extractRaftId);
     this.capabilities = new MemberCapabilities(config.raftId(), capacityBytes);
     this.admission = new HeapAdmission(this, this::smallestHeapBytes);
     this.sessionAdmission = new SessionAdmission(this, this::smallestHeapBytes);
-    this.membership = new ForwardingMembership(this, peers, stack::change);
-    this.readIndex = new ReadIndex(this, peers, stack::status, stack.raft()::standing);
-    this.watchdog = new Watchdog(stack.raft()::progress, keepingEvidence);
-    this.clocks = new ClockCheck(config.raftId(), () -> live.local().timeMillis());
+    this.membership = new ForwardingMembership(this, peers, raftChannel::change);
+    this.readIndex =
+        new ReadIndex(this, peers, raftChannel::status, raftChannel.raft()::memberState);
+    this.watchdog = new RaftWatchdog(raftChannel.raft()::progress, markingHalt);
+    this.clockCheck = new ClockCheck(config.raftId(), () -> live.local().timeMillis());
   }
 
   private void connect() throws Exception {
-    peers.on(ChannelPeers.PROPOSE, this::proposeForOther);
-    peers.on(ChannelPeers.REJECTED, (sender, content) -> proposals.rejected());
-    peers.on(ChannelPeers.CAPABILITIES, this::announced);
-    checkpoints.listen();
-    peers.channel(stack.channel());
-    stack.connect();
+    peers.register(ChannelPeers.PROPOSE, this::onForwardedEntry);
+    peers.register(ChannelPeers.REJECTED, (sender, content) -> proposals.onRejected());
+    peers.register(ChannelPeers.CAPABILITIES, this::onAnnouncement);
+    hashExchange.listen();
+    peers.setChannel(raftChannel.channel());
+    raftChannel.connect();
     peers.restrictTo(name -> configuration().contains(name));
     proposals.start();
-    timers.every(TIMEOUTS_EVERY, "muster-timeouts", proposals::tick);
-    timers.every(LOOK_UP_EVERY, "muster-member-lookup", stack::lookForMembers);
-    timers.every(LOOK_EVERY, "muster-watchdog", watchdog::look);
-    timers.every(ANNOUNCE_EVERY, "muster-capabilities", this::announce);
-    timers.every(LOOK_EVERY, "muster-clocks", clocks::look);
-    timers.every(LOOK_EVERY, "muster-checkpoints", checkpoints::exchange);
+    timers.schedule(TIMEOUT_CHECK_INTERVAL, "muster-timeouts", proposals::tick);
+    timers.schedule(RESOLVE_INTERVAL, "muster-member-lookup", raftChannel::resolveMembers);
+    timers.schedule(CHECK_INTERVAL, "muster-watchdog", watchdog::check);
+    timers.schedule(ANNOUNCE_INTERVAL, "muster-capabilities", this::announce);
+    timers.schedule(CHECK_INTERVAL, "muster-clocks", clockCheck::check);
+    timers.schedule(CHECK_INTERVAL, "muster-checkpoints", hashExchange::exchange);
   }
 
   @Override
@@ -195,7 +210,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     State state = local();
     // Only members that announce their capabilities support a feature beyond the baseline.
     if (state.settings().features().size() <= 1) {
-      List<String> outdated = capabilities.silent(members(stack.status()));
+      List<String> outdated = capabilities.withoutAnnouncement(members(raftChannel.status()));
       Optional<String> unsupported =
           outdated.isEmpty()
               ? Optional.empty()
@@ -228,7 +243,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   /** Commits a barrier entry, which concurrent reads share. */
   @Override
   public CompletableFuture<State> linearizable() {
-    return proposals.barrier().thenApply(passed -> live.local());
+    return proposals.barrier().thenApply(unusedResult -> live.local());
   }
 
   @Override
@@ -248,12 +263,12 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
 
   @Override
   public List<Event> events(long revision) {
-    return events.of(revision);
+    return events.eventsAt(revision);
   }
 
   @Override
-  public int parked() {
-    return events.parked();
+  public int waitingWatches() {
+    return events.waitingCount();
   }
 
   public Peers peers() {
@@ -266,43 +281,43 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
 
   /** Completes when this node learns that it has been removed from the cluster. */
   public CompletableFuture<Void> removed() {
-    return stack.removed().thenRunAsync(() -> {}, completions);
+    return raftChannel.removed().thenRunAsync(() -> {}, completions);
   }
 
   private Configuration configuration() {
-    return stack.status().configuration();
+    return raftChannel.status().configuration();
   }
 
   public RaftStatus raftStatus() {
-    return stack.status();
+    return raftChannel.status();
   }
 
   /** Takes a snapshot and completes with the index of its last entry. */
   public CompletableFuture<Long> requestSnapshot() {
-    return stack.requestSnapshot();
+    return raftChannel.requestSnapshot();
   }
 
   @Override
   public ClusterStatus status() {
-    RaftStatus raft = stack.status();
-    Leadership now = leadership;
+    RaftStatus raft = raftChannel.status();
+    Leadership current = leadership;
     long lag = Math.max(0, raft.leaderCommitIndex() - raft.appliedIndex());
     return new ClusterStatus(
         config.raftId(),
-        now.leader() == null ? null : now.leader().raftId(),
-        Math.max(now.term(), raft.term()), // The stored term is known before any leader is.
+        current.leader() == null ? null : current.leader().raftId(),
+        Math.max(current.term(), raft.term()), // The stored term is known before any leader is.
         raft.commitIndex(),
         raft.appliedIndex(),
         raft.logBytes(),
         raft.snapshotBytes(),
-        now.leader() != null && lag <= READY_LAG_MAX,
+        current.leader() != null && lag <= READY_LAG_MAX,
         members(raft));
   }
 
   @Override
-  public Disk disk() {
+  public DiskUsage disk() {
     File directory = config.directory().toFile();
-    return new Disk(directory.getTotalSpace(), directory.getUsableSpace());
+    return new DiskUsage(directory.getTotalSpace(), directory.getUsableSpace());
   }
 
   private List<ClusterStatus.Member> members(RaftStatus raft) {
@@ -311,7 +326,8 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
         .members()
         .forEach(
             (name, member) -> {
-              boolean reachable = name.equals(config.raftId()) || raft.inTouch().containsKey(name);
+              boolean reachable =
+                  name.equals(config.raftId()) || raft.reachable().containsKey(name);
               members.add(
                   new ClusterStatus.Member(
                       name,
@@ -334,13 +350,15 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
 
   private void announce() {
     peers.sendToOthers(
-        stack.status().inTouch().values(), ChannelPeers.CAPABILITIES, capabilities.announcement());
+        raftChannel.status().reachable().values(),
+        ChannelPeers.CAPABILITIES,
+        capabilities.announcement());
   }
 
-  private void announced(Address sender, byte[] announcement) {
+  private void onAnnouncement(Address sender, byte[] announcement) {
     String member = Utils.extractRaftId(sender);
     if (member != null) {
-      capabilities.received(member, announcement);
+      capabilities.onAnnouncement(member, announcement);
     }
   }
 
@@ -349,39 +367,39 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     return leader == null ? null : leader.raftId();
   }
 
-  private void leaderChanged(RaftListener.@Nullable Leader leader, long term) {
+  private void onLeaderChanged(RaftListener.@Nullable Leader leader, long term) {
     leadership = new Leadership(leader, term);
-    peers.leader(leader);
+    peers.setLeader(leader);
     if (leader == null) {
       LOG.infof("%s: no leader (term %d)", config.raftId(), term);
     } else {
       LOG.infof("%s: %s is the leader for term %d", config.raftId(), leader.raftId(), term);
-      proposals.leaderChanged();
+      proposals.onLeaderChanged();
     }
   }
 
   /** Sends this node's entries to the local or remote leader. */
-  private final class ToLeader implements Proposals.Outlet {
+  private final class LeaderForwarder implements Proposals.LeaderTransport {
     @Override
     public boolean hasLeader() {
       return leadership.leader() != null;
     }
 
     @Override
-    public boolean handOver(byte[] entry) {
-      Leadership now = leadership;
-      RaftListener.Leader leader = now.leader();
+    public boolean send(byte[] entry) {
+      Leadership current = leadership;
+      RaftListener.Leader leader = current.leader();
       if (leader == null) {
         return false;
       }
       return leader.raftId().equals(config.raftId())
-          ? stack.propose(entry, now.term())
+          ? raftChannel.propose(entry, current.term())
           : peers.send(leader.address(), ChannelPeers.PROPOSE, entry);
     }
   }
 
-  private void proposeForOther(Address sender, byte[] entry) {
-    if (!stack.propose(entry, leadership.term())) {
+  private void onForwardedEntry(Address sender, byte[] entry) {
+    if (!raftChannel.propose(entry, leadership.term())) {
       peers.send(sender, ChannelPeers.REJECTED, new byte[0]);
     }
   }
@@ -390,8 +408,8 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     return live;
   }
 
-  Stack stack() {
-    return stack;
+  RaftChannel raftChannel() {
+    return raftChannel;
   }
 
   /** Hands over leadership, leaves the cluster and fails all pending requests as unavailable. */
@@ -399,7 +417,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   public void close() {
     timers.close();
     proposals.close();
-    stack.close();
+    raftChannel.close();
     live.close();
     events.close();
     completions.shutdown();
@@ -407,15 +425,15 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
       if (!completions.awaitTermination(2, TimeUnit.SECONDS)) {
         LOG.warn("Request callbacks are still running during shutdown");
       }
-    } catch (InterruptedException interrupted) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     try {
       lock.close();
-    } catch (IOException unexpected) {
+    } catch (IOException e) {
       LOG.warn(
           "Failed to release the data directory lock; it will be released when the process exits",
-          unexpected);
+          e);
     }
   }
 }

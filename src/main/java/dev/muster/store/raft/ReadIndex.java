@@ -2,9 +2,11 @@ package dev.muster.store.raft;
 
 import dev.muster.store.core.State;
 import dev.muster.store.raft.membership.Configuration;
-import dev.muster.store.replicated.Peers;
+import dev.muster.store.raft.spi.RaftMemberState;
+import dev.muster.store.raft.spi.RaftStatus;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.peer.Peers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -35,7 +37,7 @@ final class ReadIndex {
   private final ReplicatedStore store;
   private final Peers peers;
   private final Supplier<RaftStatus> status;
-  private final Supplier<CompletableFuture<Standing>> standing;
+  private final Supplier<CompletableFuture<RaftMemberState>> memberState;
 
   /** Guarded by this, as is {@link #next}. */
   private boolean running;
@@ -47,12 +49,12 @@ final class ReadIndex {
       ReplicatedStore store,
       Peers peers,
       Supplier<RaftStatus> status,
-      Supplier<CompletableFuture<Standing>> standing) {
+      Supplier<CompletableFuture<RaftMemberState>> memberState) {
     this.store = store;
     this.peers = peers;
     this.status = status;
-    this.standing = standing;
-    peers.onQuestion(Peers.Topic.READ_INDEX, this::respond);
+    this.memberState = memberState;
+    peers.onRequest(Peers.Topic.READ_INDEX, this::respond);
   }
 
   /** Returns a linearizable state, or fails if the members do not confirm one quickly. */
@@ -100,12 +102,12 @@ final class ReadIndex {
   }
 
   private CompletableFuture<Long> confirmRevision(RaftStatus status) {
-    byte[] request = describe(status.term(), status.configuration());
+    byte[] request = encodeRequest(status.term(), status.configuration());
     CompletableFuture<Long> highest = CompletableFuture.completedFuture(AGREES);
     for (String voter : majority(status)) {
       highest =
           highest.thenCombine(
-              peers.ask(voter, Peers.Topic.READ_INDEX, request, TIMEOUT),
+              peers.request(voter, Peers.Topic.READ_INDEX, request, TIMEOUT),
               (known, response) -> {
                 long revision = ByteBuffer.wrap(response).getLong();
                 require(revision != DISAGREES, "A voter is in another term or configuration.");
@@ -126,7 +128,7 @@ final class ReadIndex {
     if (status.leaderId() != null) {
       candidates.add(status.leaderId());
       candidates.add(status.raftId());
-      candidates.addAll(status.inTouch().keySet());
+      candidates.addAll(status.reachable().keySet());
     }
     List<String> chosen =
         candidates.stream()
@@ -139,26 +141,26 @@ final class ReadIndex {
   }
 
   private CompletableFuture<byte[]> respond(byte[] request) {
-    return standing
+    return memberState
         .get()
         .thenApply(
-            now -> {
+            member -> {
               long response = DISAGREES;
-              if (!now.abstaining()
-                  && Arrays.equals(request, describe(now.term(), now.configuration()))) {
-                response = now.upToDateLeader() ? store.local().revision() : AGREES;
+              if (!member.abstaining()
+                  && Arrays.equals(request, encodeRequest(member.term(), member.configuration()))) {
+                response = member.upToDateLeader() ? store.local().revision() : AGREES;
               }
               return ByteBuffer.allocate(Long.BYTES).putLong(response).array();
             });
   }
 
-  private static byte[] describe(long term, Configuration configuration) {
+  private static byte[] encodeRequest(long term, Configuration configuration) {
     return (term + " " + configuration.encode()).getBytes(StandardCharsets.UTF_8);
   }
 
-  private static void require(boolean condition, String otherwise) {
+  private static void require(boolean condition, String message) {
     if (!condition) {
-      throw new UnavailableException(UnavailableException.Outcome.NOT_DONE, otherwise);
+      throw new UnavailableException(UnavailableException.Outcome.NOT_DONE, message);
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.muster.store.raft;
 
 import dev.muster.store.codec.SnapshotCodec;
 import dev.muster.store.core.State;
+import dev.muster.store.raft.log.AtomicFile;
 import dev.muster.store.raft.log.DurableLog;
 import dev.muster.store.raft.log.LogOptions;
 import dev.muster.store.raft.log.NoSpaceException;
@@ -31,9 +32,9 @@ public final class RestoredLog {
     }
     Path staged = Files.createTempDirectory(directory.toAbsolutePath().getParent(), "restoring-");
     try {
-      writeLog(staged.resolve(Stack.LOG_DIRECTORY), state);
+      writeLog(staged.resolve(RaftChannel.LOG_DIRECTORY), state);
       Abstention.begin(staged);
-      SmallFile.rename(staged, directory); // Fails if a node has started there in the meantime.
+      AtomicFile.rename(staged, directory); // Fails if a node has started there in the meantime.
     } finally {
       if (Files.exists(staged)) {
         deleteRecursively(staged);

@@ -54,8 +54,8 @@ public abstract class ForwardingStore implements ReplicatedStore {
   }
 
   @Override
-  public int parked() {
-    return delegate.parked();
+  public int waitingWatches() {
+    return delegate.waitingWatches();
   }
 
   @Override
@@ -69,7 +69,7 @@ public abstract class ForwardingStore implements ReplicatedStore {
   }
 
   @Override
-  public @Nullable Disk disk() {
+  public @Nullable DiskUsage disk() {
     return delegate.disk();
   }
 }

@@ -1,12 +1,12 @@
 package dev.muster.store.replicated;
 
+import dev.muster.store.core.ApplyResult;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.core.Step;
 import dev.muster.store.watch.Changes;
-import dev.muster.store.watch.CountedFuture;
 import dev.muster.store.watch.EventLog;
 import dev.muster.store.watch.Scope;
+import dev.muster.store.watch.TrackedFuture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +31,9 @@ public final class LiveState implements AutoCloseable {
   public static final int WAITERS_MAX = 100_000;
 
   /** A waiter's sort key. The number distinguishes waiters for the same revision. */
-  private record Ticket(long revision, long number) implements Comparable<Ticket> {
+  private record WaiterKey(long revision, long number) implements Comparable<WaiterKey> {
     @Override
-    public int compareTo(Ticket other) {
+    public int compareTo(WaiterKey other) {
       int byRevision = Long.compare(revision, other.revision);
       return byRevision != 0 ? byRevision : Long.compare(number, other.number);
     }
@@ -44,8 +44,9 @@ public final class LiveState implements AutoCloseable {
   private volatile State state = State.EMPTY;
   private volatile @Nullable RuntimeException closed;
 
-  private final ConcurrentSkipListMap<Ticket, Arrival> arrivals = new ConcurrentSkipListMap<>();
-  private final AtomicLong tickets = new AtomicLong();
+  private final ConcurrentSkipListMap<WaiterKey, RevisionWaiter> waiters =
+      new ConcurrentSkipListMap<>();
+  private final AtomicLong waiterNumbers = new AtomicLong();
   private final AtomicInteger waiting = new AtomicInteger();
 
   /**
@@ -61,20 +62,20 @@ public final class LiveState implements AutoCloseable {
   // Called by the thread that applies the log
 
   /** Publishes the result of applying an entry. */
-  public void publish(Step step) {
-    show(step.state());
-    log.append(step.state().revision(), step.events());
-    arrive(step.state());
+  public void publish(ApplyResult result) {
+    setState(result.state());
+    log.append(result.state().revision(), result.events());
+    wakeWaiters(result.state());
   }
 
   /** Replaces the state with one restored from a snapshot. */
   public void restore(State restored) {
-    show(restored);
+    setState(restored);
     log.reset(restored.revision());
-    arrive(restored);
+    wakeWaiters(restored);
   }
 
-  private void show(State next) {
+  private void setState(State next) {
     if (next.applied() < state.applied() || next.revision() < state.revision()) {
       throw new IllegalStateException(
           "Position %d, revision %d cannot follow position %d, revision %d."
@@ -83,16 +84,16 @@ public final class LiveState implements AutoCloseable {
     state = next;
   }
 
-  private void arrive(State reached) {
-    List<Arrival> arrived = new ArrayList<>();
-    for (Map.Entry<Ticket, Arrival> first = arrivals.firstEntry();
+  private void wakeWaiters(State reached) {
+    List<RevisionWaiter> ready = new ArrayList<>();
+    for (Map.Entry<WaiterKey, RevisionWaiter> first = waiters.firstEntry();
         first != null && first.getKey().revision <= reached.revision();
-        first = arrivals.firstEntry()) {
-      arrivals.remove(first.getKey());
-      arrived.add(first.getValue());
+        first = waiters.firstEntry()) {
+      waiters.remove(first.getKey());
+      ready.add(first.getValue());
     }
-    if (!arrived.isEmpty()) {
-      run(() -> arrived.forEach(arrival -> arrival.complete(reached)));
+    if (!ready.isEmpty()) {
+      run(() -> ready.forEach(waiter -> waiter.complete(reached)));
     }
   }
 
@@ -107,27 +108,28 @@ public final class LiveState implements AutoCloseable {
    * cancels or completes the future, which unregisters it.
    */
   public CompletableFuture<State> at(long revision) {
-    State now = state;
-    if (now.revision() >= revision) {
-      return CompletableFuture.completedFuture(now);
+    State current = state;
+    if (current.revision() >= revision) {
+      return CompletableFuture.completedFuture(current);
     }
     if (waiting.incrementAndGet() > WAITERS_MAX) {
       waiting.decrementAndGet();
       return CompletableFuture.failedFuture(EventLog.tooManyWaiters(WAITERS_MAX));
     }
-    Arrival arrival = new Arrival(new Ticket(revision, tickets.incrementAndGet()));
-    arrivals.put(arrival.ticket, arrival);
+    RevisionWaiter waiter =
+        new RevisionWaiter(new WaiterKey(revision, waiterNumbers.incrementAndGet()));
+    waiters.put(waiter.key, waiter);
     // The revision may have been published since the check above. The publisher sets the state
     // before it looks for waiters, so at least one side sees the other.
-    now = state;
-    if (now.revision() >= revision) {
-      arrival.complete(now);
+    current = state;
+    if (current.revision() >= revision) {
+      waiter.complete(current);
     }
     RuntimeException reason = closed;
     if (reason != null) {
-      arrival.completeExceptionally(reason);
+      waiter.completeExceptionally(reason);
     }
-    return arrival;
+    return waiter;
   }
 
   /**
@@ -135,10 +137,10 @@ public final class LiveState implements AutoCloseable {
    * path is never compacted.
    */
   public CompletableFuture<Changes> changes(Scope scope, Path path, long after) {
-    State now = state;
+    State current = state;
     // If the path is unchanged since the revision, watching from the current revision is
     // equivalent. That needs no search, and works even if the history does not reach back that far.
-    long from = scope.isCurrent(now, path, after) ? Math.max(after, now.revision()) : after;
+    long from = scope.isCurrent(current, path, after) ? Math.max(after, current.revision()) : after;
     return log.changes(scope, path, from);
   }
 
@@ -154,8 +156,8 @@ public final class LiveState implements AutoCloseable {
             UnavailableException.Outcome.NOT_DONE, "This node is shutting down.");
     closed = reason;
     log.close(reason);
-    List<Arrival> left = List.copyOf(arrivals.values());
-    run(() -> left.forEach(arrival -> arrival.completeExceptionally(reason)));
+    List<RevisionWaiter> pending = List.copyOf(waiters.values());
+    run(() -> pending.forEach(waiter -> waiter.completeExceptionally(reason)));
   }
 
   private void run(Runnable task) {
@@ -167,16 +169,16 @@ public final class LiveState implements AutoCloseable {
   }
 
   /** A future returned by {@link #at}, which unregisters itself however it completes. */
-  private final class Arrival extends CountedFuture<State> {
-    private final Ticket ticket;
+  private final class RevisionWaiter extends TrackedFuture<State> {
+    private final WaiterKey key;
 
-    Arrival(Ticket ticket) {
-      this.ticket = ticket;
+    RevisionWaiter(WaiterKey key) {
+      this.key = key;
     }
 
     @Override
-    protected void ended() {
-      arrivals.remove(ticket);
+    protected void onDone() {
+      waiters.remove(key);
       waiting.decrementAndGet();
     }
   }

@@ -6,11 +6,11 @@ import dev.muster.store.core.Reply;
 public final class RejectedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final transient Reply.Refused refused;
+  private final transient Reply.Rejected rejection;
 
-  public RejectedException(Reply.Refused refused) {
-    super(refused.detail(), null, false, false);
-    this.refused = refused;
+  public RejectedException(Reply.Rejected rejection) {
+    super(rejection.detail(), null, false, false);
+    this.rejection = rejection;
   }
 
   /** Returns the reply of a command that succeeded, and throws for one that was rejected. */
@@ -18,10 +18,10 @@ public final class RejectedException extends RuntimeException {
     if (reply instanceof Reply.Done done) {
       return done;
     }
-    throw new RejectedException((Reply.Refused) reply);
+    throw new RejectedException((Reply.Rejected) reply);
   }
 
-  public Reply.Refused refused() {
-    return refused;
+  public Reply.Rejected rejection() {
+    return rejection;
   }
 }

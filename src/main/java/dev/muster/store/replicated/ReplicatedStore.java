@@ -69,7 +69,7 @@ public interface ReplicatedStore {
   List<Event> events(long revision);
 
   /** Returns the number of watches waiting on this node. */
-  int parked();
+  int waitingWatches();
 
   ClusterStatus status();
 
@@ -79,7 +79,7 @@ public interface ReplicatedStore {
   }
 
   /** Returns the usage of this node's data disk, or null if it has none. */
-  default @Nullable Disk disk() {
+  default @Nullable DiskUsage disk() {
     return null;
   }
 }

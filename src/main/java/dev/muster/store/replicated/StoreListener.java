@@ -8,14 +8,14 @@ public interface StoreListener {
   StoreListener NONE = new StoreListener() {};
 
   /** Reports that a command from this node completed {@code nanos} after it was submitted. */
-  default void answered(Command command, Reply reply, long nanos) {}
+  default void onReply(Command command, Reply reply, long nanos) {}
 
   /** Reports that a command or read barrier from this node failed as unavailable. */
-  default void unavailable(UnavailableException.Outcome outcome) {}
+  default void onUnavailable(UnavailableException.Outcome outcome) {}
 
   /** Reports that this node batched commands into an entry. */
-  default void batched(int commands, int bytes) {}
+  default void onBatch(int commands, int bytes) {}
 
   /** Reports an fsync and its duration. */
-  default void forced(long nanos) {}
+  default void onFsync(long nanos) {}
 }

@@ -5,15 +5,15 @@ import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.PlainText;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Session;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.RetryLoop;
 import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.write.RetryLoop;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -52,12 +52,12 @@ public final class Sessions {
    * @throws MusterException if the owner is not {@link PlainText}
    */
   public CompletableFuture<Opened> open(long ttlMillis, String owner) {
-    PlainText.firstFault(owner)
+    PlainText.firstInvalidIndex(owner)
         .ifPresent(
-            fault -> {
+            index -> {
               throw new MusterException(
                   ErrorCode.INVALID_FIELD,
-                  "Invalid owner: " + PlainText.describe(owner, fault) + ".");
+                  "Invalid owner: " + PlainText.describe(owner, index) + ".");
             });
     return RetryLoop.repeat(
             OPEN_ATTEMPTS_MAX,
@@ -71,7 +71,8 @@ public final class Sessions {
 
   private record OpenAttempt(Command.OpenSession open, Reply reply) {
     boolean isIdTaken() {
-      return reply instanceof Reply.Refused refused && refused.why() == Refusal.SESSION_EXISTS;
+      return reply instanceof Reply.Rejected rejected
+          && rejected.reason() == RejectionReason.SESSION_EXISTS;
     }
 
     Opened toOpened() {

@@ -5,15 +5,15 @@ import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Stat;
-import dev.muster.store.replicated.Precondition;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.RetryLoop;
+import dev.muster.store.replicated.write.Precondition;
+import dev.muster.store.replicated.write.RetryLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Writes single nodes for the tree API, outside the {@link Branches reserved branches}. Thread-safe
- * and non-blocking. Futures fail like those of {@link ReplicatedStore}, or with {@link
+ * Writes single nodes for the tree API, outside the {@link ReservedBranches reserved branches}.
+ * Thread-safe and non-blocking. Futures fail like those of {@link ReplicatedStore}, or with {@link
  * RejectedException}.
  */
 public final class RawTree {
@@ -49,36 +49,39 @@ public final class RawTree {
    *
    * @throws MusterException if the path is in a reserved branch
    */
-  public CompletableFuture<Written> put(Wish wish) {
-    refuseReserved(wish.path());
+  public CompletableFuture<Written> put(NodePutRequest request) {
+    requireUnreserved(request.path());
     return RetryLoop.repeat(
             ATTEMPTS_MAX,
-            () -> attempt(wish),
-            last -> last.reply instanceof Reply.Refused refused && helpsToTryAgain(wish, refused))
+            () -> attempt(request),
+            last -> last.reply instanceof Reply.Rejected rejected && isRetryable(request, rejected))
         .thenApply(
             last ->
-                written(
-                    wish, last.transact, last.before, RejectedException.requireDone(last.reply)));
+                toResult(
+                    request,
+                    last.transact,
+                    last.before,
+                    RejectedException.requireDone(last.reply)));
   }
 
   private record PutAttempt(@Nullable Node before, Command.Transact transact, Reply reply) {}
 
-  private CompletableFuture<PutAttempt> attempt(Wish wish) {
-    Node node = store.local().tree().find(wish.path());
-    Command.Transact transact = transact(wish, node);
+  private CompletableFuture<PutAttempt> attempt(NodePutRequest request) {
+    Node node = store.local().tree().find(request.path());
+    Command.Transact transact = transact(request, node);
     return store.submit(transact).thenApply(reply -> new PutAttempt(node, transact, reply));
   }
 
-  private static Command.Transact transact(Wish wish, @Nullable Node node) {
-    Path path = wish.path();
-    Precondition precondition = wish.precondition();
-    if (wish.sequential()) {
-      return new Command.Transact(List.of(), creation(wish));
+  private static Command.Transact transact(NodePutRequest request, @Nullable Node node) {
+    Path path = request.path();
+    Precondition precondition = request.precondition();
+    if (request.sequential()) {
+      return new Command.Transact(List.of(), creationChanges(request));
     }
-    boolean otherLife = node != null && !hasLife(node, wish.life());
+    boolean otherLifetime = node != null && !hasLifetime(node, request.lifetime());
     if (precondition instanceof Precondition.Absent
-        || (precondition instanceof Precondition.None && (node == null || otherLife))) {
-      return new Command.Transact(List.of(new Guard.Absent(path)), creation(wish));
+        || (precondition instanceof Precondition.None && (node == null || otherLifetime))) {
+      return new Command.Transact(List.of(new Guard.Absent(path)), creationChanges(request));
     }
     List<Guard> guards = new ArrayList<>();
     if (precondition instanceof Precondition.Modified modified) {
@@ -86,64 +89,68 @@ public final class RawTree {
     } else {
       guards.add(new Guard.Exists(path));
     }
-    if (node != null && wish.life() != null) {
+    if (node != null && request.lifetime() != null) {
       guards.add(new Guard.Created(path, node.stat().createdRevision()));
     }
-    if (node != null && node.data().equals(wish.data())) {
+    if (node != null && node.data().equals(request.data())) {
       // The data is unchanged, but the local read may be stale, so the guards still go through the
       // log.
       guards.add(new Guard.Modified(path, node.stat().modifiedRevision()));
       return new Command.Transact(guards, List.of());
     }
-    return new Command.Transact(guards, List.of(new Change.SetData(path, wish.data())));
+    return new Command.Transact(guards, List.of(new Change.SetData(path, request.data())));
   }
 
-  private static List<Change> creation(Wish wish) {
+  private static List<Change> creationChanges(NodePutRequest request) {
     List<Change> changes = new ArrayList<>();
-    if (wish.parents() && wish.path().depth() > 1) {
-      changes.add(new Change.Ensure(wish.path().parent(), Life.persistent()));
+    if (request.parents() && request.path().depth() > 1) {
+      changes.add(new Change.Ensure(request.path().parent(), NodeLifetime.persistent()));
     }
     changes.add(
         new Change.Create(
-            wish.path(), wish.data(), TreePMap.empty(), wish.lifeOfNew(), wish.sequential()));
+            request.path(),
+            request.data(),
+            TreePMap.empty(),
+            request.lifetimeOrDefault(),
+            request.sequential()));
     return changes;
   }
 
-  private static boolean hasLife(Node node, @Nullable Life wanted) {
-    return wanted == null || node.stat().life().equals(wanted);
+  private static boolean hasLifetime(Node node, @Nullable NodeLifetime wanted) {
+    return wanted == null || node.stat().lifetime().equals(wanted);
   }
 
   /**
    * Returns whether a stale local read caused the rejection, rather than the client's precondition.
    */
-  private boolean helpsToTryAgain(Wish wish, Reply.Refused refused) {
-    if (wish.sequential()) {
+  private boolean isRetryable(NodePutRequest request, Reply.Rejected rejected) {
+    if (request.sequential()) {
       return false;
     }
-    Node now = store.local().tree().find(wish.path());
-    return switch (refused.why()) {
+    Node current = store.local().tree().find(request.path());
+    return switch (rejected.reason()) {
       case NODE_EXISTS ->
-          wish.precondition() instanceof Precondition.None
-              && (now == null || hasLife(now, wish.life()));
-      case NO_NODE -> wish.precondition() instanceof Precondition.None;
+          request.precondition() instanceof Precondition.None
+              && (current == null || hasLifetime(current, request.lifetime()));
+      case NO_NODE -> request.precondition() instanceof Precondition.None;
       case REVISION_CONFLICT ->
-          !(wish.precondition() instanceof Precondition.Modified demanded)
-              || (now != null && now.stat().modifiedRevision() == demanded.revision());
+          !(request.precondition() instanceof Precondition.Modified expected)
+              || (current != null && current.stat().modifiedRevision() == expected.revision());
       default -> false;
     };
   }
 
-  private static Written written(
-      Wish wish, Command.Transact transact, @Nullable Node node, Reply.Done done) {
+  private static Written toResult(
+      NodePutRequest request, Command.Transact transact, @Nullable Node node, Reply.Done done) {
     if (transact.changes().isEmpty()) {
       Stat stat = Objects.requireNonNull(node, "An unchanged node must exist.").stat();
-      return new Written(wish.path(), stat, false, done.revision());
+      return new Written(request.path(), stat, false, done.revision());
     }
-    Reply.Outcome outcome = done.outcomes().get(done.outcomes().size() - 1);
-    Stat stat = Objects.requireNonNull(outcome.stat(), "The write returned no node.");
+    Reply.ChangeResult result = done.results().get(done.results().size() - 1);
+    Stat stat = Objects.requireNonNull(result.stat(), "The write returned no node.");
     boolean created =
         transact.changes().get(transact.changes().size() - 1) instanceof Change.Create;
-    return new Written(outcome.path(), stat, created, done.revision());
+    return new Written(result.path(), stat, created, done.revision());
   }
 
   /**
@@ -154,7 +161,7 @@ public final class RawTree {
    */
   public CompletableFuture<Reply.Done> delete(
       Path path, boolean recursive, Precondition precondition) {
-    refuseReserved(path);
+    requireUnreserved(path);
     List<Guard> guards =
         precondition instanceof Precondition.Modified modified
             ? List.of(new Guard.Modified(path, modified.revision()))
@@ -165,8 +172,8 @@ public final class RawTree {
         .thenApply(RejectedException::requireDone);
   }
 
-  private static void refuseReserved(Path path) {
-    if (Branches.isReserved(path)) {
+  private static void requireUnreserved(Path path) {
+    if (ReservedBranches.isReserved(path)) {
       String branch = "/" + path.segment(0);
       throw new MusterException(
               ErrorCode.RESERVED_BRANCH,

@@ -36,12 +36,12 @@ public final class EventLog implements AutoCloseable {
   /**
    * A search through more revisions than this runs on the executor instead of the caller's thread.
    */
-  private static final int LOOK_AT_ONCE_MAX = 4_096;
+  private static final int INLINE_SEARCH_REVISIONS_MAX = 4_096;
 
   /** Limits the futures completed per task, so that several threads wake a large group. */
-  private static final int WAKE_TOGETHER_MAX = 256;
+  private static final int WAKEUPS_PER_TASK_MAX = 256;
 
-  private final History history;
+  private final EventHistory history;
   private final Waiters waiters = new Waiters();
   private final int batchMax;
   private final int waitersMax;
@@ -75,15 +75,15 @@ public final class EventLog implements AutoCloseable {
               + " and "
               + batchMax);
     }
-    this.history = new History(eventsMax, bytesMax);
+    this.history = new EventHistory(eventsMax, bytesMax);
     this.batchMax = batchMax;
     this.waitersMax = waitersMax;
     this.executor = executor;
   }
 
   /** Returns a revision's events in order. Empty if it had none or was compacted. */
-  public List<Event> of(long revision) {
-    return history.of(revision);
+  public List<Event> eventsAt(long revision) {
+    return history.eventsAt(revision);
   }
 
   // Called by the appending thread
@@ -96,21 +96,21 @@ public final class EventLog implements AutoCloseable {
    */
   public void append(long revision, List<Event> events) {
     for (int from = 0; from < events.size(); ) {
-      long of = events.get(from).revision();
+      long eventRevision = events.get(from).revision();
       int to = from + 1;
-      while (to < events.size() && events.get(to).revision() == of) {
+      while (to < events.size() && events.get(to).revision() == eventRevision) {
         to++;
       }
-      if (of <= history.window().last() || of > revision) {
+      if (eventRevision <= history.window().last() || eventRevision > revision) {
         throw new IllegalArgumentException(
             "Event revision "
-                + of
+                + eventRevision
                 + " must be after "
                 + history.window().last()
                 + " and at most "
                 + revision);
       }
-      wake(history.append(of, List.copyOf(events.subList(from, to))));
+      wake(history.append(eventRevision, List.copyOf(events.subList(from, to))));
       from = to;
     }
     if (revision > history.window().last()) {
@@ -125,51 +125,52 @@ public final class EventLog implements AutoCloseable {
   public void reset(long revision) {
     history.reset(revision);
     // Waiters are removed on this thread, or a later append could hide the gap from them.
-    Changes answer = new Changes.Compacted(revision);
+    Changes result = new Changes.Compacted(revision);
     for (Waiters.Group group : waiters.takeAll()) {
-      run(() -> wakeAll(group, revision, answer));
+      run(() -> wakeAll(group, revision, result));
     }
   }
 
-  private void wake(History.Slot slot) {
+  private void wake(EventHistory.Slot slot) {
     if (waiters.size() == 0) {
       return;
     }
     boolean nodes = waiters.anyIn(Scope.NODE);
     boolean children = waiters.anyIn(Scope.CHILDREN);
     boolean subtrees = waiters.anyIn(Scope.SUBTREE);
-    Path parentBefore = null;
+    Path previousParent = null;
     for (Event event : slot.events()) {
       Path path = event.path();
       Path parent = path.parent();
       // The ancestors' waiters were already removed if the previous event was for a sibling.
-      boolean above = !path.isRoot() && (parentBefore == null || !parent.equals(parentBefore));
+      boolean wakeAncestors =
+          !path.isRoot() && (previousParent == null || !parent.equals(previousParent));
       if (nodes) {
         wake(Scope.NODE, path, slot);
       }
       if (children) {
         wake(Scope.CHILDREN, path, slot);
-        if (above) {
+        if (wakeAncestors) {
           wake(Scope.CHILDREN, parent, slot);
         }
       }
       if (subtrees) {
         wake(Scope.SUBTREE, path, slot);
-        for (int depth = path.depth() - 1; above && depth >= 0; depth--) {
+        for (int depth = path.depth() - 1; wakeAncestors && depth >= 0; depth--) {
           wake(Scope.SUBTREE, path.ancestor(depth), slot);
         }
       }
-      parentBefore = parent;
+      previousParent = parent;
     }
   }
 
-  private void wake(Scope scope, Path path, History.Slot slot) {
+  private void wake(Scope scope, Path path, EventHistory.Slot slot) {
     Waiters.Group group = waiters.take(scope, path);
     if (group != null) {
       run(
           () -> {
             List<Event> matching = new ArrayList<>();
-            History.addMatching(scope, path, slot, matching);
+            EventHistory.addMatching(scope, path, slot, matching);
             wakeAll(group, slot.revision(), new Changes.Batch(slot.revision(), matching));
           });
     }
@@ -190,8 +191,8 @@ public final class EventLog implements AutoCloseable {
     if (reason != null) {
       return CompletableFuture.failedFuture(reason);
     }
-    boolean far = history.slotsAfter(after) > LOOK_AT_ONCE_MAX;
-    Changes known = far ? null : history.after(scope, path, after, batchMax);
+    boolean isLongSearch = history.slotsAfter(after) > INLINE_SEARCH_REVISIONS_MAX;
+    Changes known = isLongSearch ? null : history.after(scope, path, after, batchMax);
     if (known != null) {
       return CompletableFuture.completedFuture(known);
     }
@@ -199,7 +200,7 @@ public final class EventLog implements AutoCloseable {
     if (waiter == null) {
       return CompletableFuture.failedFuture(tooManyWaiters(waitersMax));
     }
-    if (far) {
+    if (isLongSearch) {
       run(() -> park(waiter));
     } else {
       park(waiter);
@@ -221,37 +222,36 @@ public final class EventLog implements AutoCloseable {
         waiter.complete(found);
         return;
       }
-      if (waiter.move(Waiter.Stage.LOOKING, Waiter.Stage.PARKED)) {
+      if (waiter.tryTransition(Waiter.Stage.SEARCHING, Waiter.Stage.PARKED)) {
         return;
       }
-      waiter.move(Waiter.Stage.TOLD, Waiter.Stage.LOOKING);
+      waiter.tryTransition(Waiter.Stage.NOTIFIED, Waiter.Stage.SEARCHING);
     }
   }
 
   /** Wakes a group that was removed from the registry, in tasks of bounded size. */
-  private void wakeAll(Waiters.Group group, long revision, Changes answer) {
-    List<Waiter> together = new ArrayList<>();
+  private void wakeAll(Waiters.Group group, long revision, Changes result) {
+    List<Waiter> woken = new ArrayList<>();
     // Waking may link a waiter into another group, so copy the list first.
     for (Waiter waiter = group.first(); waiter != null; waiter = waiter.next) {
-      together.add(waiter);
+      woken.add(waiter);
     }
-    for (int from = WAKE_TOGETHER_MAX; from < together.size(); from += WAKE_TOGETHER_MAX) {
-      List<Waiter> part =
-          together.subList(from, Math.min(from + WAKE_TOGETHER_MAX, together.size()));
-      run(() -> part.forEach(waiter -> wake(waiter, revision, answer)));
+    for (int from = WAKEUPS_PER_TASK_MAX; from < woken.size(); from += WAKEUPS_PER_TASK_MAX) {
+      List<Waiter> part = woken.subList(from, Math.min(from + WAKEUPS_PER_TASK_MAX, woken.size()));
+      run(() -> part.forEach(waiter -> wake(waiter, revision, result)));
     }
-    together
-        .subList(0, Math.min(WAKE_TOGETHER_MAX, together.size()))
-        .forEach(waiter -> wake(waiter, revision, answer));
+    woken
+        .subList(0, Math.min(WAKEUPS_PER_TASK_MAX, woken.size()))
+        .forEach(waiter -> wake(waiter, revision, result));
   }
 
-  private void wake(Waiter waiter, long revision, Changes answer) {
-    if (waiter.move(Waiter.Stage.LOOKING, Waiter.Stage.TOLD)) {
+  private void wake(Waiter waiter, long revision, Changes result) {
+    if (waiter.tryTransition(Waiter.Stage.SEARCHING, Waiter.Stage.NOTIFIED)) {
       return;
     }
     if (waiter.after < revision) {
-      waiter.complete(answer);
-    } else if (waiter.move(Waiter.Stage.PARKED, Waiter.Stage.LOOKING)) {
+      waiter.complete(result);
+    } else if (waiter.tryTransition(Waiter.Stage.PARKED, Waiter.Stage.SEARCHING)) {
       park(waiter); // The waiter's revision is still in the future.
     }
   }
@@ -264,12 +264,12 @@ public final class EventLog implements AutoCloseable {
     }
   }
 
-  public int parked() {
+  public int waitingCount() {
     return waiters.size();
   }
 
   /** Returns the number of watched paths, counted once per scope. */
-  public int parkedPaths() {
+  public int watchedPaths() {
     return waiters.paths();
   }
 

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
  * A pending watch: both the caller's future and its entry in {@link Waiters}. The entry is removed
  * however the future completes.
  */
-final class Waiter extends CountedFuture<Changes> {
+final class Waiter extends TrackedFuture<Changes> {
 
   /** The waiter's stage in the protocol that {@link EventLog} describes. */
   enum Stage {
     /** The waiter's thread is registering it or searching. A wake-up only makes it search again. */
-    LOOKING,
+    SEARCHING,
     /** A wake-up arrived during the search. */
-    TOLD,
+    NOTIFIED,
     /** The search found nothing. A wake-up completes the future. */
     PARKED
   }
@@ -29,7 +29,7 @@ final class Waiter extends CountedFuture<Changes> {
   private final Waiters waiters;
 
   @SuppressWarnings("UnusedVariable") // Accessed through STAGE, which saves an object per waiter.
-  private volatile Stage stage = Stage.LOOKING;
+  private volatile Stage stage = Stage.SEARCHING;
 
   // Guarded by the lock of the path's entry in Waiters, until the group is removed from it.
   Waiters.@Nullable Group group;
@@ -43,12 +43,12 @@ final class Waiter extends CountedFuture<Changes> {
     this.after = after;
   }
 
-  boolean move(Stage from, Stage to) {
+  boolean tryTransition(Stage from, Stage to) {
     return STAGE.compareAndSet(this, from, to);
   }
 
   @Override
-  protected void ended() {
-    waiters.ended(this);
+  protected void onDone() {
+    waiters.onDone(this);
   }
 }

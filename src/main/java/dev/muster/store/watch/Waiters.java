@@ -72,7 +72,7 @@ final class Waiters {
 
   /** Returns the number of watched paths, counted once per scope. */
   int paths() {
-    return groups.values().stream().mapToInt(of -> of.byPath.size()).sum();
+    return groups.values().stream().mapToInt(scopeGroups -> scopeGroups.byPath.size()).sum();
   }
 
   /** Creates and counts a waiter without registering it. Returns null at the limit. */
@@ -81,7 +81,7 @@ final class Waiters {
       size.decrementAndGet();
       return null;
     }
-    of(scope).waiters.incrementAndGet();
+    groupsOf(scope).waiters.incrementAndGet();
     return new Waiter(this, scope, path, after);
   }
 
@@ -89,7 +89,7 @@ final class Waiters {
    * Registers a waiter, unless it has completed. Called again after each wake-up without a result.
    */
   void add(Waiter waiter) {
-    of(waiter.scope)
+    groupsOf(waiter.scope)
         .byPath
         .compute(
             waiter.path,
@@ -105,14 +105,14 @@ final class Waiters {
   }
 
   /** Unregisters a waiter. Called once, when it completes. */
-  void ended(Waiter waiter) {
+  void onDone(Waiter waiter) {
     remove(waiter);
-    of(waiter.scope).waiters.decrementAndGet();
+    groupsOf(waiter.scope).waiters.decrementAndGet();
     size.decrementAndGet();
   }
 
   private void remove(Waiter waiter) {
-    of(waiter.scope)
+    groupsOf(waiter.scope)
         .byPath
         .computeIfPresent(
             waiter.path,
@@ -126,12 +126,12 @@ final class Waiters {
   }
 
   boolean anyIn(Scope scope) {
-    return of(scope).waiters.get() > 0;
+    return groupsOf(scope).waiters.get() > 0;
   }
 
   /** Removes and returns the path's group, which then belongs to the caller. */
   @Nullable Group take(Scope scope, Path path) {
-    Map<Path, Group> byPath = of(scope).byPath;
+    Map<Path, Group> byPath = groupsOf(scope).byPath;
     // Most lookups find no group, and get() takes no lock.
     return byPath.get(path) == null ? null : byPath.remove(path);
   }
@@ -139,9 +139,9 @@ final class Waiters {
   /** Removes and returns all groups that are registered when this is called. */
   List<Group> takeAll() {
     List<Group> taken = new ArrayList<>();
-    for (Groups of : groups.values()) {
-      for (Path path : of.byPath.keySet()) {
-        Group group = of.byPath.remove(path);
+    for (Groups scopeGroups : groups.values()) {
+      for (Path path : scopeGroups.byPath.keySet()) {
+        Group group = scopeGroups.byPath.remove(path);
         if (group != null) {
           taken.add(group);
         }
@@ -150,7 +150,7 @@ final class Waiters {
     return taken;
   }
 
-  private Groups of(Scope scope) {
+  private Groups groupsOf(Scope scope) {
     Groups found = groups.get(scope);
     if (found == null) {
       throw new IllegalStateException("No waiter groups exist for " + scope);

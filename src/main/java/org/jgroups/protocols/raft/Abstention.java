@@ -1,6 +1,6 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.store.raft.SmallFile;
+import dev.muster.store.raft.log.AtomicFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ public final class Abstention {
   }
 
   /** Loads the state before the log is opened. A member without a log starts to abstain. */
-  public static Abstention in(Path directory, Path log) throws IOException {
+  public static Abstention load(Path directory, Path log) throws IOException {
     Files.createDirectories(directory);
     if (Files.exists(directory.resolve(MARKER))) {
       return new Abstention(directory, true);
@@ -85,7 +85,7 @@ public final class Abstention {
   public static void begin(Path directory) throws IOException {
     FileChannel.open(directory.resolve(MARKER), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
         .close();
-    SmallFile.forceDirectory(directory);
+    AtomicFile.forceDirectory(directory);
   }
 
   /** Returns an instance without a marker file, for tests. */
@@ -93,7 +93,7 @@ public final class Abstention {
     return new Abstention(null, abstaining);
   }
 
-  boolean abstaining() {
+  boolean isAbstaining() {
     return abstaining;
   }
 
@@ -113,7 +113,7 @@ public final class Abstention {
   void end() throws IOException {
     if (directory != null) {
       Files.deleteIfExists(directory.resolve(MARKER));
-      SmallFile.forceDirectory(directory);
+      AtomicFile.forceDirectory(directory);
     }
     abstaining = false;
   }

@@ -32,8 +32,9 @@ record Announcement(
   }
 
   /** Returns null unless the message is a signal with a readable announcement. */
-  static @Nullable Announcement in(Message message, RaftHeader header) {
-    if (!(header instanceof RaftSignal signal && signal.kind != RaftSignal.Kind.SNAPSHOT_CHUNK)
+  static @Nullable Announcement from(Message message, RaftHeader header) {
+    if (!(header instanceof RaftSignal signal
+            && signal.type != RaftSignal.SignalType.SNAPSHOT_CHUNK)
         || !message.hasArray()
         || message.getLength() == 0) {
       return null;
@@ -52,7 +53,7 @@ record Announcement(
               Configuration.decode(lines[0]),
               Configuration.decode(lines[1]),
               lines.length == 2 ? null : Generations.decode(lines[2]));
-    } catch (IllegalArgumentException unreadable) {
+    } catch (IllegalArgumentException e) {
       return null; // The sender is then treated like one that runs an unsupported version.
     }
   }

@@ -42,46 +42,46 @@ final class Election {
    * How long a member without a leader waits for an existing one, after it starts or regains a
    * quorum. A leader sends a heartbeat to a new follower immediately, and then every 250 ms.
    */
-  static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+  static final long LEADER_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   /** Two rounds of discovery (MERGE3 in tcp.xml), in which running members find a new process. */
   private static final long DISCOVERY_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   /** The election timeout. */
-  static final long SILENCE_NANOS = Contacts.SILENCE_NANOS;
+  static final long TIMEOUT_NANOS = LiveMembers.TIMEOUT_NANOS;
 
   /** A member that has heard from a leader within this time ignores pre-vote requests. */
-  static final long LOYALTY_NANOS = TimeUnit.SECONDS.toNanos(1);
+  static final long LEADER_STICKINESS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The delay between the attempts of successive coordinators. */
-  private static final long RANK_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long RANK_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Pre-vote requests are repeated, because a voter may notice the leader's failure later. */
-  private static final long ASK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long PRE_VOTE_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final int BACKOFF_MILLIS_MAX = 200;
 
-  private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final GuardedRaft raft;
   private boolean joining;
   private boolean hadLeader;
-  private boolean sounding;
-  private long soundingUntilNanos;
-  private long askAgainNanos;
+  private boolean preVoting;
+  private long preVoteDeadlineNanos;
+  private long preVoteRetryNanos;
   private long roundTerm;
-  private long roundUntilNanos;
+  private long roundDeadlineNanos;
   private long notBeforeNanos;
-  private long saidNanos;
+  private long lastLogNanos;
   private List<String> abstainers = List.of();
 
   /** The target of a leadership transfer, who wins a tie in this round. */
   private @Nullable Address preferred;
 
-  private final Map<Address, RaftSignal> supporters = new LinkedHashMap<>();
+  private final Map<Address, RaftSignal> preVotes = new LinkedHashMap<>();
 
   /** The voters that granted a pre-vote. The round ends early once all of them have voted. */
-  private Set<Address> awaited = Set.of();
+  private Set<Address> expectedVoters = Set.of();
 
   private final Map<Address, RaftSignal> votes = new LinkedHashMap<>();
 
@@ -97,18 +97,18 @@ final class Election {
    * Returns whether this node stays out of elections, even unanimous ones. An empty joining node
    * may have a removed voter's name, and must not elect a member that missed the removal.
    */
-  private boolean staysOut() {
+  private boolean isExcluded() {
     return joining && raft.last_appended == 0 && raft.configurations.latest().version() > 0;
   }
 
   /** Logs every few seconds why there is no leader. */
   void tick(long now) {
     if (raft.leader() != null) {
-      saidNanos = now;
+      lastLogNanos = now;
       abstainers = List.of();
-    } else if (now - saidNanos > WAITING_NANOS) {
-      saidNanos = now;
-      String reason = waitsFor();
+    } else if (now - lastLogNanos > LOG_INTERVAL_NANOS) {
+      lastLogNanos = now;
+      String reason = describeBlocker();
       if (reason != null) {
         raft.getLog().warn("%s: no leader; %s", raft.raftId(), reason);
       }
@@ -116,7 +116,7 @@ final class Election {
   }
 
   /** Describes what prevents an election, or returns null if this member knows of nothing. */
-  @Nullable String waitsFor() {
+  @Nullable String describeBlocker() {
     if (raft.members().isEmpty()) {
       return "waiting to be added to a cluster with 'muster cluster add'. A restored cluster has"
           + " only the members in the restored node's muster.cluster.members";
@@ -124,12 +124,12 @@ final class Election {
     if (mayBelongToACluster()) {
       return "first start: listening for members of an existing cluster before founding a new one";
     }
-    if (staysOut()) {
+    if (isExcluded()) {
       return "waiting for a leader to send the log. If a majority of disks is lost, restart with"
           + " muster.cluster.join=false and all voters in muster.cluster.members";
     }
     Set<String> missing = new TreeSet<>(raft.members());
-    missing.removeAll(raft.contacts.inTouch().keySet());
+    missing.removeAll(raft.liveMembers.reachable().keySet());
     String names = String.join(", ", missing);
     if (missing.isEmpty()) {
       return null;
@@ -152,7 +152,7 @@ final class Election {
   }
 
   /** Drops a lost leader, and starts or advances an election. Called on every tick and change. */
-  void consider(long now) {
+  void advance(long now) {
     List<Address> live = liveVoters();
     Address leader = raft.leader();
     if (leader != null && isLost(leader, now)) {
@@ -169,17 +169,17 @@ final class Election {
       notBeforeNanos = Math.max(notBeforeNanos, now);
     }
     int rank = live.indexOf(raft.getAddress());
-    if (rank < 0 || staysOut() || live.size() < raft.majority()) {
+    if (rank < 0 || isExcluded() || live.size() < raft.majority()) {
       end();
     } else if (roundTerm != 0) {
       decide(live, now);
-    } else if (sounding) {
-      sound(live, now);
-    } else if (now - notBeforeNanos - rank * RANK_NANOS >= 0) {
-      sounding = true;
-      soundingUntilNanos = now + ROUND_NANOS;
-      askAgainNanos = now;
-      sound(live, now);
+    } else if (preVoting) {
+      runPreVote(live, now);
+    } else if (now - notBeforeNanos - rank * RANK_DELAY_NANOS >= 0) {
+      preVoting = true;
+      preVoteDeadlineNanos = now + ROUND_NANOS;
+      preVoteRetryNanos = now;
+      runPreVote(live, now);
     }
   }
 
@@ -191,18 +191,18 @@ final class Election {
       raft.getLog().warn("%s: stepping down because a majority is not responding", raft.raftId());
       return true;
     }
-    boolean silent = now - raft.leaderHeardNanos > SILENCE_NANOS;
+    boolean silent = now - raft.lastLeaderMessageNanos > TIMEOUT_NANOS;
     if (silent) {
       raft.getLog().warn("%s: leader %s is not responding", raft.raftId(), leader);
     }
-    return silent || !raft.contacts.live().contains(leader);
+    return silent || !raft.liveMembers.live().contains(leader);
   }
 
   /** Delays the next election, because a leader may exist that this member does not know yet. */
-  void bePatient(long now) {
-    long alone = mayBelongToACluster() ? DISCOVERY_NANOS : 0;
-    notBeforeNanos = now + (raft.members().size() > 1 ? PATIENCE_NANOS : alone);
-    saidNanos = now;
+  void awaitExistingLeader(long now) {
+    long soleMemberDelayNanos = mayBelongToACluster() ? DISCOVERY_NANOS : 0;
+    notBeforeNanos = now + (raft.members().size() > 1 ? LEADER_WAIT_NANOS : soleMemberDelayNanos);
+    lastLogNanos = now;
   }
 
   /** An empty single node with a cluster port may be the first node of a cluster that has grown. */
@@ -218,76 +218,79 @@ final class Election {
   }
 
   /** Sends and counts pre-votes, which change no member's term or vote. */
-  private void sound(List<Address> live, long now) {
-    if (now - soundingUntilNanos >= 0) {
+  private void runPreVote(List<Address> live, long now) {
+    if (now - preVoteDeadlineNanos >= 0) {
       end();
-      backOff(now, pauseMillis());
+      backOff(now, backoffMillis());
       return;
     }
-    supporters.put(raft.getAddress(), ownVote(RaftSignal.Kind.PRE_VOTE));
-    if (now - askAgainNanos >= 0) {
-      askAgainNanos = now + ASK_AGAIN_NANOS;
+    preVotes.put(raft.getAddress(), ownVote(RaftSignal.SignalType.PRE_VOTE));
+    if (now - preVoteRetryNanos >= 0) {
+      preVoteRetryNanos = now + PRE_VOTE_RETRY_NANOS;
       for (Address member : live) {
-        if (!supporters.containsKey(member)) {
+        if (!preVotes.containsKey(member)) {
           raft.send(
-              member, null, new RaftSignal(RaftSignal.Kind.PRE_VOTE_REQUEST, raft.currentTerm()));
+              member,
+              null,
+              new RaftSignal(RaftSignal.SignalType.PRE_VOTE_REQUEST, raft.currentTerm()));
         }
       }
     }
-    supporters.keySet().retainAll(live);
-    if (winner(supporters, live) != null) {
-      startRound(Set.copyOf(supporters.keySet()), null, now);
+    preVotes.keySet().retainAll(live);
+    if (winner(preVotes, live) != null) {
+      startRound(Set.copyOf(preVotes.keySet()), null, now);
     }
   }
 
   private List<Address> liveVoters() {
-    return raft.contacts.liveVoters();
+    return raft.liveMembers.liveVoters();
   }
 
   /**
    * Steps down and holds an election without a pre-vote, in favor of a voter with the whole log.
    */
   void transferTo(String successor, long now) {
-    Address address = Objects.requireNonNull(raft.contacts.inTouch().get(successor));
+    Address address = Objects.requireNonNull(raft.liveMembers.reachable().get(successor));
     startRound(Set.of(address), address, now);
   }
 
   /** Grants a pre-vote, unless this member has recently heard from a leader. */
-  void soundedOut(Address from) {
-    boolean loyal =
+  void onPreVoteRequest(Address from) {
+    boolean hasLiveLeader =
         raft.isLeader()
-            || (raft.leader() != null && raft.nanoTime() - raft.leaderHeardNanos < LOYALTY_NANOS);
-    if (!loyal && !staysOut()) {
-      raft.send(from, null, ownVote(RaftSignal.Kind.PRE_VOTE));
+            || (raft.leader() != null
+                && raft.nanoTime() - raft.lastLeaderMessageNanos < LEADER_STICKINESS_NANOS);
+    if (!hasLiveLeader && !isExcluded()) {
+      raft.send(from, null, ownVote(RaftSignal.SignalType.PRE_VOTE));
     }
   }
 
-  void supported(Address from, RaftSignal answer) {
-    if (sounding && raft.contacts.live().contains(from)) {
-      supporters.put(from, answer);
-      sound(liveVoters(), raft.nanoTime());
+  void onPreVote(Address from, RaftSignal preVote) {
+    if (preVoting && raft.liveMembers.live().contains(from)) {
+      preVotes.put(from, preVote);
+      runPreVote(liveVoters(), raft.nanoTime());
     }
   }
 
-  private void startRound(Set<Address> asked, @Nullable Address successor, long now) {
+  private void startRound(Set<Address> voters, @Nullable Address successor, long now) {
     List<Address> live = liveVoters();
     end();
     preferred = successor;
-    awaited = asked;
+    expectedVoters = voters;
     long term = raft.createNewTerm();
     raft.votedFor(raft.getAddress());
     roundTerm = term;
-    roundUntilNanos = now + ROUND_NANOS;
-    votes.put(raft.getAddress(), ownVote(RaftSignal.Kind.VOTE));
+    roundDeadlineNanos = now + ROUND_NANOS;
+    votes.put(raft.getAddress(), ownVote(RaftSignal.SignalType.VOTE));
     for (Address member : live) {
       if (!member.equals(raft.getAddress())) {
-        raft.send(member, null, new RaftSignal(RaftSignal.Kind.VOTE_REQUEST, term));
+        raft.send(member, null, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, term));
       }
     }
     decide(live, now);
   }
 
-  private RaftSignal ownVote(RaftSignal.Kind kind) {
+  private RaftSignal ownVote(RaftSignal.SignalType kind) {
     return new RaftSignal(kind, raft.currentTerm())
         .entry(raft.last_appended, raft.durableLog().termAt(raft.last_appended))
         .part(raft.configurations.votersHash(), raft.durableLog().isWritable() ? 1 : 0)
@@ -295,8 +298,8 @@ final class Election {
   }
 
   /** Handles a vote request of the current term, which the caller has adopted if it was newer. */
-  void requested(Address from, RaftSignal request) {
-    if (staysOut()) {
+  void onVoteRequest(Address from, RaftSignal request) {
+    if (isExcluded()) {
       return;
     }
     Address voted = raft.votedFor();
@@ -306,12 +309,12 @@ final class Election {
     if (voted == null) {
       raft.votedFor(from);
     }
-    raft.announce(from, ownVote(RaftSignal.Kind.VOTE));
+    raft.announce(from, ownVote(RaftSignal.SignalType.VOTE));
     backOff(raft.nanoTime(), TimeUnit.NANOSECONDS.toMillis(ROUND_NANOS)); // Let this round finish.
   }
 
-  void voted(Address from, RaftSignal vote) {
-    if (roundTerm != 0 && vote.currTerm() == roundTerm && raft.contacts.live().contains(from)) {
+  void onVote(Address from, RaftSignal vote) {
+    if (roundTerm != 0 && vote.currTerm() == roundTerm && raft.liveMembers.live().contains(from)) {
       votes.put(from, vote);
       decide(liveVoters(), raft.nanoTime());
     }
@@ -320,29 +323,30 @@ final class Election {
   private void decide(List<Address> live, long now) {
     if (roundTerm != raft.currentTerm()) {
       end();
-      backOff(now, pauseMillis());
+      backOff(now, backoffMillis());
       return;
     }
     votes.keySet().retainAll(live);
-    boolean timeUp = now - roundUntilNanos >= 0;
-    if (!votes.keySet().containsAll(awaited) && !timeUp) {
+    boolean timedOut = now - roundDeadlineNanos >= 0;
+    if (!votes.keySet().containsAll(expectedVoters) && !timedOut) {
       return;
     }
     // Among versions without generations, only its age rules out a vote from a lost disk.
-    boolean tooLate = now - roundUntilNanos >= ROUND_NANOS;
+    boolean tooLate = now - roundDeadlineNanos >= ROUND_NANOS;
     Address elected = tooLate ? null : winner(votes, live);
     long term = roundTerm;
     if (elected == null) {
-      if (timeUp) {
+      if (timedOut) {
         end();
-        backOff(now, pauseMillis());
+        backOff(now, backoffMillis());
       }
       return;
     }
     end();
     for (Address member : live) {
       if (!member.equals(raft.getAddress())) {
-        raft.announce(member, new RaftSignal(RaftSignal.Kind.LEADER_ELECTED, term).leader(elected));
+        raft.announce(
+            member, new RaftSignal(RaftSignal.SignalType.LEADER_ELECTED, term).leader(elected));
       }
     }
     raft.setLeader(elected);
@@ -357,15 +361,15 @@ final class Election {
     abstainers =
         ordered.entrySet().stream()
             .filter(vote -> vote.getValue().flag)
-            .map(vote -> String.valueOf(raft.contacts.idOf(vote.getKey())))
+            .map(vote -> String.valueOf(raft.liveMembers.memberName(vote.getKey())))
             .toList();
-    return Tally.winner(ordered, raft);
+    return VoteTally.winner(ordered, raft);
   }
 
   /** Handles an election result of the current term. */
-  void elected(Address from, RaftSignal outcome) {
-    Address leader = outcome.leader;
-    if (leader == null || !raft.contacts.live().contains(leader)) {
+  void onElectionResult(Address from, RaftSignal result) {
+    Address leader = result.leader;
+    if (leader == null || !raft.liveMembers.live().contains(leader)) {
       return;
     }
     if (leader.equals(raft.getAddress())
@@ -384,15 +388,15 @@ final class Election {
   }
 
   /** Returns a backoff that differs between members, so that coordinators do not keep colliding. */
-  private long pauseMillis() {
+  private long backoffMillis() {
     return new Random(Objects.hash(raft.raftId(), raft.currentTerm())).nextInt(BACKOFF_MILLIS_MAX);
   }
 
   /** Abandons the pre-vote or round in progress, if any. */
   void end() {
     preferred = null;
-    sounding = false;
-    supporters.clear();
+    preVoting = false;
+    preVotes.clear();
     roundTerm = 0;
     votes.clear();
   }

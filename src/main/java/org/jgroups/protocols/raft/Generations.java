@@ -1,6 +1,6 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.store.raft.SmallFile;
+import dev.muster.store.raft.log.AtomicFile;
 import dev.muster.store.raft.membership.Configuration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -80,8 +80,8 @@ final class Generations {
     next.keySet().removeIf(name -> !name.equals(self) && !raft.configurations.isMember(name));
     long own = next.getOrDefault(self, 0L);
     boolean clusterExists = !theirs.committed().equals(Configuration.NONE);
-    if (own > of(self) || (!claimed && clusterExists && raft.recovery.isDisoriented())) {
-      raft.recovery.startOver();
+    if (own > of(self) || (!claimed && clusterExists && raft.recovery.isTermUnknown())) {
+      raft.recovery.restartAbstention();
       claimed = true;
       // The lower half separates two processes that claim the same successor.
       next.put(self, (((own >>> 32) + 1) << 32) | (raft.getAddress().hashCode() & 0xFFFF_FFFFL));
@@ -89,7 +89,7 @@ final class Generations {
     if (!next.equals(newest)) {
       store(next);
       raft.election.end(); // Its votes may include one that is now fenced.
-      raft.contacts.live(name -> !name.equals(self)).forEach(raft::ping);
+      raft.liveMembers.live(name -> !name.equals(self)).forEach(raft::ping);
     }
   }
 
@@ -102,7 +102,7 @@ final class Generations {
   private void store(Map<String, Long> next) {
     if (file != null) {
       try {
-        SmallFile.write(file, encode(next));
+        AtomicFile.write(file, encode(next));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

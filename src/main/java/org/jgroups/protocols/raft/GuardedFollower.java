@@ -16,12 +16,12 @@ final class GuardedFollower extends RaftImpl {
   private final GuardedRaft guarded;
 
   /** The last index known to match the log of the leader of {@link #matchedTerm}. */
-  private long matched;
+  private long matchIndex;
 
   private long matchedTerm;
 
   /** The leader's commit index, capped at the match index. */
-  private long committed;
+  private long commitIndex;
 
   GuardedFollower(GuardedRaft raft) {
     super(raft);
@@ -43,7 +43,7 @@ final class GuardedFollower extends RaftImpl {
     long term = guarded.currentTerm();
     if (term != matchedTerm) {
       matchedTerm = term;
-      matched = 0;
+      matchIndex = 0;
     }
     List<LogEntry> received = new ArrayList<>();
     if (entries != null) {
@@ -57,16 +57,16 @@ final class GuardedFollower extends RaftImpl {
         guarded.num_failed_append_requests_not_found++;
         return new AppendResult(Result.FAIL_ENTRY_NOT_FOUND, guarded.last_appended);
       }
-      long mine = log.termAt(prevIndex);
-      if (mine != prevTerm) {
+      long localTerm = log.termAt(prevIndex);
+      if (localTerm != prevTerm) {
         if (prevIndex == commit) {
-          throw diverged(prevIndex, mine, prevTerm, leader);
+          throw diverged(prevIndex, localTerm, prevTerm, leader);
         }
         guarded.num_failed_append_requests_wrong_term++;
         return new AppendResult(
             Result.FAIL_CONFLICTING_PREV_TERM,
-            getFirstIndexOfConflictingTerm(prevIndex, mine),
-            mine);
+            getFirstIndexOfConflictingTerm(prevIndex, localTerm),
+            localTerm);
       }
     }
     if (prevIndex < commit && contradicts(log.termAt(prevIndex), prevTerm)) {
@@ -74,18 +74,18 @@ final class GuardedFollower extends RaftImpl {
     }
     append(prevIndex, received, leader);
     // Committed entries match, because every leader has them (Leader Completeness).
-    matched = Math.max(matched, Math.max(last, commit));
+    matchIndex = Math.max(matchIndex, Math.max(last, commit));
     guarded.leaderCommit = Math.max(guarded.leaderCommit, leaderCommit);
-    committed = Math.min(leaderCommit, matched);
-    return new AppendResult(Result.OK, matched);
+    commitIndex = Math.min(leaderCommit, matchIndex);
+    return new AppendResult(Result.OK, matchIndex);
   }
 
   void applyCommitted() {
-    guarded.entries.commitTo(committed);
+    guarded.entries.commitTo(commitIndex);
   }
 
-  private static boolean contradicts(long mine, long theirs) {
-    return mine != UNKNOWN_TERM && theirs != UNKNOWN_TERM && mine != theirs;
+  private static boolean contradicts(long localTerm, long leaderTerm) {
+    return localTerm != UNKNOWN_TERM && leaderTerm != UNKNOWN_TERM && localTerm != leaderTerm;
   }
 
   /** Appends the missing entries, after deleting a conflicting tail. */
@@ -94,13 +94,13 @@ final class GuardedFollower extends RaftImpl {
     long commit = guarded.commitIndex();
     for (int i = 0; i < received.size(); i++) {
       long index = prevIndex + 1 + i;
-      long mine = index <= guarded.last_appended ? log.termAt(index) : UNKNOWN_TERM;
-      long theirs = received.get(i).term();
-      if (mine == theirs || (index <= commit && mine == UNKNOWN_TERM)) {
+      long localTerm = index <= guarded.last_appended ? log.termAt(index) : UNKNOWN_TERM;
+      long leaderTerm = received.get(i).term();
+      if (localTerm == leaderTerm || (index <= commit && localTerm == UNKNOWN_TERM)) {
         continue; // The entry is already in the log or in a snapshot.
       }
-      if (index <= Math.max(commit, matched)) {
-        throw diverged(index, mine, theirs, leader);
+      if (index <= Math.max(commit, matchIndex)) {
+        throw diverged(index, localTerm, leaderTerm, leader);
       }
       if (index <= guarded.last_appended) {
         guarded.deleteAllLogEntriesStartingFrom(index);
@@ -112,9 +112,10 @@ final class GuardedFollower extends RaftImpl {
     }
   }
 
-  private static Diverged diverged(long index, long mine, long theirs, Address leader) {
-    return new Diverged(
+  private static DivergedException diverged(
+      long index, long localTerm, long leaderTerm, Address leader) {
+    return new DivergedException(
         "Entry %d is committed here with term %d, but the leader %s has it with term %d"
-            .formatted(index, mine, leader, theirs));
+            .formatted(index, localTerm, leader, leaderTerm));
   }
 }

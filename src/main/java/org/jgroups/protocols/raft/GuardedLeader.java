@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
-import org.jgroups.protocols.raft.Peer.Progress;
+import org.jgroups.protocols.raft.FollowerProgress.Mode;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates the log to each follower through its own window ({@link Peer}), and commits the
- * entries that a majority has stored. Confined to the Raft thread.
+ * Replicates the log to each follower through its own window ({@link FollowerProgress}), and
+ * commits the entries that a majority has stored. Confined to the Raft thread.
  */
 @NullMarked
 final class GuardedLeader extends RaftImpl {
@@ -33,43 +33,46 @@ final class GuardedLeader extends RaftImpl {
 
   private final GuardedRaft guarded;
   private final long term;
-  private final Map<Address, Peer> peers = new LinkedHashMap<>();
+  private final Map<Address, FollowerProgress> followers = new LinkedHashMap<>();
 
   /** The commit index sent to followers. This member may apply it slightly later. */
-  private long committed;
+  private long commitIndex;
 
   GuardedLeader(GuardedRaft raft) {
     super(raft);
     this.guarded = raft;
     this.term = raft.currentTerm();
-    this.committed = raft.commitIndex();
+    this.commitIndex = raft.commitIndex();
   }
 
   /** Appends a no-op, because only an entry of this term can commit earlier ones (fault 6). */
   @Override
   public void init() {
-    membersChanged();
+    onMembersChanged();
     append(List.of(ConfigurationCommand.noop(term)));
   }
 
   @Override
   public void destroy() {
-    peers.values().forEach(Peer::endSnapshot);
+    followers.values().forEach(FollowerProgress::endSnapshot);
   }
 
   /** Updates the followers. A restarted member has a new address and starts without progress. */
-  void membersChanged() {
-    List<Address> live = guarded.contacts.live(guarded.configurations.latest()::contains);
-    peers.values().stream().filter(p -> !live.contains(p.address)).forEach(Peer::endSnapshot);
-    peers.keySet().retainAll(live);
+  void onMembersChanged() {
+    List<Address> live = guarded.liveMembers.live(guarded.configurations.latest()::contains);
+    followers.values().stream()
+        .filter(p -> !live.contains(p.address))
+        .forEach(FollowerProgress::endSnapshot);
+    followers.keySet().retainAll(live);
     long now = guarded.nanoTime();
     for (Address address : live) {
-      if (!address.equals(guarded.getAddress()) && !peers.containsKey(address)) {
-        String id = guarded.contacts.idOf(address);
+      if (!address.equals(guarded.getAddress()) && !followers.containsKey(address)) {
+        String id = guarded.liveMembers.memberName(address);
         if (id != null) {
-          Peer peer = new Peer(address, id, guarded.last_appended + 1, now);
-          peers.put(address, peer);
-          heartbeat(peer, now);
+          FollowerProgress follower =
+              new FollowerProgress(address, id, guarded.last_appended + 1, now);
+          followers.put(address, follower);
+          heartbeat(follower, now);
         }
       }
     }
@@ -88,9 +91,9 @@ final class GuardedLeader extends RaftImpl {
         chunk.add(entries.get(to++));
       }
       long prev = guarded.last_appended;
-      for (Peer peer : peers.values()) {
-        if (peer.hasRoom() && peer.next == prev + 1) {
-          send(peer, prev, chunk, bytes);
+      for (FollowerProgress follower : followers.values()) {
+        if (follower.canSend() && follower.nextIndex == prev + 1) {
+          send(follower, prev, chunk, bytes);
         }
       }
       apply(); // Apply earlier commits first, so that they do not wait for this fsync.
@@ -105,21 +108,21 @@ final class GuardedLeader extends RaftImpl {
    */
   void appendConfiguration(LogEntry entry) {
     guarded.entries.append(List.of(entry));
-    membersChanged();
-    peers.values().forEach(peer -> feed(peer, guarded.nanoTime()));
+    onMembersChanged();
+    followers.values().forEach(follower -> replicate(follower, guarded.nanoTime()));
   }
 
   /** Returns the reachable members that have stored the log up to the index, including this one. */
-  Set<String> holders(long index) {
+  Set<String> membersStoring(long index) {
     Set<String> names = new HashSet<>(Set.of(guarded.raftId()));
-    peers.values().stream()
-        .filter(peer -> peer.match >= index)
-        .forEach(peer -> names.add(peer.raftId));
+    followers.values().stream()
+        .filter(follower -> follower.matchIndex >= index)
+        .forEach(follower -> names.add(follower.raftId));
     return names;
   }
 
-  private boolean isVoter(Peer peer) {
-    return guarded.configurations.latest().isVoter(peer.raftId);
+  private boolean isVoter(FollowerProgress follower) {
+    return guarded.configurations.latest().isVoter(follower.raftId);
   }
 
   /**
@@ -130,15 +133,15 @@ final class GuardedLeader extends RaftImpl {
     long[] match = new long[guarded.members().size()];
     match[0] = guarded.last_appended;
     int i = 1;
-    for (Peer peer : peers.values()) {
-      if (isVoter(peer)) {
-        match[i++] = peer.match;
+    for (FollowerProgress follower : followers.values()) {
+      if (isVoter(follower)) {
+        match[i++] = follower.matchIndex;
       }
     }
     Arrays.sort(match);
-    long held = match[match.length - guarded.majority()];
-    if (held > committed && guarded.durableLog().termAt(held) == term) {
-      committed = held;
+    long quorumIndex = match[match.length - guarded.majority()];
+    if (quorumIndex > commitIndex && guarded.durableLog().termAt(quorumIndex) == term) {
+      commitIndex = quorumIndex;
     }
   }
 
@@ -147,9 +150,9 @@ final class GuardedLeader extends RaftImpl {
    * responses are harmless, because a match index never decreases (fault 6).
    */
   @Override
-  public void handleAppendEntriesResponse(Address sender, long answerTerm, AppendResult result) {
-    Peer peer = peers.get(sender);
-    if (peer == null || answerTerm != term || peer.contradicts) {
+  public void handleAppendEntriesResponse(Address sender, long responseTerm, AppendResult result) {
+    FollowerProgress follower = followers.get(sender);
+    if (follower == null || responseTerm != term || follower.diverged) {
       return;
     }
     long now = guarded.nanoTime();
@@ -157,22 +160,23 @@ final class GuardedLeader extends RaftImpl {
     long index = result.index();
     if (result.success()) {
       if (index > guarded.last_appended) {
-        contradicted(peer, index, now);
+        onDivergedFollower(follower, index, now);
         return;
       }
-      peer.matched(index, now);
-      if (peer.progress == Progress.PROBE
-          || (peer.progress == Progress.SNAPSHOT && canFeed(peer.next))) {
-        peer.endSnapshot();
-        peer.progress = Progress.REPLICATE;
+      follower.onMatched(index, now);
+      if (follower.mode == Mode.PROBE
+          || (follower.mode == Mode.SNAPSHOT && canReplicateFrom(follower.nextIndex))) {
+        follower.endSnapshot();
+        follower.mode = Mode.REPLICATE;
       }
       advanceCommit();
-      feed(peer, now);
-    } else if (peer.progress != Progress.SNAPSHOT) {
+      replicate(follower, now);
+    } else if (follower.mode != Mode.SNAPSHOT) {
       long next = result.result == AppendResult.Result.FAIL_ENTRY_NOT_FOUND ? index + 1 : index;
-      if (next > peer.match && next < peer.next) { // Otherwise the response is stale.
-        peer.probe(next);
-        heartbeat(peer, now);
+      if (next > follower.matchIndex
+          && next < follower.nextIndex) { // Otherwise the response is stale.
+        follower.probe(next);
+        heartbeat(follower, now);
       }
     }
   }
@@ -182,30 +186,30 @@ final class GuardedLeader extends RaftImpl {
    * from another cluster or a copy. The leader ignores it until it restarts, and sends it the last
    * entry so that it detects the divergence and halts.
    */
-  private void contradicted(Peer peer, long index, long now) {
-    peer.contradicts = true;
-    peer.endSnapshot();
-    peer.progress = Progress.PROBE;
+  private void onDivergedFollower(FollowerProgress follower, long index, long now) {
+    follower.diverged = true;
+    follower.endSnapshot();
+    follower.mode = Mode.PROBE;
     guarded
         .getLog()
         .error(
             "%s: %s reports commit index %d, but the leader's log ends at %d; ignoring that"
                 + " member until it restarts",
-            guarded.raftId(), peer.raftId, index, guarded.last_appended);
-    heartbeat(peer, now);
+            guarded.raftId(), follower.raftId, index, guarded.last_appended);
+    heartbeat(follower, now);
   }
 
   /** Sends chunks of missing entries until the follower's window is full (fault 7). */
-  private void feed(Peer peer, long now) {
-    while (peer.hasRoom() && peer.next <= guarded.last_appended) {
-      if (!canFeed(peer.next)) {
-        sendSnapshot(peer, now);
+  private void replicate(FollowerProgress follower, long now) {
+    while (follower.canSend() && follower.nextIndex <= guarded.last_appended) {
+      if (!canReplicateFrom(follower.nextIndex)) {
+        sendSnapshot(follower, now);
         return;
       }
       LogEntries chunk = new LogEntries();
       long bytes = 0;
       int count = 0;
-      for (long i = peer.next; i <= guarded.last_appended && count < CHUNK_ENTRIES; i++) {
+      for (long i = follower.nextIndex; i <= guarded.last_appended && count < CHUNK_ENTRIES; i++) {
         LogEntry entry = guarded.entries.get(i);
         if (count > 0 && bytes + entry.length() > CHUNK_BYTES) {
           break;
@@ -215,110 +219,111 @@ final class GuardedLeader extends RaftImpl {
         count++;
       }
       guarded.num_resends++;
-      send(peer, peer.next - 1, chunk, bytes);
+      send(follower, follower.nextIndex - 1, chunk, bytes);
     }
   }
 
   /** Returns whether the log still has the entry and the term of the previous one. */
-  private boolean canFeed(long next) {
+  private boolean canReplicateFrom(long next) {
     DurableLog log = guarded.durableLog();
     return log.termAt(next - 1) != DurableLog.UNKNOWN_TERM
         && (next > guarded.last_appended || log.termAt(next) != DurableLog.UNKNOWN_TERM);
   }
 
-  private void send(Peer peer, long prev, LogEntries entries, long bytes) {
+  private void send(FollowerProgress follower, long prev, LogEntries entries, long bytes) {
     long now = guarded.nanoTime();
-    sendAppend(peer, prev, entries, now);
-    peer.sent(prev + entries.size(), bytes, now);
+    sendAppend(follower, prev, entries, now);
+    follower.onSent(prev + entries.size(), bytes, now);
   }
 
-  private void sendAppend(Peer peer, long prev, @Nullable LogEntries entries, long now) {
+  private void sendAppend(
+      FollowerProgress follower, long prev, @Nullable LogEntries entries, long now) {
     long prevTerm = guarded.durableLog().termAt(prev);
     guarded.send(
-        peer.address,
+        follower.address,
         entries,
-        new AppendEntriesRequest(guarded.getAddress(), term, prev, prevTerm, term, committed));
-    peer.sentNanos = now;
-    peer.toldCommit = committed;
+        new AppendEntriesRequest(guarded.getAddress(), term, prev, prevTerm, term, commitIndex));
+    follower.sentNanos = now;
+    follower.sentCommitIndex = commitIndex;
   }
 
   /** Sends the term and commit index, and checks whether the logs match. */
-  private void heartbeat(Peer peer, long now) {
-    if (peer.contradicts && canFeed(guarded.last_appended)) {
+  private void heartbeat(FollowerProgress follower, long now) {
+    if (follower.diverged && canReplicateFrom(guarded.last_appended)) {
       LogEntries last = LogEntries.create(guarded.entries.get(guarded.last_appended));
-      sendAppend(peer, guarded.last_appended - 1, last, now);
-    } else if (peer.progress == Progress.SNAPSHOT) {
-      sendAppend(peer, 0, null, now);
-    } else if (guarded.durableLog().termAt(peer.next - 1) == DurableLog.UNKNOWN_TERM) {
-      sendSnapshot(peer, now);
+      sendAppend(follower, guarded.last_appended - 1, last, now);
+    } else if (follower.mode == Mode.SNAPSHOT) {
+      sendAppend(follower, 0, null, now);
+    } else if (guarded.durableLog().termAt(follower.nextIndex - 1) == DurableLog.UNKNOWN_TERM) {
+      sendSnapshot(follower, now);
     } else {
-      sendAppend(peer, peer.next - 1, null, now);
+      sendAppend(follower, follower.nextIndex - 1, null, now);
     }
   }
 
   /** Announces and applies new commits without waiting for the next entry. */
   void flush() {
     advanceCommit();
-    for (Peer peer : peers.values()) {
-      if (peer.toldCommit < committed && peer.progress == Progress.REPLICATE) {
-        heartbeat(peer, guarded.nanoTime());
+    for (FollowerProgress follower : followers.values()) {
+      if (follower.sentCommitIndex < commitIndex && follower.mode == Mode.REPLICATE) {
+        heartbeat(follower, guarded.nanoTime());
       }
     }
     apply();
   }
 
   private void apply() {
-    guarded.entries.commitTo(committed);
+    guarded.entries.commitTo(commitIndex);
   }
 
   /** Retries and sends heartbeats on a timer, so that a lost response stalls nothing (fault 7). */
   void tick(long now) {
-    for (Peer peer : peers.values()) {
-      SnapshotSender sender = peer.snapshot;
-      if (peer.progress == Progress.REPLICATE
-          && peer.waits()
-          && now - peer.progressNanos > STALLED_NANOS) {
-        peer.probe(peer.match + 1);
+    for (FollowerProgress follower : followers.values()) {
+      SnapshotSender sender = follower.snapshot;
+      if (follower.mode == Mode.REPLICATE
+          && follower.hasInFlight()
+          && now - follower.progressNanos > STALLED_NANOS) {
+        follower.probe(follower.matchIndex + 1);
       }
-      if (peer.progress == Progress.SNAPSHOT) {
+      if (follower.mode == Mode.SNAPSHOT) {
         if (sender == null) {
-          sendSnapshot(peer, now);
+          sendSnapshot(follower, now);
         } else {
           sender.tick(now);
         }
       } else {
-        feed(peer, now);
+        replicate(follower, now);
       }
-      if (now - peer.sentNanos > HEARTBEAT_NANOS) {
-        heartbeat(peer, now);
+      if (now - follower.sentNanos > HEARTBEAT_NANOS) {
+        heartbeat(follower, now);
       }
     }
   }
 
-  private void sendSnapshot(Peer peer, long now) {
-    peer.endSnapshot();
-    peer.progress = Progress.SNAPSHOT;
+  private void sendSnapshot(FollowerProgress follower, long now) {
+    follower.endSnapshot();
+    follower.mode = Mode.SNAPSHOT;
     Optional<SnapshotFile> newest = guarded.durableLog().snapshot();
-    if (newest.isPresent() && canFeed(newest.get().index() + 1)) {
-      peer.snapshot = new SnapshotSender(guarded, peer, newest.get(), term);
-      peer.snapshot.tick(now);
+    if (newest.isPresent() && canReplicateFrom(newest.get().index() + 1)) {
+      follower.snapshot = new SnapshotSender(guarded, follower, newest.get(), term);
+      follower.snapshot.tick(now);
     } else {
       var unused = guarded.snapshots().start(); // A later tick sends it.
     }
   }
 
-  void snapshotAcknowledged(Address sender, long index, long offset) {
-    Peer peer = peers.get(sender);
-    if (peer != null && peer.snapshot != null) {
-      peer.snapshot.acknowledged(index, offset);
+  void onSnapshotAck(Address sender, long index, long offset) {
+    FollowerProgress follower = followers.get(sender);
+    if (follower != null && follower.snapshot != null) {
+      follower.snapshot.onAck(index, offset);
     }
   }
 
   /** Returns the highest index that may be compacted while snapshots are being sent. */
-  long neededAfter() {
-    return peers.values().stream()
-        .filter(peer -> peer.snapshot != null)
-        .mapToLong(peer -> peer.snapshot.index())
+  long compactionLimit() {
+    return followers.values().stream()
+        .filter(follower -> follower.snapshot != null)
+        .mapToLong(follower -> follower.snapshot.index())
         .min()
         .orElse(Long.MAX_VALUE);
   }
@@ -327,13 +332,14 @@ final class GuardedLeader extends RaftImpl {
   boolean canLeave() {
     return guarded.commitIndex() == guarded.last_appended
         && (guarded.members().size() == 1
-            || peers.values().stream()
-                .anyMatch(peer -> isVoter(peer) && peer.match == guarded.last_appended));
+            || followers.values().stream()
+                .anyMatch(
+                    follower -> isVoter(follower) && follower.matchIndex == guarded.last_appended));
   }
 
   Map<String, Long> matchIndexes() {
     Map<String, Long> indexes = new HashMap<>();
-    peers.values().forEach(peer -> indexes.put(peer.raftId, peer.match));
+    followers.values().forEach(follower -> indexes.put(follower.raftId, follower.matchIndex));
     return indexes;
   }
 }

@@ -1,14 +1,14 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.store.raft.Halt;
-import dev.muster.store.raft.RaftListener;
-import dev.muster.store.raft.RaftStatus;
-import dev.muster.store.raft.ReplicatedMachine;
-import dev.muster.store.raft.Standing;
 import dev.muster.store.raft.log.DurableLog;
 import dev.muster.store.raft.log.NoSpaceException;
 import dev.muster.store.raft.membership.Configuration;
 import dev.muster.store.raft.membership.MembershipChange;
+import dev.muster.store.raft.spi.Halt;
+import dev.muster.store.raft.spi.IndexedStateMachine;
+import dev.muster.store.raft.spi.RaftListener;
+import dev.muster.store.raft.spi.RaftMemberState;
+import dev.muster.store.raft.spi.RaftStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,32 +41,32 @@ public class GuardedRaft extends SingleThreadedRaft {
 
   public static final int ENTRY_BYTES_MAX = 4 << 20;
 
-  private static final long NO_SPACE_MILLIS = 1_000;
+  private static final long DISK_FULL_BACKOFF_MILLIS = 1_000;
 
   static {
     ClassConfigurator.addIfAbsent(RaftSignal.MAGIC_ID, RaftSignal.class);
   }
 
-  final Contacts contacts = new Contacts(this);
+  final LiveMembers liveMembers = new LiveMembers(this);
   final Configurations configurations = new Configurations(this);
   final Generations generations = new Generations(this);
   final Reconfiguration reconfiguration = new Reconfiguration(this);
   final Election election = new Election(this);
-  final LogAndMachine entries = new LogAndMachine(this);
+  final EntryPipeline entries = new EntryPipeline(this);
   final Recovery recovery = new Recovery(this);
   final SnapshotReceiver receiver = new SnapshotReceiver(this);
-  private final Reporter reporter = new Reporter(this);
-  private final RaftLoop loop = new RaftLoop(this, inbox, new Dispatcher(this), reporter);
+  private final StatusReporter reporter = new StatusReporter(this);
+  private final RaftLoop loop = new RaftLoop(this, inbox, new MessageDispatcher(this), reporter);
 
-  private @Nullable Background background;
-  private @Nullable Snapshots snapshots;
+  private @Nullable BackgroundExecutors background;
+  private @Nullable Snapshotter snapshots;
   private LongSupplier clock = System::nanoTime;
-  private long tailBytes = Snapshots.TAIL_BYTES;
+  private long tailBytes = Snapshotter.TAIL_BYTES;
 
   private volatile boolean accepting = true;
 
   private long ledTerm;
-  long leaderHeardNanos;
+  long lastLeaderMessageNanos;
 
   /** The highest commit index received from this term's leader. */
   long leaderCommit;
@@ -77,13 +77,13 @@ public class GuardedRaft extends SingleThreadedRaft {
     maxLogCacheSize(0); // DurableLog has its own cache, and a wrapper would hide its type.
   }
 
-  public GuardedRaft machine(ReplicatedMachine machine) {
+  public GuardedRaft machine(IndexedStateMachine machine) {
     state_machine = machine;
     return this;
   }
 
   public GuardedRaft halt(Halt halt) {
-    haltBy(halt);
+    setHalt(halt);
     return this;
   }
 
@@ -161,8 +161,8 @@ public class GuardedRaft extends SingleThreadedRaft {
   }
 
   /** Returns this member's current state. The future completes on the Raft thread. */
-  public CompletableFuture<Standing> standing() {
-    CompletableFuture<Standing> result = new CompletableFuture<>();
+  public CompletableFuture<RaftMemberState> memberState() {
+    CompletableFuture<RaftMemberState> result = new CompletableFuture<>();
     post(
         () -> {
           boolean upToDate = false;
@@ -171,7 +171,7 @@ public class GuardedRaft extends SingleThreadedRaft {
             upToDate = durableLog().termAt(commit_index) == currentTerm();
           }
           result.complete(
-              new Standing(
+              new RaftMemberState(
                   currentTerm(), configurations.latest(), recovery.isAbstaining(), upToDate));
         });
     return result;
@@ -201,15 +201,15 @@ public class GuardedRaft extends SingleThreadedRaft {
 
   void setLeader(@Nullable Address leader) {
     raft_state.setLeader(leader);
-    leaderHeardNanos = nanoTime();
+    lastLeaderMessageNanos = nanoTime();
   }
 
   /** Records that this term's leader has sent entries or a snapshot. */
-  void leaderHeard(Address from) {
-    if (leader() == null && contacts.live().contains(from)) {
+  void onLeaderMessage(Address from) {
+    if (leader() == null && liveMembers.live().contains(from)) {
       setLeader(from);
     }
-    leaderHeardNanos = nanoTime();
+    lastLeaderMessageNanos = nanoTime();
   }
 
   void adoptTerm(long term) {
@@ -220,19 +220,19 @@ public class GuardedRaft extends SingleThreadedRaft {
   /**
    * Steps down, because followers may have entries of this term that the leader failed to store.
    */
-  void outOfSpace(NoSpaceException full) {
-    getLog().error("%s: %s", raft_id, full.getMessage());
+  void onDiskFull(NoSpaceException e) {
+    getLog().error("%s: %s", raft_id, e.getMessage());
     last_appended = log_impl.lastAppended();
     if (isLeader()) {
       setLeader(null);
     }
-    election.backOff(nanoTime(), NO_SPACE_MILLIS);
+    election.backOff(nanoTime(), DISK_FULL_BACKOFF_MILLIS);
   }
 
   @Override
   public void start() throws Exception {
     if (!(log_impl instanceof DurableLog)
-        || !(state_machine instanceof ReplicatedMachine)
+        || !(state_machine instanceof IndexedStateMachine)
         || !recovery.hasAbstention()) {
       throw new IllegalStateException(
           "The log, state machine and abstention must be set before starting.");
@@ -241,17 +241,17 @@ public class GuardedRaft extends SingleThreadedRaft {
     if (!recovery.isRecovered()) {
       List<String> voters = configurations.latest().voters();
       snapshots =
-          new Snapshots(
+          new Snapshotter(
               this,
               maxLogSize(),
               Math.max(0, voters.indexOf(raft_id)),
               Math.max(1, voters.size()),
               tailBytes);
     }
-    background = new Background(this::fail, synchronous);
+    background = new BackgroundExecutors(this::fail, synchronous);
     loop.start();
-    election.bePatient(nanoTime());
-    beforeRunning();
+    election.awaitExistingLeader(nanoTime());
+    prepareThread();
     logUseFsync(log_impl.useFsync());
     super.start();
     reporter.tick();
@@ -264,7 +264,7 @@ public class GuardedRaft extends SingleThreadedRaft {
     if (recovery.isRecovered()) {
       commit_index = status().appliedIndex(); // On a reconnect, the state is already loaded.
     } else {
-      recovery.fromLog();
+      recovery.recoverFromLog();
     }
   }
 
@@ -274,16 +274,16 @@ public class GuardedRaft extends SingleThreadedRaft {
    */
   @Override
   public void stop() {
-    endThread(() -> setLeader(null));
+    stopThread(() -> setLeader(null));
     background().close();
-    Log open = log_impl;
+    Log openLog = log_impl;
     log_impl = null; // Prevents the superclass from closing it.
     try {
       super.stop();
     } finally {
-      log_impl = open;
+      log_impl = openLog;
     }
-    contacts.disconnected();
+    liveMembers.disconnected();
   }
 
   @Override
@@ -303,19 +303,19 @@ public class GuardedRaft extends SingleThreadedRaft {
   @Override
   public void handleView(View newView) {
     view = newView;
-    post(() -> contacts.viewChanged(newView));
+    post(() -> liveMembers.onViewChange(newView));
   }
 
   /** Runs only on the Raft thread, when the leader or the term changes. */
   @Override
   protected RAFT changeRole(Role role) {
-    boolean leads = impl instanceof GuardedLeader;
-    if (role == Role.Leader && !leads) {
+    boolean isLeading = impl instanceof GuardedLeader;
+    if (role == Role.Leader && !isLeading) {
       ledTerm = currentTerm();
       impl = new GuardedLeader(this);
       receiver.abort();
       impl.init();
-    } else if (role != Role.Leader && leads) {
+    } else if (role != Role.Leader && isLeading) {
       impl.destroy();
       impl = new GuardedFollower(this);
     }
@@ -327,8 +327,8 @@ public class GuardedRaft extends SingleThreadedRaft {
   protected CompletableFuture<byte[]> changeMembers(String name, InternalCommand.Type type) {
     var kind =
         type == InternalCommand.Type.addServer
-            ? MembershipChange.Kind.PROMOTE
-            : MembershipChange.Kind.REMOVE;
+            ? MembershipChange.ChangeType.PROMOTE
+            : MembershipChange.ChangeType.REMOVE;
     return change(new MembershipChange(kind, name)).thenApply(done -> new byte[0]);
   }
 
@@ -342,7 +342,7 @@ public class GuardedRaft extends SingleThreadedRaft {
   /** Only counts the bytes. The snapshot is written later, in the background (fault 11). */
   @Override
   protected void snapshotIfNeeded(int bytesAdded) {
-    snapshots().appended(last_appended, bytesAdded);
+    snapshots().onAppended(last_appended, bytesAdded);
   }
 
   @Override
@@ -359,15 +359,15 @@ public class GuardedRaft extends SingleThreadedRaft {
     return (DurableLog) log_impl;
   }
 
-  ReplicatedMachine machine() {
-    return (ReplicatedMachine) state_machine;
+  IndexedStateMachine machine() {
+    return (IndexedStateMachine) state_machine;
   }
 
-  Snapshots snapshots() {
+  Snapshotter snapshots() {
     return Objects.requireNonNull(snapshots);
   }
 
-  Background background() {
+  BackgroundExecutors background() {
     return Objects.requireNonNull(background);
   }
 
@@ -383,18 +383,18 @@ public class GuardedRaft extends SingleThreadedRaft {
   /** Sends a ping, without ordering, retransmission or flow control. */
   void ping(Address to) {
     RaftSignal ping =
-        new RaftSignal(RaftSignal.Kind.PING, currentTerm()).flag(recovery.isAbstaining());
+        new RaftSignal(RaftSignal.SignalType.PING, currentTerm()).flag(recovery.isAbstaining());
     down_prot.down(
-        announcing(to, ping)
+        withAnnouncement(to, ping)
             .setFlag(Message.Flag.OOB, Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC));
   }
 
   /** Sends a vote or an election result, with this member's {@link Announcement}. */
   void announce(Address to, RaftSignal signal) {
-    down_prot.down(announcing(to, signal));
+    down_prot.down(withAnnouncement(to, signal));
   }
 
-  private Message announcing(Address to, RaftSignal signal) {
+  private Message withAnnouncement(Address to, RaftSignal signal) {
     // An empty founder announces no members, so that joining nodes never help to found a cluster.
     boolean founding = last_appended == 0 && configurations.latest().version() == 0;
     Announcement announcement =
@@ -405,7 +405,7 @@ public class GuardedRaft extends SingleThreadedRaft {
     return new BytesMessage(to, announcement.encode()).putHeader(id, signal);
   }
 
-  void answer(Address to, AppendResult result) {
+  void respond(Address to, AppendResult result) {
     result.commitIndex(commit_index);
     send(to, null, new AppendEntriesResponse(currentTerm(), result));
   }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public class GuardedTcp extends TCP {
 
   /** The messages queued for each connection in progress. Guarded by itself. */
-  private final Map<Address, Queue<byte[]>> waiting = new HashMap<>();
+  private final Map<Address, Queue<byte[]>> queues = new HashMap<>();
 
   public GuardedTcp() {
     setId(ClassConfigurator.getProtocolId(TCP.class)); // JGroups assigns ids by exact class.
@@ -30,21 +30,22 @@ public class GuardedTcp extends TCP {
 
   @Override
   public void send(Address dest, byte[] data, int offset, int length) throws Exception {
-    if (!waits(dest, data, offset, length)) {
+    if (!queueIfConnecting(dest, data, offset, length)) {
       super.send(dest, data, offset, length);
     }
   }
 
-  private boolean waits(Address dest, byte[] data, int offset, int length) throws IOException {
-    synchronized (waiting) {
-      Queue<byte[]> queue = waiting.get(dest);
+  private boolean queueIfConnecting(Address dest, byte[] data, int offset, int length)
+      throws IOException {
+    synchronized (queues) {
+      Queue<byte[]> queue = queues.get(dest);
       if (queue == null) {
         if (srv == null || srv.connectionEstablishedTo(dest)) {
           return false;
         }
         queue = new ArrayDeque<>();
-        connectLater(dest, queue);
-        waiting.put(dest, queue); // Only after the thread that drains it has started.
+        connectAsync(dest, queue);
+        queues.put(dest, queue); // Only after the thread that drains it has started.
       }
       // A full queue drops the message, and the protocols above retransmit it.
       if (queue.size() < max_send_queue) {
@@ -54,34 +55,34 @@ public class GuardedTcp extends TCP {
     }
   }
 
-  private void connectLater(Address dest, Queue<byte[]> queue) throws IOException {
+  private void connectAsync(Address dest, Queue<byte[]> queue) throws IOException {
     try {
       getThreadFactory().newThread(() -> connect(dest, queue), "connect").start();
-    } catch (OutOfMemoryError noThread) {
+    } catch (OutOfMemoryError e) {
       throw new IOException(
-          "Cannot start a thread for the connection.", noThread); // The next message retries.
+          "Cannot start a thread for the connection.", e); // The next message retries.
     }
   }
 
   private void connect(Address dest, Queue<byte[]> queue) {
     try {
-      for (byte[] next = next(dest, queue); next != null; next = next(dest, queue)) {
+      for (byte[] next = poll(dest, queue); next != null; next = poll(dest, queue)) {
         super.send(dest, next, 0, next.length);
       }
     } catch (Exception e) {
       log.trace("%s: no connection to %s: %s", local_addr, dest, e);
     } finally {
-      synchronized (waiting) {
-        waiting.remove(dest, queue);
+      synchronized (queues) {
+        queues.remove(dest, queue);
       }
     }
   }
 
-  private byte @Nullable [] next(Address dest, Queue<byte[]> queue) {
-    synchronized (waiting) {
+  private byte @Nullable [] poll(Address dest, Queue<byte[]> queue) {
+    synchronized (queues) {
       byte[] next = queue.poll();
       if (next == null) {
-        waiting.remove(dest, queue);
+        queues.remove(dest, queue);
       }
       return next;
     }

@@ -36,14 +36,14 @@ public final class Lineage {
   }
 
   /** Returns whether a message is from this member's lineage, after joining it if possible. */
-  boolean admits(Address from, String member, RaftHeader header) {
+  boolean accept(Address from, String member, RaftHeader header) {
     long ahead = header.currTerm() - raft.currentTerm();
     if (Math.abs(ahead) < TERMS_PER_SECOND / 2) {
       return true;
     }
     if (ahead > 0 && hasNoEntries()) {
       raft.adoptTerm(header.currTerm());
-      raft.recovery.startOver();
+      raft.recovery.restartAbstention();
       raft.generations.reset();
       if (raft.configurations.latest().version() > 0) {
         raft.configurations.reset();
@@ -53,7 +53,7 @@ public final class Lineage {
     // An abstaining member that is behind may be about to join this lineage.
     boolean settled =
         header instanceof RaftSignal signal
-            && signal.kind == RaftSignal.Kind.PING
+            && signal.type == RaftSignal.SignalType.PING
             && (ahead > 0 || !signal.flag);
     if (settled && !from.equals(reported.put(member, from))) {
       raft.getLog()

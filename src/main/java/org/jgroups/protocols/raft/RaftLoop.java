@@ -18,16 +18,17 @@ final class RaftLoop {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final GuardedRaft raft;
-  private final Inbox inbox;
-  private final Dispatcher dispatcher;
-  private final Reporter reporter;
-  private final List<Inbox.Request> taken = new ArrayList<>();
+  private final RaftInbox inbox;
+  private final MessageDispatcher dispatcher;
+  private final StatusReporter reporter;
+  private final List<RaftInbox.Request> batch = new ArrayList<>();
   private final List<LogEntry> proposed = new ArrayList<>();
   private long nextTickNanos;
-  private boolean performing;
+  private boolean draining;
   private @Nullable HandOver handOver;
 
-  RaftLoop(GuardedRaft raft, Inbox inbox, Dispatcher dispatcher, Reporter reporter) {
+  RaftLoop(
+      GuardedRaft raft, RaftInbox inbox, MessageDispatcher dispatcher, StatusReporter reporter) {
     this.raft = raft;
     this.inbox = inbox;
     this.dispatcher = dispatcher;
@@ -40,45 +41,45 @@ final class RaftLoop {
     nextTickNanos = raft.nanoTime();
   }
 
-  void round() throws InterruptedException {
-    inbox.take(taken, Math.max(1, nextTickNanos - raft.nanoTime()));
-    for (Inbox.Request request : taken) {
-      perform(request);
+  void runIteration() throws InterruptedException {
+    inbox.take(batch, Math.max(1, nextTickNanos - raft.nanoTime()));
+    for (RaftInbox.Request request : batch) {
+      handle(request);
     }
-    taken.clear();
-    finish();
+    batch.clear();
+    finishIteration();
   }
 
   /** Drains the inbox on the caller's thread, for simulations. */
   void runNow() {
-    if (performing) {
+    if (draining) {
       return;
     }
-    performing = true;
+    draining = true;
     try {
-      for (Inbox.Request next = inbox.poll(); next != null && !raft.isHalted(); ) {
-        perform(next);
-        finish();
+      for (RaftInbox.Request next = inbox.poll(); next != null && !raft.isHalted(); ) {
+        handle(next);
+        finishIteration();
         next = inbox.poll();
       }
     } finally {
-      performing = false;
+      draining = false;
     }
   }
 
-  private void perform(Inbox.Request request) {
-    if (request instanceof Inbox.Proposal proposal) {
+  private void handle(RaftInbox.Request request) {
+    if (request instanceof RaftInbox.Proposal proposal) {
       if (proposal.entry().term() == raft.currentTerm() && raft.impl() instanceof GuardedLeader) {
         proposed.add(proposal.entry());
       }
-    } else if (request instanceof Inbox.Task task) {
+    } else if (request instanceof RaftInbox.Task task) {
       task.action().run();
-    } else if (request instanceof Inbox.Received received) {
+    } else if (request instanceof RaftInbox.Received received) {
       dispatcher.receive(received.message(), received.header());
     }
   }
 
-  private void finish() {
+  private void finishIteration() {
     long now = raft.nanoTime();
     try {
       raft.reconfiguration.advance(now);
@@ -86,8 +87,8 @@ final class RaftLoop {
       if (raft.impl() instanceof GuardedLeader leader && !proposed.isEmpty()) {
         leader.append(List.copyOf(proposed));
       }
-    } catch (NoSpaceException full) {
-      raft.outOfSpace(full);
+    } catch (NoSpaceException e) {
+      raft.onDiskFull(e);
     }
     proposed.clear();
     if (now - nextTickNanos >= 0) {
@@ -96,31 +97,31 @@ final class RaftLoop {
     }
     if (raft.impl() instanceof GuardedLeader leader) {
       leader.flush();
-      raft.recovery.committedAsLeader();
+      raft.recovery.onCommitAsLeader();
     }
-    if (handOver != null && handOver.isOver(raft.impl(), now)) {
-      HandOver over = handOver;
+    if (handOver != null && handOver.isFinished(raft.impl(), now)) {
+      HandOver finished = handOver;
       handOver = null;
-      boolean done = over.isDone(raft.impl());
-      raft.contacts.leave();
+      boolean done = finished.hasSucceeded(raft.impl());
+      raft.liveMembers.leave();
       raft.setLeader(null);
-      over.future().complete(done);
+      finished.future().complete(done);
     }
-    raft.progressed();
+    raft.recordProgress();
     reporter.report();
   }
 
   private void tick(long now) {
     reporter.tick();
     try {
-      raft.contacts.tick(now);
-      raft.election.consider(now);
+      raft.liveMembers.tick(now);
+      raft.election.advance(now);
       raft.election.tick(now);
       if (raft.impl() instanceof GuardedLeader leader) {
         leader.tick(now);
       }
-    } catch (NoSpaceException full) {
-      raft.outOfSpace(full);
+    } catch (NoSpaceException e) {
+      raft.onDiskFull(e);
     }
     raft.snapshots().tick(now);
   }
@@ -134,12 +135,12 @@ final class RaftLoop {
   }
 
   private record HandOver(CompletableFuture<Boolean> future, long deadlineNanos) {
-    boolean isDone(RaftImpl role) {
+    boolean hasSucceeded(RaftImpl role) {
       return !(role instanceof GuardedLeader leader) || leader.canLeave();
     }
 
-    boolean isOver(RaftImpl role, long now) {
-      return isDone(role) || now - deadlineNanos > 0;
+    boolean isFinished(RaftImpl role, long now) {
+      return hasSucceeded(role) || now - deadlineNanos > 0;
     }
   }
 }

@@ -22,7 +22,7 @@ public final class RaftSignal extends RaftHeader {
     ClassConfigurator.addIfAbsent(MAGIC_ID, RaftSignal.class);
   }
 
-  enum Kind {
+  enum SignalType {
     /** The election coordinator requests a vote. */
     VOTE_REQUEST(1),
     /**
@@ -52,14 +52,14 @@ public final class RaftSignal extends RaftHeader {
 
     private final byte code;
 
-    Kind(int code) {
+    SignalType(int code) {
       this.code = (byte) code;
     }
 
-    static Kind of(byte code) throws IOException {
-      for (Kind kind : values()) {
-        if (kind.code == code) {
-          return kind;
+    static SignalType of(byte code) throws IOException {
+      for (SignalType type : values()) {
+        if (type.code == code) {
+          return type;
         }
       }
       throw new IOException(
@@ -67,7 +67,7 @@ public final class RaftSignal extends RaftHeader {
     }
   }
 
-  Kind kind = Kind.VOTE_REQUEST;
+  SignalType type = SignalType.VOTE_REQUEST;
   long index;
   long logTerm;
   long offset;
@@ -78,9 +78,9 @@ public final class RaftSignal extends RaftHeader {
   /** For deserialization by JGroups. */
   public RaftSignal() {}
 
-  RaftSignal(Kind kind, long term) {
+  RaftSignal(SignalType type, long term) {
     super(term);
-    this.kind = kind;
+    this.type = type;
   }
 
   RaftSignal entry(long index, long logTerm) {
@@ -129,7 +129,7 @@ public final class RaftSignal extends RaftHeader {
   @Override
   public void writeTo(DataOutput out) throws IOException {
     super.writeTo(out);
-    out.writeByte(kind.code);
+    out.writeByte(type.code);
     out.writeBoolean(flag);
     Bits.writeLongCompressed(index, out);
     Bits.writeLongCompressed(logTerm, out);
@@ -141,7 +141,7 @@ public final class RaftSignal extends RaftHeader {
   @Override
   public void readFrom(DataInput in) throws IOException, ClassNotFoundException {
     super.readFrom(in);
-    kind = Kind.of(in.readByte());
+    type = SignalType.of(in.readByte());
     flag = in.readBoolean();
     index = Bits.readLongCompressed(in);
     logTerm = Bits.readLongCompressed(in);
@@ -153,6 +153,6 @@ public final class RaftSignal extends RaftHeader {
   @Override
   public String toString() {
     return "%s term=%d index=%d/%d offset=%d/%d flag=%b leader=%s"
-        .formatted(kind, curr_term, index, logTerm, offset, size, flag, leader);
+        .formatted(type, curr_term, index, logTerm, offset, size, flag, leader);
   }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Reconfiguration {
   /** How long members get to acknowledge the no-op, and a successor to receive the whole log. */
-  private static final long CATCH_UP_NANOS = Election.SILENCE_NANOS;
+  private static final long CATCH_UP_NANOS = Election.TIMEOUT_NANOS;
 
   private final GuardedRaft raft;
   private @Nullable Request request;
@@ -72,11 +72,11 @@ final class Reconfiguration {
       }
     } else if (target == null && raft.commitIndex() >= probeIndex) {
       decide(current, leader, now);
-    } else if (target != null && leader.holders(raft.lastAppended()).contains(target)) {
+    } else if (target != null && leader.membersStoring(raft.lastAppended()).contains(target)) {
       raft.election.transferTo(target, now);
       finish(
           current,
-          current.change.kind() == MembershipChange.Kind.TRANSFER
+          current.change.kind() == MembershipChange.ChangeType.TRANSFER
               ? null
               : ChangeFailures.notApplied());
     } else if (now - deadlineNanos >= 0) {
@@ -87,7 +87,7 @@ final class Reconfiguration {
   private void decide(Request current, GuardedLeader leader, long now) {
     MembershipChange change = current.change;
     Configuration before = raft.configurations.latest();
-    MemberHealth health = raft.contacts.health(leader.holders(probeIndex));
+    MemberHealth health = raft.liveMembers.health(leader.membersStoring(probeIndex));
     Configuration after;
     try {
       after = change.applyTo(before);

@@ -30,15 +30,15 @@ final class Recovery {
   private boolean recovered;
 
   /** The first commit index that this process received from the leader of the term. */
-  private long caughtUpAt;
+  private long catchUpIndex;
 
-  private long caughtUpTerm;
+  private long catchUpTerm;
 
   /** The members that have reported their term since the start, with their latest configuration. */
-  private final Map<String, Configuration> told = new HashMap<>();
+  private final Map<String, Configuration> reported = new HashMap<>();
 
-  private final Set<String> toldAbstaining = new HashSet<>();
-  private boolean oriented;
+  private final Set<String> reportedAbstaining = new HashSet<>();
+  private boolean termKnown;
 
   Recovery(GuardedRaft raft) {
     this.raft = raft;
@@ -57,7 +57,7 @@ final class Recovery {
   }
 
   /** Restores the snapshot, and applies only the committed entries after it (fault 3). */
-  void fromLog() {
+  void recoverFromLog() {
     DurableLog log = raft.durableLog();
     long stored = raft.commit_index;
     raft.commit_index = 0;
@@ -66,7 +66,7 @@ final class Recovery {
     }
     for (long i = raft.commit_index + 1; i <= raft.last_appended; i++) {
       LogEntry entry = raft.entries.get(i);
-      raft.snapshots().appended(i, entry.length());
+      raft.snapshots().onAppended(i, entry.length());
       raft.configurations.appended(i, entry);
     }
     raft.entries.commitTo(stored);
@@ -83,7 +83,7 @@ final class Recovery {
     raft.configurations.logReplaced();
     raft.durableLog().commitIndex(raft.commit_index);
     raft.num_snapshot_received++;
-    raft.snapshots().installed();
+    raft.snapshots().onInstalled();
     raft.getLog().info("%s: installed the leader's snapshot of entry %d", raft.raftId(), index);
   }
 
@@ -105,18 +105,18 @@ final class Recovery {
     return new FilterInputStream(source) {
       @Override
       public int read(byte[] bytes, int offset, int length) throws IOException {
-        raft.progressed();
+        raft.recordProgress();
         return super.read(bytes, offset, length);
       }
     };
   }
 
   boolean isAbstaining() {
-    return Objects.requireNonNull(abstention).abstaining();
+    return Objects.requireNonNull(abstention).isAbstaining();
   }
 
   /** Abstains from the beginning, in a new {@link Lineage} or with a new generation. */
-  void startOver() {
+  void restartAbstention() {
     if (!isAbstaining()) {
       raft.getLog()
           .warn(
@@ -131,72 +131,74 @@ final class Recovery {
       }
     }
     raft.setLeader(null);
-    caughtUpTerm = 0;
-    told.clear();
-    toldAbstaining.clear();
-    oriented = false;
+    catchUpTerm = 0;
+    reported.clear();
+    reportedAbstaining.clear();
+    termKnown = false;
   }
 
   /** Records a member's term. The ping is newer than anything this member's lost disk held. */
-  void heardTerm(String member, RaftSignal ping, Announcement theirs) {
-    if (oriented || !isAbstaining() || !raft.generations.isConfirmedBy(member, theirs)) {
+  void onPing(String member, RaftSignal ping, Announcement theirs) {
+    if (termKnown || !isAbstaining() || !raft.generations.isConfirmedBy(member, theirs)) {
       return;
     }
-    told.put(member, theirs.latest());
+    reported.put(member, theirs.latest());
     if (ping.flag) {
-      toldAbstaining.add(member);
+      reportedAbstaining.add(member);
     } else {
-      toldAbstaining.remove(member);
+      reportedAbstaining.remove(member);
     }
     if (ping.currTerm() > raft.currentTerm()) {
       raft.adoptTerm(ping.currTerm());
     }
     Configuration committed = raft.configurations.committed();
-    oriented =
-        hasHeardEnough(committed)
-            && told.values().stream()
+    termKnown =
+        hasEnoughReports(committed)
+            && reported.values().stream()
                 .filter(pending -> pending.version() > committed.version())
-                .allMatch(this::hasHeardEnough);
+                .allMatch(this::hasEnoughReports);
   }
 
   /** A majority overlaps every majority of this configuration and of the next one. */
-  private boolean hasHeardEnough(Configuration configuration) {
+  private boolean hasEnoughReports(Configuration configuration) {
     return configuration.isQuorum(
-            told.keySet().stream().filter(member -> !toldAbstaining.contains(member)).toList())
+            reported.keySet().stream()
+                .filter(member -> !reportedAbstaining.contains(member))
+                .toList())
         || configuration.voters().stream()
-            .allMatch(voter -> told.containsKey(voter) || voter.equals(raft.raftId()));
+            .allMatch(voter -> reported.containsKey(voter) || voter.equals(raft.raftId()));
   }
 
   /**
    * Returns whether this member may be in an older term than its lost disk was. It must not accept
    * entries then, because it may have voted to depose their leader.
    */
-  boolean isDisoriented() {
-    return isAbstaining() && !oriented && !raft.members().equals(List.of(raft.raftId()));
+  boolean isTermUnknown() {
+    return isAbstaining() && !termKnown && !raft.members().equals(List.of(raft.raftId()));
   }
 
   /** Ends a follower's abstention once it has caught up, as defined in {@link Abstention}. */
-  void heardLeaderCommit(long leaderCommit) {
+  void onLeaderCommit(long leaderCommit) {
     if (isAbstaining()) {
-      if (caughtUpTerm != raft.currentTerm()) {
-        caughtUpTerm = raft.currentTerm();
-        caughtUpAt = leaderCommit;
+      if (catchUpTerm != raft.currentTerm()) {
+        catchUpTerm = raft.currentTerm();
+        catchUpIndex = leaderCommit;
       }
-      if (raft.commitIndex() >= caughtUpAt) {
+      if (raft.commitIndex() >= catchUpIndex) {
         endAbstentionInOwnTerm();
       }
     }
   }
 
   /** Ends a leader's abstention. An abstaining member can only have been elected unanimously. */
-  void committedAsLeader() {
+  void onCommitAsLeader() {
     if (isAbstaining() && raft.impl() instanceof GuardedLeader) {
       endAbstentionInOwnTerm();
     }
   }
 
   private void endAbstentionInOwnTerm() {
-    if (!isDisoriented() && raft.durableLog().termAt(raft.commitIndex()) == raft.currentTerm()) {
+    if (!isTermUnknown() && raft.durableLog().termAt(raft.commitIndex()) == raft.currentTerm()) {
       if (raft.votedFor() == null) {
         raft.votedFor(raft.leader()); // The lost disk may have voted in this term.
       }

@@ -1,8 +1,8 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.store.raft.Halt;
 import dev.muster.store.raft.log.DamagedLogException;
 import dev.muster.store.raft.log.NoSpaceException;
+import dev.muster.store.raft.spi.Halt;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -15,14 +15,14 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes all work through the {@link Inbox} to the Raft thread, and halts the process if that
+ * Routes all work through the {@link RaftInbox} to the Raft thread, and halts the process if that
  * thread throws. Disables the superclass's other paths to the log.
  */
 @NullMarked
 abstract class SingleThreadedRaft extends RAFT {
   private static final long STOP_MILLIS_MAX = 10_000;
 
-  final Inbox inbox = new Inbox();
+  final RaftInbox inbox = new RaftInbox();
   final AtomicLong progress = new AtomicLong();
   private Halt halt = (reason, message, cause) -> Runtime.getRuntime().halt(reason.exitCode());
   private CountDownLatch ended = new CountDownLatch(1);
@@ -31,22 +31,22 @@ abstract class SingleThreadedRaft extends RAFT {
 
   abstract RaftLoop loop();
 
-  final void haltBy(Halt halt) {
+  final void setHalt(Halt halt) {
     this.halt = halt;
   }
 
-  final void beforeRunning() {
+  final void prepareThread() {
     ended = new CountDownLatch(1);
     stopping = false;
   }
 
   /** Runs a final task on the Raft thread and waits until the loop has ended. */
-  final void endThread(Runnable last) {
+  final void stopThread(Runnable finalTask) {
     stopping = true;
     if (synchronous || halted) {
       return;
     }
-    post(last);
+    post(finalTask);
     try {
       if (!ended.await(STOP_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
         getLog().warn("%s: the Raft thread did not stop", raft_id);
@@ -58,9 +58,9 @@ abstract class SingleThreadedRaft extends RAFT {
 
   /** Queues a proposal, or returns false if the inbox is full. Thread-safe. */
   final boolean offer(LogEntry entry) {
-    boolean taken = inbox.propose(entry);
+    boolean accepted = inbox.propose(entry);
     runIfSynchronous();
-    return taken;
+    return accepted;
   }
 
   /** Halts on any unexpected Throwable, which the library's runner would swallow (fault 5). */
@@ -70,12 +70,12 @@ abstract class SingleThreadedRaft extends RAFT {
       if (halted || synchronous || ended.getCount() == 0) {
         TimeUnit.MILLISECONDS.sleep(10);
       } else {
-        loop().round();
+        loop().runIteration();
         if (stopping && inbox.isEmpty()) {
           ended.countDown();
         }
       }
-    } catch (InterruptedException stopped) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (Throwable t) {
       fail(t);
@@ -143,7 +143,7 @@ abstract class SingleThreadedRaft extends RAFT {
     return halted;
   }
 
-  void progressed() {
+  void recordProgress() {
     progress.incrementAndGet();
   }
 
@@ -151,7 +151,7 @@ abstract class SingleThreadedRaft extends RAFT {
   final void fail(Throwable t) {
     halted = true;
     Halt.Reason reason = Halt.Reason.BUG;
-    if (t instanceof Diverged) {
+    if (t instanceof DivergedException) {
       reason = Halt.Reason.DIVERGED;
     } else if (t instanceof DamagedLogException) {
       reason = Halt.Reason.UNREADABLE;

@@ -16,30 +16,30 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class SnapshotReceiver {
   private final GuardedRaft raft;
-  private @Nullable Staged staged;
-  private int sinks;
+  private @Nullable Transfer transfer;
+  private int openSinks;
 
   SnapshotReceiver(GuardedRaft raft) {
     this.raft = raft;
   }
 
   /** A transfer in progress. It is {@code busy} while the background thread uses the sink. */
-  private static final class Staged {
+  private static final class Transfer {
     final Address leader;
     final long term;
     final SnapshotSink sink;
     final long size;
-    long held;
+    long receivedBytes;
     boolean busy;
 
-    Staged(Address leader, long term, SnapshotSink sink, long size) {
+    Transfer(Address leader, long term, SnapshotSink sink, long size) {
       this.leader = leader;
       this.term = term;
       this.sink = sink;
       this.size = size;
     }
 
-    boolean is(Address from, RaftSignal chunk) {
+    boolean matches(Address from, RaftSignal chunk) {
       return leader.equals(from)
           && term == chunk.currTerm()
           && sink.index() == chunk.index
@@ -48,110 +48,111 @@ final class SnapshotReceiver {
     }
   }
 
-  void chunk(Message message, RaftSignal chunk) {
+  void onChunk(Message message, RaftSignal chunk) {
     Address from = message.src();
     if (chunk.index <= raft.commitIndex()) {
       // A stale snapshot would roll this member back (fault 6). Report the commit index instead.
       abort();
-      raft.answer(from, new AppendResult(AppendResult.Result.OK, raft.commitIndex()));
+      raft.respond(from, new AppendResult(AppendResult.Result.OK, raft.commitIndex()));
       return;
     }
     try {
-      Staged current = staged;
-      if (current == null || !current.is(from, chunk)) {
+      Transfer current = transfer;
+      if (current == null || !current.matches(from, chunk)) {
         abort();
-        if (sinks > 0 || raft.snapshots().isWriting()) {
+        if (openSinks > 0 || raft.snapshots().isWriting()) {
           return; // Only one snapshot can be written at a time. The leader retries.
         }
         current =
-            new Staged(
+            new Transfer(
                 from,
                 chunk.currTerm(),
                 raft.durableLog().beginSnapshot(chunk.index, chunk.logTerm),
                 chunk.size);
-        staged = current;
-        sinks++;
+        transfer = current;
+        openSinks++;
       }
       if (current.busy) {
         return; // The acknowledgment follows when the write ends.
       }
-      if (chunk.offset != current.held || current.held + message.getLength() > current.size) {
+      if (chunk.offset != current.receivedBytes
+          || current.receivedBytes + message.getLength() > current.size) {
         acknowledge(current);
         return;
       }
       current.busy = true;
-      Staged writing = current;
+      Transfer writing = current;
       raft.background().transfer(() -> write(writing, message));
-    } catch (NoSpaceException full) {
-      noSpace(full);
+    } catch (NoSpaceException e) {
+      logDiskFull(e);
     }
   }
 
-  private void write(Staged writing, Message message) {
+  private void write(Transfer writing, Message message) {
     try {
       writing.sink.write(message.getArray(), message.getOffset(), message.getLength());
-      raft.post(() -> written(writing, message.getLength()));
-    } catch (NoSpaceException full) {
+      raft.post(() -> onWritten(writing, message.getLength()));
+    } catch (NoSpaceException e) {
       raft.post(
           () -> {
             writing.busy = false;
             abort();
-            noSpace(full);
+            logDiskFull(e);
           });
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private void written(Staged writing, int bytes) {
+  private void onWritten(Transfer writing, int bytes) {
     writing.busy = false;
-    if (writing != staged) {
+    if (writing != transfer) {
       close(writing); // The transfer was aborted during the write.
       return;
     }
-    writing.held += bytes;
-    if (writing.held < writing.size) {
+    writing.receivedBytes += bytes;
+    if (writing.receivedBytes < writing.size) {
       acknowledge(writing);
       return;
     }
-    staged = null;
+    transfer = null;
     if (writing.term != raft.currentTerm() || writing.sink.index() <= raft.commitIndex()) {
       close(writing);
       return;
     }
     raft.recovery.install(writing.sink);
-    sinks--;
-    raft.answer(writing.leader, new AppendResult(AppendResult.Result.OK, raft.commitIndex()));
+    openSinks--;
+    raft.respond(writing.leader, new AppendResult(AppendResult.Result.OK, raft.commitIndex()));
   }
 
-  private void acknowledge(Staged current) {
+  private void acknowledge(Transfer current) {
     raft.send(
         current.leader,
         null,
-        new RaftSignal(RaftSignal.Kind.SNAPSHOT_ACK, raft.currentTerm())
+        new RaftSignal(RaftSignal.SignalType.SNAPSHOT_ACK, raft.currentTerm())
             .entry(current.sink.index(), current.sink.term())
-            .part(current.held, current.size));
+            .part(current.receivedBytes, current.size));
   }
 
   /** Discards the transfer in progress, if any. */
   void abort() {
-    Staged current = staged;
-    staged = null;
+    Transfer current = transfer;
+    transfer = null;
     if (current != null && !current.busy) {
       close(current);
     }
   }
 
   boolean isReceiving() {
-    return sinks > 0;
+    return openSinks > 0;
   }
 
-  private void close(Staged over) {
-    over.sink.close();
-    sinks--;
+  private void close(Transfer finished) {
+    finished.sink.close();
+    openSinks--;
   }
 
-  private void noSpace(NoSpaceException full) {
-    raft.getLog().error("%s: cannot receive a snapshot: %s", raft.raftId(), full.getMessage());
+  private void logDiskFull(NoSpaceException e) {
+    raft.getLog().error("%s: cannot receive a snapshot: %s", raft.raftId(), e.getMessage());
   }
 }

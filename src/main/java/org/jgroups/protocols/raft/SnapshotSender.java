@@ -17,7 +17,7 @@ final class SnapshotSender {
   private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final GuardedRaft raft;
-  private final Peer peer;
+  private final FollowerProgress follower;
   private final SnapshotFile snapshot;
   private final long term;
   private long offset;
@@ -25,9 +25,9 @@ final class SnapshotSender {
   private boolean started;
   private volatile boolean ended;
 
-  SnapshotSender(GuardedRaft raft, Peer peer, SnapshotFile snapshot, long term) {
+  SnapshotSender(GuardedRaft raft, FollowerProgress follower, SnapshotFile snapshot, long term) {
     this.raft = raft;
-    this.peer = peer;
+    this.follower = follower;
     this.snapshot = snapshot;
     this.term = term;
   }
@@ -48,9 +48,12 @@ final class SnapshotSender {
   }
 
   /** Continues from the offset that the follower reports. */
-  void acknowledged(long index, long held) {
-    if (index == snapshot.index() && held >= 0 && held <= snapshot.size() && held != offset) {
-      offset = held;
+  void onAck(long index, long receivedBytes) {
+    if (index == snapshot.index()
+        && receivedBytes >= 0
+        && receivedBytes <= snapshot.size()
+        && receivedBytes != offset) {
+      offset = receivedBytes;
       sendChunk();
     }
   }
@@ -68,24 +71,24 @@ final class SnapshotSender {
     try {
       ByteBuffer chunk = snapshot.read(from, CHUNK_BYTES);
       RaftSignal header =
-          new RaftSignal(RaftSignal.Kind.SNAPSHOT_CHUNK, term)
+          new RaftSignal(RaftSignal.SignalType.SNAPSHOT_CHUNK, term)
               .entry(snapshot.index(), snapshot.term())
               .part(from, snapshot.size());
       raft.getDownProtocol()
           .down(
               new BytesMessage(
-                      peer.address,
+                      follower.address,
                       chunk.array(),
                       chunk.arrayOffset() + chunk.position(),
                       chunk.remaining())
                   .putHeader(raft.getId(), header));
-    } catch (IOException gone) {
+    } catch (IOException e) {
       // A newer snapshot has probably replaced the file. The log detects real disk failures.
-      raft.getLog().warn("Cannot read snapshot %d; restarting the transfer: %s", index(), gone);
+      raft.getLog().warn("Cannot read snapshot %d; restarting the transfer: %s", index(), e);
       raft.post(
           () -> {
-            if (peer.snapshot == this) {
-              peer.endSnapshot();
+            if (follower.snapshot == this) {
+              follower.endSnapshot();
             }
           });
     }

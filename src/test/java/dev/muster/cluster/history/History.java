@@ -27,10 +27,10 @@ public final class History {
     List<Operation> operations = new ArrayList<>();
     for (Call call : calls) {
       Operation operation = call.operation;
-      boolean silent =
-          operation.outcome() instanceof Outcome.Failed
+      boolean irrelevant =
+          operation.outcome() instanceof OperationResult.Failed
               || (operation.isUnknown() && !operation.request().isWrite());
-      if (!silent) {
+      if (!irrelevant) {
         operations.add(operation);
       }
     }
@@ -55,11 +55,12 @@ public final class History {
 
     private Call(String client, String key, Request request) {
       operation =
-          new Operation(client, key, request, new Outcome.Unknown(), nanos(), Long.MAX_VALUE);
+          new Operation(
+              client, key, request, new OperationResult.Unknown(), nanos(), Long.MAX_VALUE);
     }
 
     /** Records the outcome and returns it. */
-    public <T extends Outcome> T returned(T outcome) {
+    public <T extends OperationResult> T returned(T outcome) {
       Operation invoked = operation;
       operation =
           new Operation(
@@ -68,7 +69,7 @@ public final class History {
               invoked.request(),
               outcome,
               invoked.invokedNanos(),
-              outcome instanceof Outcome.Unknown ? Long.MAX_VALUE : nanos());
+              outcome instanceof OperationResult.Unknown ? Long.MAX_VALUE : nanos());
       return outcome;
     }
   }

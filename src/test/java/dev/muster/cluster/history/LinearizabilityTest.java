@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.cluster.history.Outcome.Conflict;
-import dev.muster.cluster.history.Outcome.Done;
-import dev.muster.cluster.history.Outcome.Found;
-import dev.muster.cluster.history.Outcome.Missing;
-import dev.muster.cluster.history.Outcome.Unknown;
+import dev.muster.cluster.history.OperationResult.Conflict;
+import dev.muster.cluster.history.OperationResult.Done;
+import dev.muster.cluster.history.OperationResult.Found;
+import dev.muster.cluster.history.OperationResult.Missing;
+import dev.muster.cluster.history.OperationResult.Unknown;
 import dev.muster.cluster.history.Request.CompareAndSet;
 import dev.muster.cluster.history.Request.Create;
 import dev.muster.cluster.history.Request.Delete;
@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that valid histories pass and each anomaly is detected. Times are small logical timestamps.
  */
 class LinearizabilityTest {
-  private static final Outcome UNKNOWN = new Unknown();
+  private static final OperationResult UNKNOWN = new Unknown();
 
   @Test
   void acceptsWhatASingleClientSees() {
-    assertGood(
+    assertLinearizable(
         of(1, 2, new Read(), new Missing()),
         of(3, 4, new Create("a"), new Done(10)),
         of(5, 6, new Create("b"), new Conflict(10)),
@@ -47,7 +47,7 @@ class LinearizabilityTest {
 
   @Test
   void acceptsConcurrentOperationsInAnyOrder() {
-    assertGood(
+    assertLinearizable(
         of(1, 10, new Write("a"), new Done(2)),
         of(1, 10, new Write("b"), new Done(1)),
         of(2, 9, new Read(), new Missing()),
@@ -57,20 +57,21 @@ class LinearizabilityTest {
 
   @Test
   void catchesAStaleRead() {
-    assertBad(
+    assertNotLinearizable(
         of(1, 2, new Write("a"), new Done(1)),
         of(3, 4, new Write("b"), new Done(2)),
         of(5, 6, new Read(), new Found(1, "a")));
   }
 
   @Test
-  void catchesAStaleReadOfNothing() {
-    assertBad(of(1, 2, new Write("a"), new Done(1)), of(3, 4, new Read(), new Missing()));
+  void catchesAStaleNotFound() {
+    assertNotLinearizable(
+        of(1, 2, new Write("a"), new Done(1)), of(3, 4, new Read(), new Missing()));
   }
 
   @Test
   void catchesALostUpdate() {
-    assertBad(
+    assertNotLinearizable(
         of(1, 2, new Write("a"), new Done(1)),
         of(3, 5, new CompareAndSet(1, "b"), new Done(2)),
         of(3, 5, new CompareAndSet(1, "c"), new Done(3)));
@@ -78,7 +79,7 @@ class LinearizabilityTest {
 
   @Test
   void catchesALostWrite() {
-    assertBad(
+    assertNotLinearizable(
         of(1, 2, new Write("a"), new Done(1)),
         of(3, 4, new Write("b"), new Done(2)),
         of(5, 6, new CompareAndSet(1, "c"), new Done(3)));
@@ -87,7 +88,7 @@ class LinearizabilityTest {
   @Test
   void catchesADoubleApply() {
     // The first write appears, is replaced, and appears again.
-    assertBad(
+    assertNotLinearizable(
         of(1, 9, new Write("a"), UNKNOWN),
         of(2, 3, new Read(), new Found(1, "a")),
         of(4, 5, new Write("b"), new Done(2)),
@@ -96,15 +97,15 @@ class LinearizabilityTest {
 
   @Test
   void catchesACompareAndSetThatSucceedsTwice() {
-    assertBad(
+    assertNotLinearizable(
         of(1, 2, new Create("a"), new Done(1)),
         of(3, 4, new CompareAndSet(1, "b"), new Done(2)),
         of(5, 6, new CompareAndSet(1, "b"), new Done(3)));
   }
 
   @Test
-  void catchesAReadThatGoesBack() {
-    assertBad(
+  void catchesANonMonotonicRead() {
+    assertNotLinearizable(
         of(1, 20, new Write("a"), new Done(1)),
         of(1, 20, new Write("b"), new Done(2)),
         of(3, 4, new Read(), new Found(2, "b")),
@@ -113,70 +114,76 @@ class LinearizabilityTest {
 
   @Test
   void catchesAPhantomValue() {
-    assertBad(
+    assertNotLinearizable(
         of(1, 2, new Write("a"), new Done(1)), of(3, 4, new Read(), new Found(1, "nobody's")));
   }
 
   @Test
-  void catchesARightValueOfAWrongRevision() {
-    assertBad(of(1, 2, new Write("a"), new Done(1)), of(3, 4, new Read(), new Found(7, "a")));
+  void catchesAValueWithTheWrongRevision() {
+    assertNotLinearizable(
+        of(1, 2, new Write("a"), new Done(1)), of(3, 4, new Read(), new Found(7, "a")));
   }
 
   @Test
-  void catchesACreateOverSomethingAndADeleteOfNothing() {
-    assertBad(of(1, 2, new Write("a"), new Done(1)), of(3, 4, new Create("b"), new Done(2)));
-    assertBad(of(1, 2, new Delete(), new Done(1)));
-    assertBad(of(1, 2, new Create("a"), new Conflict(1)));
+  void catchesCreateOfExistingKeyAndDeleteOfMissingKey() {
+    assertNotLinearizable(
+        of(1, 2, new Write("a"), new Done(1)), of(3, 4, new Create("b"), new Done(2)));
+    assertNotLinearizable(of(1, 2, new Delete(), new Done(1)));
+    assertNotLinearizable(of(1, 2, new Create("a"), new Conflict(1)));
   }
 
   @Test
-  void catchesARefusalWithoutCause() {
-    assertBad(
+  void catchesASpuriousConflict() {
+    assertNotLinearizable(
         of(1, 2, new Write("a"), new Done(1)),
         of(3, 4, new CompareAndSet(1, "b"), new Conflict(1)));
-    assertBad(
+    assertNotLinearizable(
         of(1, 2, new Write("a"), new Done(1)),
-        of(3, 4, new CompareAndSet(1, "b"), new Conflict(Outcome.NO_REVISION)));
+        of(3, 4, new CompareAndSet(1, "b"), new Conflict(OperationResult.NO_REVISION)));
   }
 
   @Test
-  void aRefusalTellsWhatWasThere() {
-    assertGood(of(1, 2, new CompareAndSet(1, "b"), new Conflict(0)));
-    assertBad(of(1, 2, new CompareAndSet(1, "b"), new Conflict(7)));
-    assertBad(
+  void conflictMustReportTheActualRevision() {
+    assertLinearizable(of(1, 2, new CompareAndSet(1, "b"), new Conflict(0)));
+    assertNotLinearizable(of(1, 2, new CompareAndSet(1, "b"), new Conflict(7)));
+    assertNotLinearizable(
         of(1, 2, new Write("a"), new Done(1)),
         of(3, 4, new CompareAndSet(7, "b"), new Conflict(0)));
   }
 
   @Test
-  void catchesRevisionsThatFall() {
-    assertBad(of(1, 2, new Write("a"), new Done(5)), of(3, 4, new Write("b"), new Done(4)));
+  void catchesDecreasingRevisions() {
+    assertNotLinearizable(
+        of(1, 2, new Write("a"), new Done(5)), of(3, 4, new Write("b"), new Done(4)));
   }
 
   @Test
   void anUnknownWriteMayHappenLateOrNever() {
     Operation lost = of(1, 0, new Write("a"), UNKNOWN);
-    assertGood(lost, of(2, 3, new Read(), new Missing()), of(8, 9, new Read(), new Missing()));
-    assertGood(
+    assertLinearizable(
+        lost, of(2, 3, new Read(), new Missing()), of(8, 9, new Read(), new Missing()));
+    assertLinearizable(
         lost,
         of(2, 3, new Read(), new Missing()),
         of(4, 5, new Write("b"), new Done(1)),
         of(6, 7, new Read(), new Found(2, "a")));
     // It cannot take effect before it was sent, or vanish after it was read.
-    assertBad(of(1, 2, new Read(), new Found(1, "a")), of(3, 0, new Write("a"), UNKNOWN));
-    assertBad(lost, of(2, 3, new Read(), new Found(1, "a")), of(4, 5, new Read(), new Missing()));
+    assertNotLinearizable(
+        of(1, 2, new Read(), new Found(1, "a")), of(3, 0, new Write("a"), UNKNOWN));
+    assertNotLinearizable(
+        lost, of(2, 3, new Read(), new Found(1, "a")), of(4, 5, new Read(), new Missing()));
   }
 
   @Test
   void anUnknownCompareAndSetOrDeleteMayHappenOnlyWhereItCould() {
-    assertGood(
+    assertLinearizable(
         of(1, 2, new Create("a"), new Done(1)),
         of(3, 0, new CompareAndSet(1, "b"), UNKNOWN),
         of(4, 0, new Write("c"), UNKNOWN),
         of(5, 6, new Read(), new Found(3, "c")),
         of(7, 0, new Delete(), UNKNOWN),
         of(8, 9, new Read(), new Missing()));
-    assertBad(
+    assertNotLinearizable(
         of(1, 2, new Create("a"), new Done(1)),
         of(3, 0, new CompareAndSet(1, "b"), UNKNOWN),
         of(4, 5, new Write("c"), new Done(2)),
@@ -185,9 +192,9 @@ class LinearizabilityTest {
   }
 
   @Test
-  void judgesEachKeyByItself() {
+  void checksEachKeySeparately() {
     Operation other = new Operation("c", "other", new Read(), new Missing(), 3, 4);
-    assertGood(of(1, 2, new Write("a"), new Done(1)), other);
+    assertLinearizable(of(1, 2, new Write("a"), new Done(1)), other);
   }
 
   @ParameterizedTest
@@ -202,41 +209,42 @@ class LinearizabilityTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void findsOneLieAmongThousands(long seed) {
+  void findsOneAnomalyAmongThousands(long seed) {
     List<Operation> history = new ArrayList<>(new SimulatedClients(seed).run(6_000));
     Random random = new Random(seed);
     int index;
     do {
       index = 1_000 + random.nextInt(4_000);
     } while (!(history.get(index).outcome() instanceof Found));
-    Operation honest = history.get(index);
-    Found answer = (Found) honest.outcome();
+    Operation original = history.get(index);
+    Found found = (Found) original.outcome();
     history.set(
         index,
         new Operation(
-            honest.client(),
-            honest.key(),
-            honest.request(),
-            new Found(answer.revision() - 1, "an older value"),
-            honest.invokedNanos(),
-            honest.returnedNanos()));
+            original.client(),
+            original.key(),
+            original.request(),
+            new Found(found.revision() - 1, "an older value"),
+            original.invokedNanos(),
+            original.returnedNanos()));
     List<String> violations =
         assertTimeoutPreemptively(
             Duration.ofSeconds(60), () -> Linearizability.violations(history));
     assertEquals(1, violations.size(), violations::toString);
-    assertTrue(violations.get(0).startsWith("key " + honest.key() + ": no order"));
+    assertTrue(violations.get(0).startsWith("key " + original.key() + ": no order"));
   }
 
-  private static Operation of(long invoked, long returned, Request request, Outcome outcome) {
+  private static Operation of(
+      long invoked, long returned, Request request, OperationResult outcome) {
     long end = outcome instanceof Unknown ? Long.MAX_VALUE : returned;
     return new Operation("c" + invoked, "k", request, outcome, invoked, end);
   }
 
-  private static void assertGood(Operation... history) {
+  private static void assertLinearizable(Operation... history) {
     assertEquals(List.of(), Linearizability.violations(List.of(history)));
   }
 
-  private static void assertBad(Operation... history) {
+  private static void assertNotLinearizable(Operation... history) {
     assertEquals(1, Linearizability.violations(List.of(history)).size());
   }
 }

@@ -12,16 +12,16 @@ public record Operation(
     String client,
     String key,
     Request request,
-    Outcome outcome,
+    OperationResult outcome,
     long invokedNanos,
     long returnedNanos) {
 
   public boolean isUnknown() {
-    return outcome instanceof Outcome.Unknown;
+    return outcome instanceof OperationResult.Unknown;
   }
 
   public boolean isAcknowledgedWrite() {
-    return request.isWrite() && outcome instanceof Outcome.Done;
+    return request.isWrite() && outcome instanceof OperationResult.Done;
   }
 
   /** Returns the value to write, or null for reads and deletes. */

@@ -1,9 +1,9 @@
 package dev.muster.cluster.history;
 
-import dev.muster.cluster.history.Outcome.Conflict;
-import dev.muster.cluster.history.Outcome.Done;
-import dev.muster.cluster.history.Outcome.Found;
-import dev.muster.cluster.history.Outcome.Missing;
+import dev.muster.cluster.history.OperationResult.Conflict;
+import dev.muster.cluster.history.OperationResult.Done;
+import dev.muster.cluster.history.OperationResult.Found;
+import dev.muster.cluster.history.OperationResult.Missing;
 import dev.muster.cluster.history.Request.CompareAndSet;
 import dev.muster.cluster.history.Request.Create;
 import dev.muster.cluster.history.Request.Delete;
@@ -27,7 +27,7 @@ record Register(String value, long revision, boolean exact) {
    * operation with an unknown outcome is assumed to take effect, and yields null if it would change
    * nothing.
    */
-  Register step(Request request, Outcome outcome) {
+  Register step(Request request, OperationResult outcome) {
     if (request instanceof Read) {
       return read(outcome);
     }
@@ -43,26 +43,26 @@ record Register(String value, long revision, boolean exact) {
     return request instanceof Delete ? deleted(outcome) : null;
   }
 
-  private Register read(Outcome outcome) {
+  private Register read(OperationResult outcome) {
     if (outcome instanceof Found found) {
       return found.value().equals(value) ? at(found.revision()) : null;
     }
     return outcome instanceof Missing && value == null ? this : null;
   }
 
-  private Register written(String newValue, Outcome outcome) {
+  private Register written(String newValue, OperationResult outcome) {
     boolean unchanged = newValue.equals(value);
     if (outcome instanceof Done done) {
       // Writing the current value changes nothing and returns the existing revision.
       return unchanged ? at(done.revision()) : replacedBy(newValue, done.revision());
     }
-    if (outcome instanceof Outcome.Unknown) {
+    if (outcome instanceof OperationResult.Unknown) {
       return unchanged ? null : new Register(newValue, revision, false);
     }
     return null;
   }
 
-  private Register compareAndSet(CompareAndSet swap, Outcome outcome) {
+  private Register compareAndSet(CompareAndSet swap, OperationResult outcome) {
     if (outcome instanceof Missing) {
       return value == null ? this : null;
     }
@@ -70,7 +70,7 @@ record Register(String value, long revision, boolean exact) {
       if (value == null) {
         return conflict.actualRevision() <= 0 ? this : null;
       }
-      if (conflict.actualRevision() == Outcome.NO_REVISION) {
+      if (conflict.actualRevision() == OperationResult.NO_REVISION) {
         return exact && revision == swap.expectedRevision() ? null : this;
       }
       return conflict.actualRevision() == swap.expectedRevision()
@@ -81,19 +81,19 @@ record Register(String value, long revision, boolean exact) {
     return matched == null ? null : matched.written(swap.value(), outcome);
   }
 
-  private Register created(String newValue, Outcome outcome) {
+  private Register created(String newValue, OperationResult outcome) {
     if (outcome instanceof Conflict conflict) {
       if (value == null) {
         return null;
       }
-      return conflict.actualRevision() == Outcome.NO_REVISION
+      return conflict.actualRevision() == OperationResult.NO_REVISION
           ? this
           : at(conflict.actualRevision());
     }
     return value == null ? written(newValue, outcome) : null;
   }
 
-  private Register deleted(Outcome outcome) {
+  private Register deleted(OperationResult outcome) {
     if (outcome instanceof Missing) {
       return value == null ? this : null;
     }
@@ -104,23 +104,23 @@ record Register(String value, long revision, boolean exact) {
       return done.revision() > revision ? new Register(null, done.revision(), true) : null;
     }
     // The deletion's revision is higher, but no response ever reports it.
-    return outcome instanceof Outcome.Unknown ? new Register(null, revision, true) : null;
+    return outcome instanceof OperationResult.Unknown ? new Register(null, revision, true) : null;
   }
 
   private Register replacedBy(String newValue, long newRevision) {
     return newRevision > revision ? new Register(newValue, newRevision, true) : null;
   }
 
-  private Register at(long told) {
+  private Register at(long reportedRevision) {
     if (exact) {
-      return told == revision ? this : null;
+      return reportedRevision == revision ? this : null;
     }
-    return told > revision ? new Register(value, told, true) : null;
+    return reportedRevision > revision ? new Register(value, reportedRevision, true) : null;
   }
 
   @Override
   public String toString() {
-    String what = value == null ? "nothing" : "'" + value + "'";
-    return what + (exact ? " of revision " : " of a revision after ") + revision;
+    String content = value == null ? "nothing" : "'" + value + "'";
+    return content + (exact ? " of revision " : " of a revision after ") + revision;
   }
 }

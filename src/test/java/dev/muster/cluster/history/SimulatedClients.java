@@ -1,10 +1,10 @@
 package dev.muster.cluster.history;
 
-import dev.muster.cluster.history.Outcome.Conflict;
-import dev.muster.cluster.history.Outcome.Done;
-import dev.muster.cluster.history.Outcome.Found;
-import dev.muster.cluster.history.Outcome.Missing;
-import dev.muster.cluster.history.Outcome.Unknown;
+import dev.muster.cluster.history.OperationResult.Conflict;
+import dev.muster.cluster.history.OperationResult.Done;
+import dev.muster.cluster.history.OperationResult.Found;
+import dev.muster.cluster.history.OperationResult.Missing;
+import dev.muster.cluster.history.OperationResult.Unknown;
 import dev.muster.cluster.history.Request.CompareAndSet;
 import dev.muster.cluster.history.Request.Create;
 import dev.muster.cluster.history.Request.Delete;
@@ -26,7 +26,7 @@ final class SimulatedClients {
   private static final int UNKNOWN_PER_MILLE = 10;
 
   private final Random random;
-  private final Map<String, Sighting> store = new HashMap<>();
+  private final Map<String, ObservedValue> store = new HashMap<>();
   private long revision;
 
   SimulatedClients(long seed) {
@@ -46,7 +46,7 @@ final class SimulatedClients {
       String key = "k" + random.nextInt(KEYS);
       Request request = request(key, "v" + i);
       boolean lost = request.isWrite() && random.nextInt(1000) < UNKNOWN_PER_MILLE;
-      Outcome outcome = lost && random.nextBoolean() ? new Unknown() : effect(key, request);
+      OperationResult outcome = lost && random.nextBoolean() ? new Unknown() : effect(key, request);
       history.add(
           new Operation(
               "c" + client,
@@ -60,7 +60,7 @@ final class SimulatedClients {
   }
 
   private Request request(String key, String value) {
-    Sighting held = store.get(key);
+    ObservedValue held = store.get(key);
     long guess = held == null ? revision : held.revision() - (random.nextInt(4) == 0 ? 1 : 0);
     return switch (random.nextInt(8)) {
       case 0, 1, 2 -> new Read();
@@ -71,8 +71,8 @@ final class SimulatedClients {
     };
   }
 
-  private Outcome effect(String key, Request request) {
-    Sighting held = store.get(key);
+  private OperationResult effect(String key, Request request) {
+    ObservedValue held = store.get(key);
     if (request instanceof Read) {
       return held == null ? new Missing() : new Found(held.revision(), held.value());
     }
@@ -94,8 +94,8 @@ final class SimulatedClients {
     return new Done(++revision);
   }
 
-  private Outcome put(String key, String value) {
-    store.put(key, new Sighting(++revision, key, value));
+  private OperationResult put(String key, String value) {
+    store.put(key, new ObservedValue(++revision, key, value));
     return new Done(revision);
   }
 }

@@ -19,13 +19,13 @@ import java.util.TreeMap;
  * twice; and that the final state has the latest change of each key.
  */
 public final class Timeline {
-  private final NavigableMap<Long, Sighting> changes = new TreeMap<>();
+  private final NavigableMap<Long, ObservedValue> changes = new TreeMap<>();
   private final List<String> violations = new ArrayList<>();
 
-  public Timeline(Collection<Operation> operations, Collection<Watcher> watchers) {
+  public Timeline(Collection<Operation> operations, Collection<WatchHistory> watchers) {
     operations.stream().filter(Operation::isAcknowledgedWrite).forEach(this::addAcknowledged);
-    addProven(operations, watchers);
-    watchers.forEach(this::judge);
+    addObserved(operations, watchers);
+    watchers.forEach(this::checkWatcher);
   }
 
   /** Returns the violations among the changes and the watchers' events. */
@@ -34,10 +34,10 @@ public final class Timeline {
   }
 
   /** Returns the violations among the values that a poller of one key received, given in order. */
-  public List<String> violationsOfPoller(String name, String key, List<Sighting> seen) {
+  public List<String> violationsOfPoller(String name, String key, List<ObservedValue> seen) {
     List<String> found = new ArrayList<>();
     long before = 0;
-    for (Sighting each : seen) {
+    for (ObservedValue each : seen) {
       if (each.revision() <= before) {
         found.add("poller " + name + " received " + each + " after revision " + before);
       }
@@ -46,36 +46,36 @@ public final class Timeline {
       }
       before = each.revision();
     }
-    Sighting last = last(key);
-    if (last != null && (seen.isEmpty() || !endsAlike(seen.get(seen.size() - 1), last))) {
+    ObservedValue last = last(key);
+    if (last != null && (seen.isEmpty() || !matchesLastChange(seen.get(seen.size() - 1), last))) {
       found.add("poller " + name + " never received the last change: " + last);
     }
     return found;
   }
 
   /** Returns the differences between a node's final state and the expected one. */
-  public List<String> violationsOfEnd(String node, Map<String, Sighting> end) {
-    Map<String, Sighting> demanded = new TreeMap<>();
-    changes.values().forEach(change -> demanded.put(change.key(), change));
+  public List<String> violationsOfFinalState(String node, Map<String, ObservedValue> end) {
+    Map<String, ObservedValue> expected = new TreeMap<>();
+    changes.values().forEach(change -> expected.put(change.key(), change));
     List<String> found = new ArrayList<>();
-    demanded.forEach(
+    expected.forEach(
         (key, change) -> {
-          Sighting held = end.get(key);
-          boolean kept = change.value() == null ? held == null : change.equals(held);
-          if (!kept) {
+          ObservedValue held = end.get(key);
+          boolean matches = change.value() == null ? held == null : change.equals(held);
+          if (!matches) {
             found.add("node " + node + " ended with " + held + " instead of " + change);
           }
         });
     end.forEach(
         (key, held) -> {
-          if (!demanded.containsKey(key)) {
+          if (!expected.containsKey(key)) {
             found.add("node " + node + " ended with " + held + ", which no client wrote");
           }
         });
     return found;
   }
 
-  private Sighting last(String key) {
+  private ObservedValue last(String key) {
     return changes.descendingMap().values().stream()
         .filter(change -> change.key().equals(key))
         .findFirst()
@@ -83,20 +83,20 @@ public final class Timeline {
   }
 
   /** Compares two values. A poller learns of a deletion but not of its revision. */
-  private static boolean endsAlike(Sighting told, Sighting last) {
-    return last.value() == null ? told.value() == null : told.equals(last);
+  private static boolean matchesLastChange(ObservedValue received, ObservedValue last) {
+    return last.value() == null ? received.value() == null : received.equals(last);
   }
 
   private void addAcknowledged(Operation operation) {
     add(
-        new Sighting(operation.outcome().revision(), operation.key(), operation.value()),
+        new ObservedValue(operation.outcome().revision(), operation.key(), operation.value()),
         "acknowledged");
   }
 
-  private void add(Sighting change, String how) {
-    Sighting other = changes.putIfAbsent(change.revision(), change);
+  private void add(ObservedValue change, String source) {
+    ObservedValue other = changes.putIfAbsent(change.revision(), change);
     if (other != null && !other.equals(change)) {
-      violations.add("two changes at one revision: " + other + " and, " + how + ", " + change);
+      violations.add("two changes at one revision: " + other + " and, " + source + ", " + change);
     }
   }
 
@@ -104,18 +104,18 @@ public final class Timeline {
    * Adds the unacknowledged changes that watchers saw. Each must match its own write with an
    * unknown outcome.
    */
-  private void addProven(Collection<Operation> operations, Collection<Watcher> watchers) {
-    Map<String, Integer> unproven = new HashMap<>();
+  private void addObserved(Collection<Operation> operations, Collection<WatchHistory> watchers) {
+    Map<String, Integer> unmatchedWrites = new HashMap<>();
     operations.stream()
         .filter(Operation::isUnknown)
-        .forEach(each -> unproven.merge(each.key() + '\0' + each.value(), 1, Integer::sum));
-    Set<Sighting> proven = new HashSet<>();
-    for (Watcher watcher : watchers) {
-      for (Sighting seen : watcher.seen()) {
-        if (seen.equals(changes.get(seen.revision())) || !proven.add(seen)) {
+        .forEach(each -> unmatchedWrites.merge(each.key() + '\0' + each.value(), 1, Integer::sum));
+    Set<ObservedValue> observed = new HashSet<>();
+    for (WatchHistory watcher : watchers) {
+      for (ObservedValue seen : watcher.seen()) {
+        if (seen.equals(changes.get(seen.revision())) || !observed.add(seen)) {
           continue;
         }
-        int left = unproven.merge(seen.key() + '\0' + seen.value(), -1, Integer::sum);
+        int left = unmatchedWrites.merge(seen.key() + '\0' + seen.value(), -1, Integer::sum);
         if (left < 0) {
           violations.add(
               watcher.name()
@@ -128,10 +128,10 @@ public final class Timeline {
     }
   }
 
-  private void judge(Watcher watcher) {
+  private void checkWatcher(WatchHistory watcher) {
     long before = watcher.after();
-    Set<Long> told = new HashSet<>();
-    for (Sighting seen : watcher.seen()) {
+    Set<Long> receivedRevisions = new HashSet<>();
+    for (ObservedValue seen : watcher.seen()) {
       if (seen.revision() <= before) {
         violations.add(
             watcher.name()
@@ -142,14 +142,14 @@ public final class Timeline {
                 + ": duplicate or out of order");
       }
       before = Math.max(before, seen.revision());
-      told.add(seen.revision());
+      receivedRevisions.add(seen.revision());
       if (!seen.key().startsWith(watcher.prefix())) {
         violations.add(watcher.name() + " received " + seen + ", not below " + watcher.prefix());
       }
     }
     changes.subMap(watcher.after(), false, watcher.upTo(), true).values().stream()
         .filter(change -> change.key().startsWith(watcher.prefix()))
-        .filter(change -> !told.contains(change.revision()))
+        .filter(change -> !receivedRevisions.contains(change.revision()))
         .forEach(change -> violations.add(watcher.name() + " never received " + change));
   }
 }

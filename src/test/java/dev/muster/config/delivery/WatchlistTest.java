@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
+import dev.muster.config.change.ItemWriter;
 import dev.muster.config.delivery.Watchlist.Difference;
 import dev.muster.config.item.Configs;
-import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
@@ -17,7 +17,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.Scope;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ class WatchlistTest {
   /** Compares the differences with reading each item separately, after random writes. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void differencesAreThoseOfEachItem(long seed) throws Exception {
+  void differencesMatchIndividualReads(long seed) throws Exception {
     Random random = new Random(seed);
     try (LocalStore store = new LocalStore()) {
       ItemWriter configs = new ItemWriter(store);
@@ -48,18 +48,18 @@ class WatchlistTest {
         write(configs, random);
         states.add(store.local());
       }
-      State had = states.get(random.nextInt(states.size()));
+      State clientState = states.get(random.nextInt(states.size()));
       SortedMap<Path, Long> known = new TreeMap<>();
       for (String namespace : List.of("n", "n-2", "unknown")) {
         for (String name : NAMES) {
           if (random.nextInt(3) > 0) {
-            known.put(Configs.path(namespace, name), revision(had, namespace, name));
+            known.put(Configs.path(namespace, name), revision(clientState, namespace, name));
           }
         }
       }
-      known.put(Configs.path("n", "z"), revision(had, "n", "z"));
+      known.put(Configs.path("n", "z"), revision(clientState, "n", "z"));
       Watchlist list = Watchlist.of(known);
-      assertEquals(List.of(), list.differences(had, Recipient.ANYBODY));
+      assertEquals(List.of(), list.differences(clientState, Recipient.ANONYMOUS));
       State now = store.local();
       List<String> expected = new ArrayList<>();
       known.forEach(
@@ -70,7 +70,7 @@ class WatchlistTest {
               expected.add(namespace + " " + Configs.name(path) + " " + current);
             }
           });
-      List<Difference> found = list.differences(now, Recipient.ANYBODY);
+      List<Difference> found = list.differences(now, Recipient.ANONYMOUS);
       assertEquals(
           expected.stream().sorted().toList(),
           found.stream()
@@ -81,10 +81,12 @@ class WatchlistTest {
       assertEquals(order.stream().sorted().toList(), order);
       if (!expected.isEmpty()) {
         Changes changes =
-            store.changes(Scope.SUBTREE, NamespaceNodes.CONFIG, had.revision()).getNow(null);
-        assertTrue(list.concerns((Changes.Batch) changes));
+            store
+                .changes(Scope.SUBTREE, NamespaceNodes.CONFIG, clientState.revision())
+                .getNow(null);
+        assertTrue(list.isAffectedBy((Changes.Batch) changes));
       }
-      assertFalse(list.concerns(new Changes.Batch(now.revision(), List.of())));
+      assertFalse(list.isAffectedBy(new Changes.Batch(now.revision(), List.of())));
     }
   }
 
@@ -112,33 +114,33 @@ class WatchlistTest {
   }
 
   @Test
-  void listsOfTheSameItemsShareThem() {
+  void internsEqualPathArrays() {
     SharedPaths shared = new SharedPaths();
     String[] one = {"/config/n/a", "/config/n/b"};
-    assertSame(one, shared.same(one));
-    assertSame(one, shared.same(one.clone()));
+    assertSame(one, shared.intern(one));
+    assertSame(one, shared.intern(one.clone()));
     String[] other = {"/config/n/a"};
-    assertSame(other, shared.same(other));
+    assertSame(other, shared.intern(other));
   }
 
   @Test
-  void listsOfClientsThatHaveTheSameCostNothing() {
+  void equalWatchlistsShareTheirArrays() {
     SharedPaths shared = new SharedPaths();
     SortedMap<Path, Long> known = new TreeMap<>(Map.of(Configs.path("n", "a"), 7L));
     Watchlist one = Watchlist.of(known).shared(shared);
     assertFalse(one.isShared());
     Watchlist same = Watchlist.of(known).shared(shared);
     assertTrue(same.isShared());
-    assertSame(one.sameItems(), same.sameItems());
+    assertSame(one.pathsIdentity(), same.pathsIdentity());
     known.put(Configs.path("n", "a"), 8L);
     Watchlist newer = Watchlist.of(known).shared(shared);
-    assertSame(one.sameItems(), newer.sameItems());
+    assertSame(one.pathsIdentity(), newer.pathsIdentity());
     assertFalse(newer.isShared());
     assertEquals(List.of(7L, 8L), List.of(one.revision(0), newer.revision(0)));
   }
 
   @Test
-  void itKnowsItsNamespacesAndItsNewestRevision() {
+  void reportsNamespacesAndNewestRevision() {
     SortedMap<Path, Long> known = new TreeMap<>();
     known.put(Configs.path("b", "x/y"), 7L);
     known.put(Configs.path("a", "x"), 9L);

@@ -4,6 +4,7 @@ import static dev.muster.LimitsPage.mebibytes;
 import static dev.muster.LimitsPage.number;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.config.effective.layer.EffectiveLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the limits in {@code docs/effective-configuration.md} against {@link EffectiveLimits}. */
 class EffectivePageTest {
   @Test
-  void thePageTellsTheLimits() throws IOException {
+  void documentsLimits() throws IOException {
     String page = Files.readString(Path.of("docs", "effective-configuration.md"));
     for (String row :
         new String[] {
@@ -40,8 +41,8 @@ class EffectivePageTest {
           "| changes of a preview | " + EffectiveLimits.PREVIEW_CHANGES_MAX + ", a body of 1 MiB |",
           "| results for one key | %s, %s of characters |"
               .formatted(
-                  number(EffectiveLimits.KEYS_PLACES_MAX),
-                  mebibytes(EffectiveLimits.KEYS_TOLD_CHARS_MAX)),
+                  number(EffectiveLimits.KEYS_LOCATIONS_MAX),
+                  mebibytes(EffectiveLimits.KEYS_RESULT_CHARS_MAX)),
           "%s properties read, as many merged, or %s of merged text"
               .formatted(
                   number(EffectiveLimits.KEYS_PROPERTIES_MAX),

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KeySearchTest {
-  private final Shop shop = new Shop();
+  private final ShopNamespace shop = new ShopNamespace();
 
   @AfterEach
   void close() {
@@ -19,7 +19,7 @@ class KeySearchTest {
   }
 
   private KeySearch.Uses uses(String key) {
-    return shop.configs.keys(shop.state(), Shop.NAMESPACE).uses(key);
+    return shop.configs.keys(shop.state(), ShopNamespace.NAMESPACE).uses(key);
   }
 
   private static String line(AffectedApplication affected) {
@@ -33,7 +33,7 @@ class KeySearchTest {
   }
 
   @Test
-  void aKeyIsFoundWhereItIsSaidAndUsed() {
+  void findsDefinitionsAndReferences() {
     shop.put("application.yaml", "other: 1")
         .put("shared/db.yaml", "db.url: jdbc:1\npool: '${db.url}?p'")
         .put("checkout/application.yaml", "muster.include: shared/db.yaml\nuses: '${pool}'")
@@ -44,8 +44,11 @@ class KeySearchTest {
     KeySearch.Uses uses = uses("db.url");
     assertEquals(
         List.of("checkout/application-prod.yaml:2", "shared/db.yaml:1"),
-        uses.places().stream().map(place -> place.item() + ":" + place.line()).toList());
-    assertEquals(List.of("x", "pool"), uses.users().stream().map(KeySearch.User::key).toList());
+        uses.definitions().stream()
+            .map(definition -> definition.item() + ":" + definition.line())
+            .toList());
+    assertEquals(
+        List.of("x", "pool"), uses.references().stream().map(KeySearch.User::key).toList());
     assertEquals(
         List.of(
             "billing null - [x]",
@@ -57,7 +60,7 @@ class KeySearchTest {
   }
 
   @Test
-  void referencesToKeysThatAreMadeOfReferencesAreFollowed() {
+  void followsNestedReferences() {
     shop.put("a/application.yaml", "env: prod\nurl.prod: U\nurl: '${url.${env}}'\nx: '${url}'");
     assertEquals(
         List.of("a null a/application.yaml [url, x]"),
@@ -65,21 +68,22 @@ class KeySearchTest {
     assertEquals(
         List.of("a null a/application.yaml [url, x]"),
         uses("env").affected().stream().map(KeySearchTest::line).toList());
-    assertEquals(List.of(), uses("url.prod").users());
+    assertEquals(List.of(), uses("url.prod").references());
     assertEquals(
         List.of("env", "url.prod"), shop.effective("a").properties().get("url").references());
   }
 
   @Test
   @Tag("extended")
-  void whatOneSearchLooksAtIsBounded() {
+  void limitsWorkPerSearch() {
     // 226 bytes expand to 101,110 properties.
-    StringBuilder laughs = new StringBuilder("a0: &a0 [x,x,x,x,x,x,x,x,x,x]\n");
+    StringBuilder aliasBomb = new StringBuilder("a0: &a0 [x,x,x,x,x,x,x,x,x,x]\n");
     for (int i = 1; i < 5; i++) {
-      String below = ("*a" + (i - 1) + ",").repeat(i == 4 ? 9 : 10);
-      laughs.append("a%d: &a%d [%s]\n".formatted(i, i, below.substring(0, below.length() - 1)));
+      String aliases = ("*a" + (i - 1) + ",").repeat(i == 4 ? 9 : 10);
+      aliasBomb.append(
+          "a%d: &a%d [%s]\n".formatted(i, i, aliases.substring(0, aliases.length() - 1)));
     }
-    shop.put("application.yaml", "muster.include: big.yaml\nk: 1").put("big.yaml", laughs + "");
+    shop.put("application.yaml", "muster.include: big.yaml\nk: 1").put("big.yaml", aliasBomb + "");
     for (int app = 0; app < 30; app++) {
       shop.put("a" + app + "/application.yaml", "x: 1");
     }
@@ -89,18 +93,18 @@ class KeySearchTest {
   }
 
   @Test
-  void whatOneSearchTellsIsBounded() {
+  void limitsResultSize() {
     String value = "x".repeat(500_000);
     for (int i = 0; i < 10; i++) {
       shop.put(i + ".yaml", "k: " + value);
     }
     KeySearch.Uses uses = uses("k");
-    assertEquals(8, uses.places().size());
+    assertEquals(8, uses.definitions().size());
     assertTrue(uses.truncated());
   }
 
   @Test
-  void profilesOfTheRootConcernEveryApplication() {
+  void sharedProfileAffectsEveryApplication() {
     shop.put("application-prod.yaml", "k: 1")
         .put("a/application.yaml", "x: 1")
         .put("b/application+v.yaml", "x: 1");
@@ -110,10 +114,10 @@ class KeySearchTest {
   }
 
   @Test
-  void whatCannotBeComputedIsToldAndWhatCannotBeReadIsLeftOut() {
+  void reportsBrokenConfigurationsAndSkipsUnreadableItems() {
     shop.put("a/application.yaml", "k: ${k}").put("other.yaml", "k: 1\n---\n- 2");
     KeySearch.Uses uses = uses("k");
-    assertEquals(1, uses.places().size());
+    assertEquals(1, uses.definitions().size());
     assertTrue(uses.affected().get(0).problem().contains("k -> k"));
   }
 
@@ -121,7 +125,7 @@ class KeySearchTest {
   void keysAreListedByPrefixInPages() {
     shop.put("a.yaml", "db: {url: 1, user: 2}\nx: 1")
         .put("b.properties", "db.url=1\ndb.zone=1\ne=1");
-    KeySearch search = shop.configs.keys(shop.state(), Shop.NAMESPACE);
+    KeySearch search = shop.configs.keys(shop.state(), ShopNamespace.NAMESPACE);
     KeySearch.Page page = search.page("db.", "", 2);
     assertEquals(
         List.of(

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.merge.EffectiveConfig;
+import dev.muster.config.effective.merge.EffectiveDiff;
 import dev.muster.config.item.Content;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.State;
@@ -15,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class PreviewTest {
-  private final Shop shop = new Shop();
+  private final ShopNamespace shop = new ShopNamespace();
 
   @AfterEach
   void close() {
@@ -30,27 +33,28 @@ class PreviewTest {
     return new Preview.Edit(item, null);
   }
 
-  private String after(Client client, Preview.Edit... edits) {
+  private String previewText(ClientSpec client, Preview.Edit... edits) {
     State before = shop.state();
-    Preview.Outcome outcome = Preview.of(before, Shop.NAMESPACE, List.of(edits));
-    assertNull(outcome.refused());
-    assertNull(outcome.unknown());
+    Preview.PreviewResult result = Preview.of(before, ShopNamespace.NAMESPACE, List.of(edits));
+    assertNull(result.rejection());
+    assertNull(result.missingItem());
     assertSame(before, shop.state());
-    return Shop.text(Effective.of(shop.configs.layers(outcome.state(), client), true));
+    return ShopNamespace.text(
+        EffectiveConfig.of(shop.configs.layers(result.state(), client), true));
   }
 
   @Test
-  void itemsArePutAndDeleted() {
+  void previewsPutsAndDeletes() {
     shop.put("application.yaml", "k: 1")
         .put("x/application.yaml", "k: 2")
         .put("x/application+a.yaml", "z: 1", Map.of("for.zone", "a"));
-    Client client = Shop.labelled("x", Map.of("zone", "a"), "prod");
-    assertEquals("k=3\nz=1", after(client, put("x/application-prod.yaml", "k: 3")));
-    assertEquals("k=1\nz=1", after(client, delete("x/application.yaml")));
-    assertEquals("k=2\nz=9", after(client, put("x/application+a.yaml", "z: 9")));
+    ClientSpec client = ShopNamespace.labelled("x", Map.of("zone", "a"), "prod");
+    assertEquals("k=3\nz=1", previewText(client, put("x/application-prod.yaml", "k: 3")));
+    assertEquals("k=1\nz=1", previewText(client, delete("x/application.yaml")));
+    assertEquals("k=2\nz=9", previewText(client, put("x/application+a.yaml", "z: 9")));
     assertEquals(
         "k=7",
-        after(
+        previewText(
                 client,
                 delete("x/application+a.yaml"),
                 put("x/application.yaml", "k: ${n}"),
@@ -60,35 +64,39 @@ class PreviewTest {
             .filter(line -> line.startsWith("k"))
             .collect(Collectors.joining()));
     assertEquals(
-        "", after(Shop.client("x"), delete("application.yaml"), delete("x/application.yaml")));
+        "",
+        previewText(
+            ShopNamespace.client("x"), delete("application.yaml"), delete("x/application.yaml")));
   }
 
   @Test
-  void namesThatAreItemsAndFolders() {
+  void previewsItemsThatAreAlsoFolders() {
     shop.put("application.yaml", "k: 1").put("application.yaml/deep.yaml", "d: 1");
-    assertEquals("", after(Shop.client("x"), delete("application.yaml")));
+    assertEquals("", previewText(ShopNamespace.client("x"), delete("application.yaml")));
     assertEquals(
         "k=2",
-        after(
-            Shop.client("x"),
+        previewText(
+            ShopNamespace.client("x"),
             put("application.yaml", "k: 2"),
             delete("application.yaml/deep.yaml")));
     shop.put("o.yaml", "k: 1");
-    after(Shop.client("x"), delete("o.yaml"), put("o.yaml/p.yaml", "k: 1"));
+    previewText(ShopNamespace.client("x"), delete("o.yaml"), put("o.yaml/p.yaml", "k: 1"));
   }
 
   @Test
-  void whatTheStateWouldRefuseIsTold() {
+  void reportsDeletionOfMissingItem() {
     assertEquals(
-        "none", Preview.of(shop.state(), Shop.NAMESPACE, List.of(delete("none"))).unknown());
+        "none",
+        Preview.of(shop.state(), ShopNamespace.NAMESPACE, List.of(delete("none"))).missingItem());
     shop.put("f/x.yaml", "k: 1");
-    assertEquals("f", Preview.of(shop.state(), Shop.NAMESPACE, List.of(delete("f"))).unknown());
+    assertEquals(
+        "f", Preview.of(shop.state(), ShopNamespace.NAMESPACE, List.of(delete("f"))).missingItem());
   }
 
   @Test
-  void differencesAreByKey() {
+  void diffListsChangedKeys() {
     shop.put("application.yaml", "a: 1\nb: 1\nc: ${a}");
-    Effective before = shop.effective("x");
+    EffectiveConfig before = shop.effective("x");
     shop.put("x/application.yaml", "a: 2\nb: 1\nd: 1");
     List<EffectiveDiff.KeyChange> changes = EffectiveDiff.between(before, shop.effective("x"));
     assertEquals(

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.effective.Applications.Application;
+import dev.muster.config.effective.layer.EffectiveException;
+import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.merge.EffectiveConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -15,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the profile rules that the differential tests do not cover. */
 class ProfilesTest {
-  private final Shop shop = new Shop();
+  private final ShopNamespace shop = new ShopNamespace();
 
   @AfterEach
   void close() {
@@ -30,7 +33,7 @@ class ProfilesTest {
         .put("cart.yml", "k: 3")
         .put("cart-prod.yml", "k: 4")
         .put("cart.conf", "k = 5");
-    assertEquals("application.yml", Shop.names(shop.layers("cart")));
+    assertEquals("application.yml", ShopNamespace.names(shop.layers("cart")));
     assertEquals(
         Stream.of("cart.yml", "cart-prod.yml", "application-eu.yml")
             .map(Layers.Ignored::untilOptIn)
@@ -40,10 +43,11 @@ class ProfilesTest {
     shop.optIn();
     assertTrue(shop.revision("cart") > before);
     assertEquals(
-        "application.yml cart.yml application-default.yml", Shop.names(shop.layers("cart")));
+        "application.yml cart.yml application-default.yml",
+        ShopNamespace.names(shop.layers("cart")));
     assertEquals(
         "application.yml cart.yml cart-prod.yml application-eu.yml",
-        Shop.names(shop.layers("cart", "prod")));
+        ShopNamespace.names(shop.layers("cart", "prod")));
   }
 
   @ParameterizedTest
@@ -57,14 +61,14 @@ class ProfilesTest {
       })
   void olderAndRelaxedSpellingsActivateDocuments(String condition) {
     shop.put("application.yml", "k: 1\n---\n" + condition + "\nk: 2");
-    assertEquals("k=1", Shop.text(shop.effective("cart")));
-    assertEquals("k=2", Shop.text(shop.effective("cart", "docker")));
+    assertEquals("k=1", ShopNamespace.text(shop.effective("cart")));
+    assertEquals("k=2", ShopNamespace.text(shop.effective("cart", "docker")));
   }
 
   @Test
   void aTypedItemWithoutAnExtensionIsALayer() {
     shop.optIn().put("pay", "application/yaml", "a: 1\nb: 1", Map.of()).put("pay.yml", "b: 2");
-    assertEquals("a=1\nb=2", Shop.text(shop.effective("pay")));
+    assertEquals("a=1\nb=2", ShopNamespace.text(shop.effective("pay")));
   }
 
   @Test
@@ -72,7 +76,7 @@ class ProfilesTest {
     shop.put("order.yml", "").put("order-api.yml", "").put("order-api-prod.yml", "");
     assertEquals(
         List.of(List.of("order.yml"), List.of("order-api-prod.yml", "order-api.yml")),
-        shop.configs.applications(shop.state(), Shop.NAMESPACE).all().stream()
+        shop.configs.applications(shop.state(), ShopNamespace.NAMESPACE).all().stream()
             .map(Application::items)
             .toList());
   }
@@ -81,10 +85,12 @@ class ProfilesTest {
   void aLabelNamesTheCloudPlatform() {
     shop.put(
         "application.yml", "k: 1\n---\nspring.config.activate.on-cloud-platform: kubernetes\nk: 2");
-    assertEquals("k=1", Shop.text(shop.effective("cart")));
+    assertEquals("k=1", ShopNamespace.text(shop.effective("cart")));
     assertEquals(
         "k=2",
-        Shop.text(shop.effective(Shop.labelled("cart", Map.of("cloud-platform", "kubernetes")))));
+        ShopNamespace.text(
+            shop.effective(
+                ShopNamespace.labelled("cart", Map.of("cloud-platform", "kubernetes")))));
   }
 
   @ParameterizedTest
@@ -111,16 +117,16 @@ class ProfilesTest {
             "application.properties",
             "%prod.muster.include=db.yml\n%dev.muster.include=missing.yml\n%prod.pool=9")
         .put("db.yml", "host: db1\npool: 1");
-    Effective effective = shop.effective("cart", "prod");
-    assertEquals("host=db1\npool=9", Shop.text(effective));
+    EffectiveConfig effective = shop.effective("cart", "prod");
+    assertEquals("host=db1\npool=9", ShopNamespace.text(effective));
     assertEquals("%prod.pool", effective.properties().get("pool").writtenKey());
   }
 
   @Test
   void keySearchCoversEveryDocument() {
     shop.optIn().put("cart.yml", "pool: 1\n---\nspring.config.activate.on-profile: prod\npool: 30");
-    KeySearch.Uses uses = shop.configs.keys(shop.state(), Shop.NAMESPACE).uses("pool");
-    assertEquals(List.of(1, 4), uses.places().stream().map(KeySearch.Place::line).toList());
+    KeySearch.Uses uses = shop.configs.keys(shop.state(), ShopNamespace.NAMESPACE).uses("pool");
+    assertEquals(List.of(1, 4), uses.definitions().stream().map(KeySearch.Place::line).toList());
     assertEquals(
         List.of("1", "30"),
         uses.affected().stream().map(KeySearch.AffectedApplication::value).toList());
@@ -152,6 +158,6 @@ class ProfilesTest {
                 "team/web",
                 List.of("all", "eu", "qa"),
                 List.of("team/web/application.properties"))),
-        shop.configs.applications(shop.state(), Shop.NAMESPACE).all());
+        shop.configs.applications(shop.state(), ShopNamespace.NAMESPACE).all());
   }
 }

@@ -35,15 +35,15 @@ final class RandomFiles {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  List<String> some(List<String> choices, int min, int max) {
+  List<String> sample(List<String> choices, int min, int max) {
     List<String> shuffled = new ArrayList<>(choices);
     Collections.shuffle(shuffled, random);
     return shuffled.subList(0, random.nextInt(min, max + 1));
   }
 
   /** Picks one of the templates and replaces its {@code #} with a unique number. */
-  String value(String... forms) {
-    return pick(List.of(forms)).replace("#", Integer.toString(++values));
+  String value(String... templates) {
+    return pick(List.of(templates)).replace("#", Integer.toString(++values));
   }
 
   /**

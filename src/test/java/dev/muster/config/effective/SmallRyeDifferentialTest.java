@@ -46,11 +46,11 @@ class SmallRyeDifferentialTest {
   void anApplicationSeesTheSameValues() throws IOException {
     for (int seed = 0; seed < RandomFiles.seeds(); seed++) {
       RandomFiles random = new RandomFiles(seed);
-      List<String> profiles = random.some(PROFILES, 0, 3);
+      List<String> profiles = random.sample(PROFILES, 0, 3);
       SmallRyeConfigBuilder builder =
           new SmallRyeConfigBuilder().addDefaultInterceptors().withProfiles(profiles);
       Map<String, String> files = new LinkedHashMap<>();
-      try (Shop shop = new Shop()) {
+      try (ShopNamespace shop = new ShopNamespace()) {
         for (String name : LOWEST_FIRST) {
           boolean isYaml = name.endsWith(".yaml");
           files.put(name, file(random, isYaml));
@@ -84,8 +84,8 @@ class SmallRyeDifferentialTest {
 
   private static String file(RandomFiles random, boolean isYaml) {
     List<String> documents = new ArrayList<>();
-    for (String prefix : random.some(List.of("", "%dev", "%prod", "%eu", "%prod,canary"), 1, 5)) {
-      for (String key : random.some(List.copyOf(KEYS.keySet()), 1, 3)) {
+    for (String prefix : random.sample(List.of("", "%dev", "%prod", "%eu", "%prod,canary"), 1, 5)) {
+      for (String key : random.sample(List.copyOf(KEYS.keySet()), 1, 3)) {
         String value =
             key.equals("url")
                 ? random.value("x://${db.host:none}/#")

@@ -44,8 +44,8 @@ class SpringDifferentialTest {
     for (int seed = 0; seed < RandomFiles.seeds(); seed++) {
       RandomFiles random = new RandomFiles(seed);
       Map<String, String> files = repository(random);
-      List<String> profiles = random.some(PROFILES, 0, 2);
-      try (Shop shop = new Shop().optIn()) {
+      List<String> profiles = random.sample(PROFILES, 0, 2);
+      try (ShopNamespace shop = new ShopNamespace().optIn()) {
         files.forEach(shop::put);
         Map<String, Object> merged = new HashMap<>();
         shop.effective("cart", profiles.toArray(String[]::new))
@@ -143,9 +143,9 @@ class SpringDifferentialTest {
       String key =
           random.pick(
               List.of("active", "default", "include", "group.prod", "group.eu", "group.default"));
-      text.append(list(random, isYaml, "spring.profiles." + key, random.some(PROFILES, 1, 2)));
+      text.append(list(random, isYaml, "spring.profiles." + key, random.sample(PROFILES, 1, 2)));
     }
-    for (String key : random.some(KEYS, 1, 3)) {
+    for (String key : random.sample(KEYS, 1, 3)) {
       String value =
           key.equals("url")
               ? random.value("x://${db.host:none}/#", "${missing:${log:#}}")
@@ -157,7 +157,7 @@ class SpringDifferentialTest {
           random.value("db:\n", "db: {}\n", "db:\n  host: h#\n", "limits:\n  '[eu.west]': #\n"));
     }
     if (random.oneIn(3)) {
-      text.append(list(random, isYaml, "hosts", random.some(List.of("a", "b", "c", "d"), 0, 3)));
+      text.append(list(random, isYaml, "hosts", random.sample(List.of("a", "b", "c", "d"), 0, 3)));
     }
     return text.toString();
   }

@@ -5,17 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
-import dev.muster.config.Outcome;
-import dev.muster.config.PlannedWrite;
-import dev.muster.config.Writes;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.ConfigWrites;
+import dev.muster.config.change.ItemEdit;
+import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.PlannedWrite;
+import dev.muster.config.change.Publisher;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.Edit;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
-import dev.muster.config.item.Publisher;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -23,8 +23,8 @@ import dev.muster.store.core.Feature;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.Precondition;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,20 +81,20 @@ class EvictingStoreTest {
       put("key", 100_000);
       delete("key");
     }
-    assertInstanceOf(Outcome.Refused.class, await(publish("key", 100_000)));
+    assertInstanceOf(WriteResult.Rejected.class, await(publish("key", 100_000)));
   }
 
   @Test
   void concurrentWritersAllSucceed() {
     for (int round = 0; round < 20; round++) {
-      List<CompletableFuture<Outcome>> writes = new ArrayList<>();
+      List<CompletableFuture<WriteResult>> writes = new ArrayList<>();
       store.holdBack();
       for (int i = 0; i < 16; i++) {
         writes.add(publish("key-" + i, 20_000));
       }
       store.catchUp();
       for (int i = 0; i < 16; i++) {
-        assertInstanceOf(Outcome.Written.class, await(writes.get(i)));
+        assertInstanceOf(WriteResult.Written.class, await(writes.get(i)));
         delete("key-" + i);
       }
     }
@@ -113,8 +113,8 @@ class EvictingStoreTest {
   }
 
   @Test
-  void aDeletedSecretIsForgottenLast() {
-    await(publish("password", 10, ItemMetadata.NONE.secretIf(true)));
+  void evictsHistoryOfDeletedSecretLast() {
+    await(publish("password", 10, ItemMetadata.NONE.withSecret(true)));
     delete("password");
     for (int i = 0; i < 40; i++) {
       put("busy", 50_000);
@@ -124,7 +124,7 @@ class EvictingStoreTest {
   }
 
   @Test
-  void historyYieldsToDataThatHasNone() {
+  void evictsHistoryToMakeSpaceForPlainNodes() {
     put("old", 200_000);
     delete("old");
     put("recent", 200_000);
@@ -146,7 +146,8 @@ class EvictingStoreTest {
     delete("a");
     assertTrue(putNode(970_000));
     assertInstanceOf(
-        Outcome.Written.class, await(configs.rollback("n", "a", 1, Publication.ANONYMOUS, ANY)));
+        WriteResult.Written.class,
+        await(configs.rollback("n", "a", 1, Publication.ANONYMOUS, ANY)));
     assertEquals(1, releases("a").size());
   }
 
@@ -156,19 +157,19 @@ class EvictingStoreTest {
     put("a", 700_000);
     put("a", 700_000);
     setBudget(BUDGET);
-    assertInstanceOf(Outcome.Refused.class, await(publish("b", 1)));
+    assertInstanceOf(WriteResult.Rejected.class, await(publish("b", 1)));
     assertEquals(List.of(2L, 1L), releases("a"));
   }
 
   @Test
   void aClusterFullOfLiveDataRejectsWritesWithoutScanningAgain() {
     int items = 0;
-    while (await(publish("key-" + items, 5_000)) instanceof Outcome.Written) {
+    while (await(publish("key-" + items, 5_000)) instanceof WriteResult.Written) {
       items++;
     }
     int before = scansRun;
     for (int i = 0; i < 10; i++) {
-      assertInstanceOf(Outcome.Refused.class, await(publish("more", 5_000)));
+      assertInstanceOf(WriteResult.Rejected.class, await(publish("more", 5_000)));
     }
     assertEquals(before, scansRun);
     assertEquals(0, evicting.evictions());
@@ -176,32 +177,34 @@ class EvictingStoreTest {
     put("more", 5_000);
   }
 
-  private CompletableFuture<Outcome> publish(String item, int bytes) {
+  private CompletableFuture<WriteResult> publish(String item, int bytes) {
     return publish(item, bytes, ItemMetadata.NONE);
   }
 
   /** Skips validation, which would move large contents to another thread. */
-  private CompletableFuture<Outcome> publish(String item, int bytes, ItemMetadata metadata) {
+  private CompletableFuture<WriteResult> publish(String item, int bytes, ItemMetadata metadata) {
     Content content = new Content("text/plain", Bytes.utf8("x".repeat(bytes)));
-    var edition =
-        new Edit.Edition(content, metadata, Releases.Action.PUBLISHED, 0, Edit.Check.ALL, true);
+    var version =
+        new ItemEdit.NewVersion(
+            content, metadata, Releases.Action.PUBLISHED, 0, ItemEdit.Validation.ALL, true);
 
-    return Writes.run(
+    return ConfigWrites.run(
         publishing,
         state -> {
           List<Change> changes = new ArrayList<>();
-          Publisher.add(state, Configs.path("n", item), edition, Publication.ANONYMOUS, changes);
-          return PlannedWrite.put(List.of(), changes, Outcome.Effect.CREATED);
+          Publisher.addWrite(
+              state, Configs.path("n", item), version, Publication.ANONYMOUS, changes);
+          return PlannedWrite.put(List.of(), changes, WriteResult.Effect.CREATED);
         });
   }
 
   private void put(String item, int bytes) {
-    assertInstanceOf(Outcome.Written.class, await(publish(item, bytes)));
+    assertInstanceOf(WriteResult.Written.class, await(publish(item, bytes)));
   }
 
   private void delete(String item) {
     assertInstanceOf(
-        Outcome.Deleted.class, await(configs.delete("n", item, Publication.ANONYMOUS, ANY)));
+        WriteResult.Deleted.class, await(configs.delete("n", item, Publication.ANONYMOUS, ANY)));
   }
 
   private boolean putNode(int bytes) {
@@ -210,7 +213,7 @@ class EvictingStoreTest {
         instanceof Reply.Done;
   }
 
-  private Outcome await(CompletableFuture<Outcome> write) {
+  private WriteResult await(CompletableFuture<WriteResult> write) {
     if (!write.isDone()) {
       runScans();
     }

@@ -5,22 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
-import dev.muster.config.Outcome;
-import dev.muster.config.Quota;
-import dev.muster.config.item.ItemWriter;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.item.Publication;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class HistoryReaperTest {
   private static final long DAY = TimeUnit.DAYS.toMillis(1);
   private long clockMillis = 1_000 * DAY;
-  private long tenureMillis;
+  private long termMillis;
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final Namespaces namespaces = new Namespaces(store);
   private final ItemWriter configs = new ItemWriter(store);
@@ -38,8 +38,8 @@ class HistoryReaperTest {
 
   @BeforeEach
   void begin() {
-    keep(null, null, null);
-    reaper.begin(new LeaderTerm(claim()));
+    setRetention(null, null, null);
+    reaper.begin(new LeaderTerm(claimLeadership()));
   }
 
   @AfterEach
@@ -47,29 +47,32 @@ class HistoryReaperTest {
     store.close();
   }
 
-  private long claim() {
+  private long claimLeadership() {
     Command claim =
         new Command.Transact(
             List.of(),
             List.of(
-                new Change.Ensure(LeaderTerm.PATH.parent(), Life.persistent()),
+                new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
                 new Change.Put(
                     LeaderTerm.PATH, Bytes.utf8("n1"), Change.attributes(java.util.Map.of()))));
     return ((Reply.Done) store.submit(claim).join()).revision();
   }
 
-  private void keep(Integer releasesMax, Integer days, Integer deletedDays) {
+  private void setRetention(Integer releasesMax, Integer days, Integer deletedDays) {
     namespaces
         .put(
             "n",
-            new Namespaces.Wish(
-                "", new Retention.Update(releasesMax, days, deletedDays), null, Quota.Wish.NONE),
+            new Namespaces.NamespaceUpdate(
+                "",
+                new Retention.Update(releasesMax, days, deletedDays),
+                null,
+                NamespaceQuota.Update.NONE),
             new Precondition.None())
         .join();
   }
 
   private void put(String item, String content) {
-    Outcome outcome =
+    WriteResult result =
         configs
             .put(
                 "n",
@@ -79,7 +82,7 @@ class HistoryReaperTest {
                 Publication.ANONYMOUS,
                 new Precondition.None())
             .join();
-    assertTrue(outcome instanceof Outcome.Written, outcome.toString());
+    assertTrue(result instanceof WriteResult.Written, result.toString());
   }
 
   private void delete(String item) {
@@ -87,9 +90,9 @@ class HistoryReaperTest {
   }
 
   /** Advances the time so that the reaper scans again. */
-  private void pass() {
-    tenureMillis += HistoryReaper.PAUSE_MILLIS;
-    reaper.tick(tenureMillis);
+  private void runScan() {
+    termMillis += HistoryReaper.PAUSE_MILLIS;
+    reaper.tick(termMillis);
   }
 
   private List<Long> releases(String item) {
@@ -98,47 +101,47 @@ class HistoryReaperTest {
         .toList();
   }
 
-  private String at(String item, long millis) {
+  private String contentAt(String item, long millis) {
     Releases.Release release = Releases.at(store.local(), "n", item, millis);
     return release == null ? null : release.content().utf8();
   }
 
   @Test
-  void withoutDaysNothingGoesHoweverOld() {
+  void retainsOldReleasesWithoutAgeLimit() {
     put("x", "1");
     put("x", "2");
     clockMillis += 3_000 * DAY;
-    pass();
+    runScan();
     assertEquals(List.of(2L, 1L), releases("x"));
   }
 
   @Test
-  void whatWasInForceWhenTheDaysBeganStays() {
+  void retainsReleaseThatWasCurrentAtStartOfWindow() {
     long start = clockMillis;
-    keep(null, 10, null);
+    setRetention(null, 10, null);
     for (int day = 0; day < 5; day++) {
       put("x", "day " + day);
       clockMillis += DAY;
     }
     clockMillis = start + 12 * DAY;
-    pass();
+    runScan();
     // The window starts on day 2, when release 3 superseded the earlier ones.
     assertEquals(List.of(5L, 4L, 3L), releases("x"));
-    assertEquals("day 2", at("x", start + 2 * DAY));
+    assertEquals("day 2", contentAt("x", start + 2 * DAY));
     clockMillis = start + 12 * DAY + DAY / 2;
-    pass();
+    runScan();
     assertEquals(List.of(5L, 4L, 3L), releases("x"), "release 3 was current when the window began");
-    assertEquals("day 2", at("x", start + 2 * DAY + DAY / 2));
+    assertEquals("day 2", contentAt("x", start + 2 * DAY + DAY / 2));
     clockMillis = start + 500 * DAY;
-    pass();
+    runScan();
     assertEquals(List.of(5L), releases("x"), "the newest release never expires");
     put("x", "new");
     assertEquals(List.of(6L, 5L), releases("x"), "release 5 was current until now");
   }
 
   @Test
-  void oldReleasesGoWhenTheItemIsWritten() {
-    keep(null, 10, null);
+  void writePrunesExpiredReleases() {
+    setRetention(null, 10, null);
     put("x", "1");
     put("x", "2");
     clockMillis += 11 * DAY;
@@ -148,60 +151,60 @@ class HistoryReaperTest {
   }
 
   @Test
-  void aLowerNumberHoldsForItemsThatNobodyWrites() {
+  void appliesLoweredLimitToIdleItems() {
     for (int i = 0; i < 50; i++) {
       put("x", "" + i);
     }
-    keep(3, null, null);
-    pass();
+    setRetention(3, null, null);
+    runScan();
     assertEquals(List.of(50L, 49L, 48L), releases("x"));
-    keep(1, null, null);
+    setRetention(1, null, null);
     delete("x");
-    pass();
+    runScan();
     assertEquals(List.of(51L, 50L), releases("x"), "the content for a restore is retained");
   }
 
   @Test
-  void bytesAreBounded() {
+  void limitsTotalSizeOfReleases() {
     String large = "x".repeat(1 << 20);
     for (int i = 0; i < 12; i++) {
       put("x", large.substring(i + 1));
     }
     assertTrue(releases("x").size() <= 9, releases("x").toString());
-    pass();
+    runScan();
     assertEquals(8, releases("x").size());
   }
 
   @Test
-  void aDeletedItemIsRestorableUntilItsDaysAreOver() {
-    keep(null, 1, 5);
+  void retainsDeletedItemForConfiguredDays() {
+    setRetention(null, 1, 5);
     put("x", "1");
     clockMillis += DAY;
     delete("x");
     put("stays", "1");
     clockMillis += 5 * DAY;
-    pass();
+    runScan();
     assertEquals(List.of(2L, 1L), releases("x"));
     clockMillis += 1;
-    pass();
+    runScan();
     assertEquals(List.of(), releases("x"));
-    assertNull(store.local().tree().find(Releases.of("n", "x")));
-    assertNotNull(store.local().tree().find(Releases.of("n", "stays")));
+    assertNull(store.local().tree().find(Releases.path("n", "x")));
+    assertNotNull(store.local().tree().find(Releases.path("n", "stays")));
   }
 
   @Test
-  void nothingIsDroppedOnceAnotherNodeHasTheDuties() {
+  void deposedLeaderDeletesNothing() {
     put("x", "1");
     delete("x");
     clockMillis += 31 * DAY;
-    claim();
-    pass();
+    claimLeadership();
+    runScan();
     assertEquals(List.of(2L, 1L), releases("x"));
   }
 
   @Test
-  void aPassGoesThroughAllHistoriesInTicksAndThenPauses() {
-    int count = HistoryReaper.SCANNED_MAX + HistoryReaper.COMMANDS_UNDER_WAY_MAX;
+  void spreadsScanOverTicksAndThenPauses() {
+    int count = HistoryReaper.SCANNED_MAX + HistoryReaper.IN_FLIGHT_MAX;
     for (int i = 0; i < count; i++) {
       put("x" + i, "1");
       if (i % 100 == 0) {
@@ -212,21 +215,21 @@ class HistoryReaperTest {
     delete("z");
     clockMillis += 31 * DAY;
     reaper.tick(1);
-    assertEquals(1, deleted(), "the first tick does not reach the end");
+    assertEquals(1, countDeletedItems(), "the first tick does not reach the end");
     reaper.tick(2);
-    assertEquals(0, deleted());
+    assertEquals(0, countDeletedItems());
     put("late", "1");
     delete("late");
     clockMillis += 31 * DAY;
     reaper.tick(3);
-    assertEquals(1, deleted(), "the reaper pauses between scans");
+    assertEquals(1, countDeletedItems(), "the reaper pauses between scans");
     reaper.tick(2 + HistoryReaper.PAUSE_MILLIS);
-    assertEquals(0, deleted());
+    assertEquals(0, countDeletedItems());
   }
 
   @Test
-  void whatIsLeftOfADeletedNamespaceGoesInParts() {
-    keep(1_000, null, null);
+  void removesHistoriesOfDeletedNamespaceInBatches() {
+    setRetention(1_000, null, null);
     for (int item = 0; item < 11; item++) {
       for (int i = 0; i < 1_000; i++) {
         put("x" + item, "" + i);
@@ -234,65 +237,66 @@ class HistoryReaperTest {
     }
     put("beside", "1");
     namespaces.put("other", "", new Precondition.None()).join();
-    pass();
-    Outcome deleted = namespaces.delete("n", true, new Precondition.None()).join();
-    assertTrue(deleted instanceof Outcome.Deleted, deleted.toString());
+    runScan();
+    WriteResult deleted = namespaces.delete("n", true, new Precondition.None()).join();
+    assertTrue(deleted instanceof WriteResult.Deleted, deleted.toString());
     assertNull(NamespaceNodes.find(store.local(), "n"));
     int ticks = 0;
-    for (long left = remains(); left > 0; left = remains()) {
-      Outcome refused = namespaces.put("n", "", new Precondition.None()).join();
+    for (long left = orphanedNodes(); left > 0; left = orphanedNodes()) {
+      WriteResult result = namespaces.put("n", "", new Precondition.None()).join();
       assertTrue(
-          refused instanceof Outcome.Refused why
-              && why.code() == ErrorCode.NAMESPACE_NOT_GONE
-              && Long.valueOf(left).equals(why.members().get("actual")),
-          refused.toString());
-      reaper.tick(++tenureMillis);
-      assertTrue(remains() < left && left - remains() <= HistoryReaper.REMAINS_AT_ONCE_MAX);
+          result instanceof WriteResult.Rejected rejected
+              && rejected.code() == ErrorCode.NAMESPACE_NOT_GONE
+              && Long.valueOf(left).equals(rejected.members().get("actual")),
+          result.toString());
+      reaper.tick(++termMillis);
+      assertTrue(
+          orphanedNodes() < left && left - orphanedNodes() <= HistoryReaper.ORPHAN_BATCH_MAX);
       ticks++;
     }
     assertTrue(ticks > 5, "removed in only " + ticks + " batches");
-    keep(null, null, null);
+    setRetention(null, null, null);
     put("x0", "anew");
     assertEquals(List.of(1L), releases("x0"));
-    reaper.tick(++tenureMillis);
+    reaper.tick(++termMillis);
     assertEquals(List.of(1L), releases("x0"));
   }
 
   @Test
-  void ofADeletedNamespaceWithFewHistoriesNothingIsLeft() {
+  void deletesSmallHistoriesWithTheirNamespace() {
     put("x", "1");
     namespaces.delete("n", true, new Precondition.None()).join();
-    assertEquals(0, remains());
-    keep(null, null, null);
+    assertEquals(0, orphanedNodes());
+    setRetention(null, null, null);
     assertEquals(List.of(), releases("x"));
   }
 
   @Test
-  void anotherNodeWithTheDutiesDropsWhatIsLeft() {
+  void newLeaderRemovesOrphanedHistories() {
     for (int item = 0; item < 100; item++) {
       for (int i = 0; i < 100; i++) {
         put("x" + item, "" + i);
       }
     }
     namespaces.delete("n", true, new Precondition.None()).join();
-    long left = remains();
+    long left = orphanedNodes();
     assertTrue(left > 0);
-    long claim = claim();
-    reaper.tick(++tenureMillis);
-    assertEquals(left, remains(), "the deposed leader removes nothing");
+    long claim = claimLeadership();
+    reaper.tick(++termMillis);
+    assertEquals(left, orphanedNodes(), "the deposed leader removes nothing");
     reaper.begin(new LeaderTerm(claim));
     for (int i = 0; i < 20; i++) {
-      reaper.tick(++tenureMillis);
+      reaper.tick(++termMillis);
     }
-    assertEquals(0, remains());
+    assertEquals(0, orphanedNodes());
   }
 
-  private long remains() {
-    Node histories = store.local().tree().find(Releases.of("n"));
+  private long orphanedNodes() {
+    Node histories = store.local().tree().find(Releases.path("n"));
     return histories == null ? 0 : histories.subtreeNodes();
   }
 
-  private int deleted() {
+  private int countDeletedItems() {
     return Histories.page(store.local(), "n", "", 100_000, true).histories().size();
   }
 }

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
-import dev.muster.config.Quota;
-import dev.muster.config.history.RecentChanges.Place;
+import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.NamespaceQuota;
+import dev.muster.config.history.RecentChanges.Filter;
+import dev.muster.config.history.RecentChanges.Position;
 import dev.muster.config.history.RecentChanges.Selection;
-import dev.muster.config.history.RecentChanges.Wanted;
 import dev.muster.config.item.Configs;
-import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -21,7 +21,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.Segments;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -52,37 +52,41 @@ class RecentChangesTest {
     for (String namespace : NAMESPACES) {
       Retention.Update few = new Retention.Update(3, null, null);
       new Namespaces(store)
-          .put(namespace, new Namespaces.Wish("", few, null, Quota.Wish.NONE), ANY)
+          .put(
+              namespace,
+              new Namespaces.NamespaceUpdate("", few, null, NamespaceQuota.Update.NONE),
+              ANY)
           .join();
     }
   }
 
-  private static <T> T any(Random random, List<T> some) {
-    return some.get(random.nextInt(some.size()));
+  private static <T> T pick(Random random, List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
   }
 
   private void write(Random random) {
-    String namespace = any(random, NAMESPACES);
-    String item = any(random, ITEMS);
-    Publication by = new Publication(any(random, AUTHORS), "change " + random.nextInt(20));
+    String namespace = pick(random, NAMESPACES);
+    String item = pick(random, ITEMS);
+    Publication publication =
+        new Publication(pick(random, AUTHORS), "change " + random.nextInt(20));
     switch (random.nextInt(8)) {
-      case 0 -> configs.delete(namespace, item, by, ANY).join();
-      case 1 -> inOneRevision(random, by);
+      case 0 -> configs.delete(namespace, item, publication, ANY).join();
+      case 1 -> writeInOneRevision(random, publication);
       case 2 -> dropOldest(namespace, item);
       default -> {
         Bytes content = Bytes.utf8("" + random.nextInt());
-        configs.put(namespace, item, "text/plain", content, by, ANY).join();
+        configs.put(namespace, item, "text/plain", content, publication, ANY).join();
       }
     }
   }
 
   /** Creates several releases in one revision, like an import but across namespaces. */
-  private void inOneRevision(Random random, Publication by) {
+  private void writeInOneRevision(Random random, Publication publication) {
     List<Change> changes = new ArrayList<>();
     for (String namespace : NAMESPACES) {
       for (String item : ITEMS) {
         if (random.nextInt(3) == 0) {
-          Releases.addDeletion(store.local(), Configs.path(namespace, item), by, changes);
+          Releases.addDeletion(store.local(), Configs.path(namespace, item), publication, changes);
         }
       }
     }
@@ -91,10 +95,10 @@ class RecentChangesTest {
 
   /** Changes a history's node without adding a release. */
   private void dropOldest(String namespace, String item) {
-    Node history = store.local().tree().find(Releases.of(namespace, item));
+    Node history = store.local().tree().find(Releases.path(namespace, item));
     if (history != null && history.children().size() > 1) {
       String oldest = history.children().firstKey();
-      submit(List.of(new Change.Delete(Releases.of(namespace, item).child(oldest))));
+      submit(List.of(new Change.Delete(Releases.path(namespace, item).child(oldest))));
     }
   }
 
@@ -103,8 +107,8 @@ class RecentChangesTest {
         Reply.Done.class, store.submit(new Command.Transact(List.of(), changes)).join());
   }
 
-  private static List<Place> scan(State state, Selection selection) {
-    TreeSet<Place> places = new TreeSet<>();
+  private static List<Position> scan(State state, Selection selection) {
+    TreeSet<Position> positions = new TreeSet<>();
     for (Map.Entry<String, Node> namespace :
         Objects.requireNonNull(state.tree().find(Releases.ALL)).children().entrySet()) {
       String name = namespace.getKey();
@@ -114,27 +118,27 @@ class RecentChangesTest {
       }
       for (String segment : namespace.getValue().children().keySet()) {
         String item = Segments.name(segment);
-        Wanted wanted = selection.wanted();
+        Filter filter = selection.filter();
         for (Releases.Release release :
             Releases.page(state, name, item, Long.MAX_VALUE, Integer.MAX_VALUE).entries()) {
           if (item.startsWith(selection.prefix())
-              && (wanted == null || wanted.test(item, release.publication()))) {
-            places.add(new Place(release.revision(), name, item, release.number()));
+              && (filter == null || filter.test(item, release.publication()))) {
+            positions.add(new Position(release.revision(), name, item, release.number()));
           }
         }
       }
     }
-    return List.copyOf(places);
+    return List.copyOf(positions);
   }
 
-  private static Selection after(Place place, Selection selection) {
+  private static Selection after(Position position, Selection selection) {
     return new Selection(
         selection.namespace(),
         selection.prefix(),
-        selection.wanted(),
-        place,
+        selection.filter(),
+        position,
         selection.limit(),
-        selection.looksMax());
+        selection.scanMax());
   }
 
   /**
@@ -142,16 +146,16 @@ class RecentChangesTest {
    *
    * @param between runs after each page
    */
-  private List<Place> pages(Selection selection, Runnable between) {
-    List<Place> read = new ArrayList<>();
-    Place next = null;
+  private List<Position> pages(Selection selection, Runnable between) {
+    List<Position> read = new ArrayList<>();
+    Position next = null;
     do {
       RecentChanges.Page page = RecentChanges.page(store.local(), after(next, selection));
       assertTrue(page.changes().size() <= selection.limit());
       for (RecentChanges.Change change : page.changes()) {
         Releases.Release release = change.release();
         read.add(
-            new Place(release.revision(), change.namespace(), change.item(), release.number()));
+            new Position(release.revision(), change.namespace(), change.item(), release.number()));
       }
       next = page.next();
       between.run();
@@ -160,13 +164,15 @@ class RecentChangesTest {
   }
 
   private static Selection selection(Random random) {
-    String author = any(random, AUTHORS);
-    Wanted wanted =
-        random.nextBoolean() ? null : (item, by) -> by.author().equals(author) || item.equals("y");
+    String author = pick(random, AUTHORS);
+    Filter filter =
+        random.nextBoolean()
+            ? null
+            : (item, publication) -> publication.author().equals(author) || item.equals("y");
     return new Selection(
-        random.nextInt(3) == 0 ? any(random, NAMESPACES) : null,
-        any(random, List.of("", "", "x", "x/", "x%", "zz")),
-        wanted,
+        random.nextInt(3) == 0 ? pick(random, NAMESPACES) : null,
+        pick(random, List.of("", "", "x", "x/", "x%", "zz")),
+        filter,
         null,
         1 + random.nextInt(7),
         1 + random.nextInt(12));
@@ -174,7 +180,7 @@ class RecentChangesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void pagesTogetherAreWhatAScanFinds(long seed) {
+  void pagesMatchFullScan(long seed) {
     Random random = new Random(seed);
     createNamespaces();
     for (int round = 0; round < 20; round++) {
@@ -193,7 +199,7 @@ class RecentChangesTest {
   /** Each release is listed once, newest first. Releases created after the first page are not. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void whatIsThereAllTheTimeIsReadOnceWhileOthersWrite(long seed) {
+  void listsEachReleaseOnceDuringConcurrentWrites(long seed) {
     Random random = new Random(seed);
     createNamespaces();
     for (int round = 0; round < 20; round++) {
@@ -201,13 +207,13 @@ class RecentChangesTest {
         write(random);
       }
       Selection selection = selection(random);
-      List<Place> before = scan(store.local(), selection);
-      List<Place> read = pages(selection, () -> write(random));
+      List<Position> before = scan(store.local(), selection);
+      List<Position> read = pages(selection, () -> write(random));
       assertEquals(List.copyOf(new TreeSet<>(read)), read, selection.toString());
       assertTrue(new HashSet<>(before).containsAll(read), selection.toString());
-      List<Place> still = new ArrayList<>(before);
-      still.retainAll(scan(store.local(), selection));
-      assertTrue(new HashSet<>(read).containsAll(still), selection.toString());
+      List<Position> stillPresent = new ArrayList<>(before);
+      stillPresent.retainAll(scan(store.local(), selection));
+      assertTrue(new HashSet<>(read).containsAll(stillPresent), selection.toString());
     }
   }
 }

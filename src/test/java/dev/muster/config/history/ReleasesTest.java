@@ -3,19 +3,19 @@ package dev.muster.config.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import dev.muster.config.Namespaces;
-import dev.muster.config.item.ItemWriter;
+import dev.muster.config.change.ItemWriter;
 import dev.muster.config.item.Publication;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 class ReleasesTest {
   /** Sequential node names use ASCII digits, but the default locale may use others. */
   @Test
-  void aReleaseIsFoundWhateverTheLocale() {
+  void findsReleaseInAnyLocale() {
     Locale before = Locale.getDefault();
     Locale.setDefault(Locale.forLanguageTag("ar-EG"));
     try (LocalStore store = new LocalStore()) {

@@ -2,10 +2,11 @@ package dev.muster.config.item;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.config.Namespaces;
+import dev.muster.config.change.ItemWriter;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -17,7 +18,7 @@ class ConfigPagesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void pagesTogetherAreAllItemsWithThePrefix(long seed) throws Exception {
+  void listsEachMatchingItemOnceForAnyPageSize(long seed) throws Exception {
     Random random = new Random(seed);
     try (LocalStore store = new LocalStore()) {
       new Namespaces(store).put("n", "", new Precondition.None()).get();

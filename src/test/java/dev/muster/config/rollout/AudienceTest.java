@@ -20,49 +20,57 @@ import org.pcollections.TreePMap;
 class AudienceTest {
   private static final int CLIENTS = 2_000;
 
-  private static Audience share(int percent) {
+  private static Audience percentage(int percent) {
     return new Audience(percent, Selector.all(), new TreeSet<>(), List.of());
   }
 
-  private static Set<String> given(int percent, long seed) {
+  private static Set<String> targetedClients(int percent, long seed) {
     return IntStream.range(0, CLIENTS)
         .mapToObj(i -> "web-" + i)
-        .filter(client -> share(percent).judge(new Recipient(client, "", Map.of()), seed).isIn())
+        .filter(
+            client ->
+                percentage(percent)
+                    .evaluate(new Recipient(client, "", Map.of()), seed)
+                    .isTargeted())
         .collect(Collectors.toSet());
   }
 
   @Test
-  void aLargerShareHasAllOfASmallerOne() {
+  void raisingThePercentageOnlyAddsClients() {
     Set<String> before = Set.of();
     for (int percent : new int[] {0, 1, 5, 25, 50, 100}) {
-      Set<String> now = given(percent, 7);
+      Set<String> now = targetedClients(percent, 7);
       assertTrue(now.containsAll(before));
       assertEquals(percent / 100.0, (double) now.size() / CLIENTS, 0.03, percent + " %");
       before = now;
     }
-    assertNotEquals(given(5, 7), given(5, 8), "another rollout targets other clients");
+    assertNotEquals(
+        targetedClients(5, 7), targetedClients(5, 8), "another rollout targets other clients");
   }
 
   @Test
-  void whoIsNamedIsInWhateverTheShare() {
+  void targetsByNameAddressOrLabels() {
     Audience audience =
         new Audience(
             100,
             Selector.parse("zone in (a, b)"),
             new TreeSet<>(Set.of("canary")),
             List.of(AddressRange.parse("10.1.0.0/16")));
-    assertTrue(audience.judge(new Recipient("canary", "", Map.of()), 1).isIn());
-    assertTrue(audience.judge(new Recipient(null, "10.1.2.3", Map.of()), 1).isIn());
-    assertTrue(audience.judge(new Recipient(null, "10.2.2.3", Map.of("zone", "a")), 1).isIn());
-    assertFalse(audience.judge(new Recipient("x", "10.2.2.3", Map.of("zone", "c")), 1).isIn());
-    assertFalse(audience.judge(new Recipient("x", "localhost", Map.of()), 1).isIn());
-    assertEquals(audience, Audience.of(audience.in(TreePMap.empty())));
+    assertTrue(audience.evaluate(new Recipient("canary", "", Map.of()), 1).isTargeted());
+    assertTrue(audience.evaluate(new Recipient(null, "10.1.2.3", Map.of()), 1).isTargeted());
+    assertTrue(
+        audience.evaluate(new Recipient(null, "10.2.2.3", Map.of("zone", "a")), 1).isTargeted());
+    assertFalse(
+        audience.evaluate(new Recipient("x", "10.2.2.3", Map.of("zone", "c")), 1).isTargeted());
+    assertFalse(audience.evaluate(new Recipient("x", "localhost", Map.of()), 1).isTargeted());
+    assertEquals(audience, Audience.of(audience.addTo(TreePMap.empty())));
   }
 
   @Test
-  void aShareIsOfThoseWithNames() {
-    Audience.Verdict verdict = share(99).judge(new Recipient(null, "10.0.0.1", Map.of()), 1);
+  void percentageExcludesUnnamedClients() {
+    Audience.Targeting targeting =
+        percentage(99).evaluate(new Recipient(null, "10.0.0.1", Map.of()), 1);
     assertEquals(
-        "The client sent no name, so a percentage rollout cannot include it.", verdict.why());
+        "The client sent no name, so a percentage rollout cannot include it.", targeting.reason());
   }
 }

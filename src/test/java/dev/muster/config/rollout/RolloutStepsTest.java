@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RolloutStepsTest {
 
   @Test
-  void eachStepLastsAsLongAsItSays() {
+  void parsesPercentagesAndDurations() {
     RolloutSteps steps = RolloutSteps.parse("5:90s,25:60m,100");
     assertEquals("5:90s,25:1h,100", steps.toString());
     assertEquals(steps, RolloutSteps.parse(steps.toString()));
@@ -24,7 +24,7 @@ class RolloutStepsTest {
   }
 
   @Test
-  void noneIsNoText() {
+  void emptyTextMeansNoSteps() {
     assertEquals(RolloutSteps.NONE, RolloutSteps.parse(""));
     assertNull(RolloutSteps.NONE.after(5));
   }
@@ -46,7 +46,7 @@ class RolloutStepsTest {
         "5:31d,25",
         "5:10m,,100"
       })
-  void whatCannotBeReadIsRefused(String text) {
+  void rejectsMalformedSteps(String text) {
     assertThrows(IllegalArgumentException.class, () -> RolloutSteps.parse(text));
   }
 }

@@ -35,8 +35,8 @@ class DataKeysTest {
 
   private final AtomicLong clockMillis = new AtomicLong(1);
   private final LocalStore store = new LocalStore(clockMillis::get, Runnable::run);
-  private final Map<String, Bytes> sealed = new HashMap<>();
-  private final Service service = new Service();
+  private final Map<String, Bytes> ciphertexts = new HashMap<>();
+  private final FakeKeyService service = new FakeKeyService();
   private final Secrets secrets = new Secrets(service);
 
   @AfterEach
@@ -45,46 +45,46 @@ class DataKeysTest {
   }
 
   /** A fake key service that runs a hook before each call. */
-  private static final class Service implements MasterKeys {
-    private final MasterKeys keys = Keys.of("a");
-    private final AtomicInteger unwrapped = new AtomicInteger();
-    private volatile Runnable before = () -> {};
+  private static final class FakeKeyService implements MasterKeys {
+    private final MasterKeys keys = TestMasterKeys.of("a");
+    private final AtomicInteger unwrapCount = new AtomicInteger();
+    private volatile Runnable beforeCall = () -> {};
 
     @Override
-    public String current() {
-      return keys.current();
+    public String currentId() {
+      return keys.currentId();
     }
 
     @Override
     public byte[] wrap(String id, byte[] dataKey, byte[] context) {
-      before.run();
+      beforeCall.run();
       return keys.wrap(id, dataKey, context);
     }
 
     @Override
     public byte[] unwrap(String id, byte[] wrapped, byte[] context) {
-      unwrapped.incrementAndGet();
-      before.run();
+      unwrapCount.incrementAndGet();
+      beforeCall.run();
       return keys.unwrap(id, wrapped, context);
     }
   }
 
   /** Encrypts with a separate instance, so that the data key is not in the tested cache. */
-  private void seal(String namespace) {
-    sealed.put(namespace, seal(new Secrets(Keys.of("a")), namespace));
+  private void encrypt(String namespace) {
+    ciphertexts.put(namespace, encrypt(new Secrets(TestMasterKeys.of("a")), namespace));
   }
 
-  private Bytes seal(Secrets by, String namespace) {
+  private Bytes encrypt(Secrets encryptor, String namespace) {
     List<Guard> guards = new ArrayList<>();
     List<Change> changes = new ArrayList<>();
     Bytes content =
-        by.seal(store.local(), namespace, "item", Bytes.utf8("hunter2"), guards, changes);
+        encryptor.encrypt(store.local(), namespace, "item", Bytes.utf8("hunter2"), guards, changes);
     store.submit(new Command.Transact(guards, changes)).join();
     return content;
   }
 
-  private String open(String namespace) {
-    return secrets.open(store.local(), namespace, "item", sealed.get(namespace)).utf8();
+  private String decrypt(String namespace) {
+    return secrets.decrypt(store.local(), namespace, "item", ciphertexts.get(namespace)).utf8();
   }
 
   private static void fail() {
@@ -100,18 +100,18 @@ class DataKeysTest {
   }
 
   @Test
-  void howeverManyNeedADataKeyItIsUnwrappedOnce() {
-    seal("n");
+  void concurrentReadersShareOneUnwrap() {
+    encrypt("n");
     CountDownLatch second = new CountDownLatch(2);
-    service.before =
+    service.beforeCall =
         () -> { // Blocks long enough for a second concurrent call to arrive, if one is allowed.
           second.countDown();
           await(second, 500);
         };
     List<CompletableFuture<String>> readers =
-        IntStream.range(0, READERS).mapToObj(i -> inThread(() -> open("n"))).toList();
+        IntStream.range(0, READERS).mapToObj(i -> inThread(() -> decrypt("n"))).toList();
     readers.forEach(reader -> assertEquals("hunter2", reader.join()));
-    assertEquals(1, service.unwrapped.get());
+    assertEquals(1, service.unwrapCount.get());
   }
 
   private static <T> CompletableFuture<T> inThread(Supplier<T> work) {
@@ -119,69 +119,71 @@ class DataKeysTest {
   }
 
   @Test
-  void whileOneTriesAgainNobodyElseWaits() {
-    seal("n");
-    service.before = DataKeysTest::fail;
-    assertThrows(SecretException.class, () -> open("n"));
-    CountDownLatch asked = new CountDownLatch(1);
-    CountDownLatch answers = new CountDownLatch(1);
-    service.before =
+  void otherCallersFailFastDuringRetry() {
+    encrypt("n");
+    service.beforeCall = DataKeysTest::fail;
+    assertThrows(SecretException.class, () -> decrypt("n"));
+    CountDownLatch called = new CountDownLatch(1);
+    CountDownLatch release = new CountDownLatch(1);
+    service.beforeCall =
         () -> {
-          asked.countDown();
-          await(answers, Long.MAX_VALUE);
+          called.countDown();
+          await(release, Long.MAX_VALUE);
         };
-    CompletableFuture<String> retry = inThread(() -> open("n"));
-    await(asked, Long.MAX_VALUE);
-    assertEquals("unavailable", assertThrows(SecretException.class, () -> open("n")).getMessage());
-    answers.countDown();
+    CompletableFuture<String> retry = inThread(() -> decrypt("n"));
+    await(called, Long.MAX_VALUE);
+    assertEquals(
+        "unavailable", assertThrows(SecretException.class, () -> decrypt("n")).getMessage());
+    release.countDown();
     assertEquals("hunter2", retry.join());
-    assertEquals("hunter2", open("n"));
-    assertEquals(2, service.unwrapped.get());
+    assertEquals("hunter2", decrypt("n"));
+    assertEquals(2, service.unwrapCount.get());
   }
 
   @Test
-  void anErrorIsNotForEver() {
-    seal("n");
-    service.before =
+  void retriesAfterUnexpectedError() {
+    encrypt("n");
+    service.beforeCall =
         () -> {
           throw new OutOfMemoryError("unable to create native thread");
         };
-    assertThrows(CompletionException.class, () -> open("n"));
-    service.before = () -> {};
-    assertEquals("hunter2", open("n"));
+    assertThrows(CompletionException.class, () -> decrypt("n"));
+    service.beforeCall = () -> {};
+    assertEquals("hunter2", decrypt("n"));
   }
 
   @Test
-  void fullOfDataKeysItLosesFewAndNoneForOneThatFails() {
+  void fullCacheEvictsFewKeysAndNoneOnFailure() {
     List<String> namespaces =
-        IntStream.range(0, DataKeys.KNOWN_MAX).mapToObj(i -> "n" + i).toList();
-    namespaces.forEach(this::seal);
-    namespaces.forEach(this::open);
-    seal("other");
-    service.before = DataKeysTest::fail;
-    assertThrows(SecretException.class, () -> open("other"));
-    namespaces.forEach(this::open);
+        IntStream.range(0, DataKeys.CACHED_MAX).mapToObj(i -> "n" + i).toList();
+    namespaces.forEach(this::encrypt);
+    namespaces.forEach(this::decrypt);
+    encrypt("other");
+    service.beforeCall = DataKeysTest::fail;
+    assertThrows(SecretException.class, () -> decrypt("other"));
+    namespaces.forEach(this::decrypt);
 
-    service.before = () -> {};
-    open("other");
-    service.unwrapped.set(0);
-    namespaces.forEach(this::open);
-    int again = service.unwrapped.get();
-    assertTrue(again > 0 && again < 10, () -> again + " were unwrapped again");
+    service.beforeCall = () -> {};
+    decrypt("other");
+    service.unwrapCount.set(0);
+    namespaces.forEach(this::decrypt);
+    int unwrappedAgain = service.unwrapCount.get();
+    assertTrue(
+        unwrappedAgain > 0 && unwrappedAgain < 10, () -> unwrappedAgain + " were unwrapped again");
   }
 
   @Test
-  void anOldDataKeySealsUntilTheMasterKeyIsBack() {
-    seal("n");
-    open("n");
+  void postponesRotationWhileMasterKeyIsUnavailable() {
+    encrypt("n");
+    decrypt("n");
     clockMillis.addAndGet(DataKeys.AGE_MILLIS_MAX + 1);
-    seal("other"); // This write advances the state's clock.
-    service.before = DataKeysTest::fail;
-    sealed.put("n", seal(secrets, "n"));
-    assertEquals("hunter2", open("n"));
+    encrypt("other"); // This write advances the state's clock.
+    service.beforeCall = DataKeysTest::fail;
+    ciphertexts.put("n", encrypt(secrets, "n"));
+    assertEquals("hunter2", decrypt("n"));
     assertEquals(1, dataKeys());
-    service.before = () -> {};
-    seal(secrets, "n");
+    service.beforeCall = () -> {};
+    encrypt(secrets, "n");
     assertEquals(2, dataKeys());
   }
 

@@ -34,19 +34,19 @@ class KeyCommandTest {
   @TempDir private Path folder;
 
   @Test
-  void wrapsForOneIdAndOneContext() throws IOException {
-    KeyCommand command = KeyCommand.of(Keys.command(folder));
+  void unwrapRequiresSameIdAndContext() throws IOException {
+    KeyCommand command = KeyCommand.of(TestMasterKeys.command(folder));
     byte[] wrapped = command.key("a").wrap(DATA_KEY, CONTEXT);
     assertArrayEquals(DATA_KEY, command.key("a").unwrap(wrapped, CONTEXT));
     assertNull(command.key("a").unwrap(wrapped, new byte[] {1}));
     assertThrows(SecretException.class, () -> command.key("b").unwrap(wrapped, CONTEXT));
-    assertEquals("wrap a", Keys.runs(folder).get(0));
+    assertEquals("wrap a", TestMasterKeys.runs(folder).get(0));
   }
 
   /** The test's key service does not detect tampering itself. */
   @Test
-  void aDataKeyThatWasChangedIsNotTaken() throws IOException {
-    MasterKey key = KeyCommand.of(Keys.command(folder)).key("a");
+  void rejectsTamperedDataKey() throws IOException {
+    MasterKey key = KeyCommand.of(TestMasterKeys.command(folder)).key("a");
     byte[] wrapped = key.wrap(DATA_KEY, CONTEXT);
     int first = "a.".length();
     wrapped[first] = (byte) (wrapped[first] == 'A' ? 'B' : 'A');
@@ -54,10 +54,10 @@ class KeyCommandTest {
   }
 
   @Test
-  void standsBesideOtherKeys() throws IOException {
-    KeyCommand command = KeyCommand.of(Keys.command(folder));
-    KeyRing ring = KeyRing.of("b:command," + Keys.text("a"), command);
-    assertEquals("b", ring.current());
+  void mixesCommandKeysWithLocalKeys() throws IOException {
+    KeyCommand command = KeyCommand.of(TestMasterKeys.command(folder));
+    KeyRing ring = KeyRing.of("b:command," + TestMasterKeys.text("a"), command);
+    assertEquals("b", ring.currentId());
     for (String id : List.of("a", "b")) {
       byte[] wrapped = ring.wrap(id, DATA_KEY, CONTEXT);
       assertArrayEquals(DATA_KEY, ring.unwrap(id, wrapped, CONTEXT));
@@ -76,19 +76,19 @@ class KeyCommandTest {
         "[ $1 = wrap ] && cat || echo '*'",
         "[ $1 = wrap ] && cat || echo aGVsbG8=",
       })
-  void whatCannotBeUnwrappedIsNotUsed(String shell) throws IOException {
-    KeyCommand command = KeyCommand.of(Keys.program(folder, shell));
-    SecretException refused =
+  void wrapFailsUnlessRoundTripWorks(String shell) throws IOException {
+    KeyCommand command = KeyCommand.of(TestMasterKeys.program(folder, shell));
+    SecretException error =
         assertThrows(SecretException.class, () -> command.key("a").wrap(DATA_KEY, CONTEXT));
-    assertEquals(ErrorCode.NO_MASTER_KEY, refused.code());
-    assertTrue(refused.getMessage().contains("muster.secrets.key-command"), refused::toString);
+    assertEquals(ErrorCode.NO_MASTER_KEY, error.code());
+    assertTrue(error.getMessage().contains("muster.secrets.key-command"), error::toString);
   }
 
   @Test
-  void isFoundBrokenBeforeItIsNeeded() throws IOException {
-    KeyCommand command = KeyCommand.of(Keys.program(folder, "[ $2 = b ] && cat"));
-    String text = Keys.text("a") + ",b:command,c:command";
-    assertEquals(List.of("c"), KeyRing.of(text, command).broken());
+  void keyRingReportsUnusableKeys() throws IOException {
+    KeyCommand command = KeyCommand.of(TestMasterKeys.program(folder, "[ $2 = b ] && cat"));
+    String text = TestMasterKeys.text("a") + ",b:command,c:command";
+    assertEquals(List.of("c"), KeyRing.of(text, command).findUnusable());
   }
 
   @ParameterizedTest
@@ -99,19 +99,19 @@ class KeyCommandTest {
     "MUSTER_SECRETS_KEY_FILE, false",
     "VAULT_TOKEN, false",
   })
-  void theProgramIsNotToldOtherMasterKeys(String variable, boolean hasKeys) {
+  void detectsEnvironmentVariablesWithMasterKeys(String variable, boolean hasKeys) {
     assertEquals(hasKeys, LineProgram.hasMasterKeys(variable));
   }
 
   @Test
-  void saysWhatTheProgramComplainsOf() throws IOException {
+  void reportsExitCodeAndStderr() throws IOException {
     LineProgram program = program("echo 'permission\n denied' >&2; exit 3", Duration.ofMinutes(1));
-    IOException failed = assertThrows(IOException.class, () -> program.answer(List.of(), "x"));
+    IOException failed = assertThrows(IOException.class, () -> program.run(List.of(), "x"));
     assertEquals("exit code 3: permission denied", failed.getMessage());
   }
 
   @Test
-  void whatHangsIsKilledWithAllThatItHasStarted() throws Exception {
+  void timeoutKillsProgramAndDescendants() throws Exception {
     Path file = Files.createFile(folder.resolve("kms.pid"));
     for (int seconds = 1;
         seconds < 100 && Files.size(file) == 0;
@@ -119,38 +119,38 @@ class KeyCommandTest {
             3) { // Retries with a longer timeout if the program was killed before it wrote the pid.
       LineProgram program =
           program("sleep 600 & echo $! > \"$0.pid\"; wait", Duration.ofSeconds(seconds));
-      assertThrows(TimeoutException.class, () -> program.answer(List.of(), "x"));
+      assertThrows(TimeoutException.class, () -> program.run(List.of(), "x"));
     }
     long pid = Long.parseLong(Files.readString(file).strip());
-    ProcessHandle left = ProcessHandle.of(pid).orElse(null);
-    if (left != null) {
-      left.onExit().get(30, TimeUnit.SECONDS);
+    ProcessHandle child = ProcessHandle.of(pid).orElse(null);
+    if (child != null) {
+      child.onExit().get(30, TimeUnit.SECONDS);
     }
   }
 
   @Test
-  void aChildThatIsLeftBehindIsNotWaitedFor() throws Exception {
+  void doesNotWaitForOrphanedChild() throws Exception {
     LineProgram program =
         program("sleep 600 & echo $! > \"$0.pid\"; echo done", Duration.ofMinutes(5));
-    assertEquals("done", program.answer(List.of(), "x"));
+    assertEquals("done", program.run(List.of(), "x"));
     long pid = Long.parseLong(Files.readString(folder.resolve("kms.pid")).strip());
     assertTrue(ProcessHandle.of(pid).orElseThrow().destroyForcibly());
   }
 
-  private LineProgram program(String shell, Duration limit) throws IOException {
-    return new LineProgram(List.of(Keys.program(folder, shell).split(" ")), limit);
+  private LineProgram program(String shell, Duration timeout) throws IOException {
+    return new LineProgram(List.of(TestMasterKeys.program(folder, shell).split(" ")), timeout);
   }
 
   @ParameterizedTest
   @CsvSource({"exec sleep 600, 2", "sleep 2; exit 2, 60"})
   @Tag("extended")
-  void whileItHangsOneAtATimeTriesIt(String how, int limitSeconds) throws Exception {
-    String shell = "echo $1 >> \"$0.runs\"; [ -e \"$0.healed\" ] && exec cat; " + how;
-    List<String> parts = List.of(Keys.program(folder, shell).split(" "));
-    MasterKey key = new KeyCommand(parts, Duration.ofSeconds(limitSeconds)).key("a");
+  void onlyOneCallerProbesHangingProgram(String failure, int timeoutSeconds) throws Exception {
+    String shell = "echo $1 >> \"$0.runs\"; [ -e \"$0.healed\" ] && exec cat; " + failure;
+    List<String> parts = List.of(TestMasterKeys.program(folder, shell).split(" "));
+    MasterKey key = new KeyCommand(parts, Duration.ofSeconds(timeoutSeconds)).key("a");
     byte[] wrapped = "x".getBytes(StandardCharsets.US_ASCII);
     assertThrows(SecretException.class, () -> key.unwrap(wrapped, CONTEXT));
-    List<CompletableFuture<Void>> askers =
+    List<CompletableFuture<Void>> callers =
         IntStream.range(0, 40)
             .mapToObj(
                 i ->
@@ -159,8 +159,8 @@ class KeyCommandTest {
                             assertThrows(SecretException.class, () -> key.unwrap(wrapped, CONTEXT)),
                         task -> new Thread(task).start()))
             .toList();
-    askers.forEach(CompletableFuture::join);
-    int runs = Keys.runs(folder).size();
+    callers.forEach(CompletableFuture::join);
+    int runs = TestMasterKeys.runs(folder).size();
     assertTrue(runs < 10, () -> "run " + runs + " times");
 
     Files.createFile(folder.resolve("kms.healed"));
@@ -169,7 +169,7 @@ class KeyCommandTest {
         () -> {
           try {
             return Arrays.equals(DATA_KEY, key.unwrap(key.wrap(DATA_KEY, CONTEXT), CONTEXT));
-          } catch (SecretException late) { // A busy machine can exceed the timeout.
+          } catch (SecretException e) { // A busy machine can exceed the timeout.
             return false;
           }
         });
@@ -177,13 +177,13 @@ class KeyCommandTest {
 
   @ParameterizedTest
   @CsvSource({"kms wrap,absolute path", "/no/such/program,does not exist", "{},chmod +x"})
-  void saysWhatIsWrongWithAProgram(String command, String what) throws IOException {
+  void rejectsInvalidProgramPath(String command, String expectedMessage) throws IOException {
     Path file = Files.createFile(folder.resolve("not-executable"));
     assertFalse(Files.isExecutable(file));
-    IllegalArgumentException wrong =
+    IllegalArgumentException error =
         assertThrows(
             IllegalArgumentException.class,
             () -> KeyCommand.of(command.replace("{}", file.toString())));
-    assertTrue(wrong.getMessage().contains(what), wrong::toString);
+    assertTrue(error.getMessage().contains(expectedMessage), error::toString);
   }
 }

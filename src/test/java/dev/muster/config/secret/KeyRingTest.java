@@ -16,22 +16,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyRingTest {
   @Test
-  void theFirstKeyOfAFileWrapsAndItIsReadAnew(@TempDir Path folder) throws IOException {
+  void rereadsFileAndWrapsWithFirstKey(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("keys");
-    Files.writeString(file, "# a comment\n" + Keys.text("a") + "\n");
+    Files.writeString(file, "# a comment\n" + TestMasterKeys.text("a") + "\n");
     KeyRing ring = KeyRing.of(file, null);
-    assertEquals("a", ring.current());
+    assertEquals("a", ring.currentId());
     byte[] wrapped = ring.wrap("a", new byte[] {1, 2, 3}, new byte[0]);
-    Files.writeString(file, Keys.text("b") + "\r\n\n" + Keys.text("a"));
-    assertEquals("b", ring.current());
+    Files.writeString(file, TestMasterKeys.text("b") + "\r\n\n" + TestMasterKeys.text("a"));
+    assertEquals("b", ring.currentId());
     assertEquals(3, ring.unwrap("a", wrapped, new byte[0]).length);
     Files.delete(file);
-    assertThrows(SecretException.class, ring::current);
+    assertThrows(SecretException.class, ring::currentId);
   }
 
   @Test
-  void withoutKeysThereIsNone() {
-    assertNull(MasterKeys.NONE.current());
+  void emptyRingCannotWrap() {
+    assertNull(MasterKeys.NONE.currentId());
     assertThrows(SecretException.class, () -> MasterKeys.NONE.wrap("a", new byte[1], new byte[0]));
   }
 
@@ -46,16 +46,16 @@ class KeyRingTest {
         "ä:U2VjcmV0U2VjcmV0",
         "a:command",
       })
-  void whatIsNoKeyIsRefusedWithoutRepeatingIt(String text) {
-    IllegalArgumentException refused =
+  void rejectsMalformedKeysWithoutQuotingThem(String text) {
+    IllegalArgumentException error =
         assertThrows(IllegalArgumentException.class, () -> KeyRing.of(text, null));
-    assertFalse(refused.getMessage().contains("U2Vj"), refused::toString);
-    assertTrue(refused.getMessage().length() > 20, refused::toString);
+    assertFalse(error.getMessage().contains("U2Vj"), error::toString);
+    assertTrue(error.getMessage().length() > 20, error::toString);
   }
 
   @Test
-  void idsAreUsedOnce() {
-    String twice = Keys.text("a", "a");
+  void rejectsDuplicateIds() {
+    String twice = TestMasterKeys.text("a", "a");
     assertThrows(IllegalArgumentException.class, () -> KeyRing.of(twice, null));
   }
 }

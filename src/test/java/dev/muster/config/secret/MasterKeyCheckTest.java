@@ -22,11 +22,13 @@ class MasterKeyCheckTest {
 
       List<Guard> guards = new ArrayList<>();
       List<Change> changes = new ArrayList<>();
-      new Secrets(Keys.of("a")).seal(store.local(), "n", "item", Bytes.EMPTY, guards, changes);
+      new Secrets(TestMasterKeys.of("a"))
+          .encrypt(store.local(), "n", "item", Bytes.EMPTY, guards, changes);
       store.submit(new Command.Transact(guards, changes)).join();
-      file.set(Keys.text("b", "a"));
+      file.set(TestMasterKeys.text("b", "a"));
       assertEquals(List.of(), check.missing(store.local()).join());
-      for (String keys : List.of("", Keys.text("b"), Keys.text("b").replace("b:", "a:"))) {
+      for (String keys :
+          List.of("", TestMasterKeys.text("b"), TestMasterKeys.text("b").replace("b:", "a:"))) {
         file.set(keys);
         assertEquals(List.of("a"), check.missing(store.local()).join());
       }

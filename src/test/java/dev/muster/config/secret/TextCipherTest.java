@@ -45,7 +45,7 @@ class TextCipherTest {
   }
 
   @Test
-  void doesNotTakeAnotherKindOfPemForAPassword() {
+  void rejectsOtherPemTypes() {
     assertThrows(
         GeneralSecurityException.class, () -> TextCipher.ofKey(pem().replace("RSA ", ""), "00"));
   }

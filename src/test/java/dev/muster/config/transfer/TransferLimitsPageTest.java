@@ -19,6 +19,6 @@ class TransferLimitsPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTells("limits.md", "Import or export", rows());
+    LimitsPage.assertTable("limits.md", "Import or export", rows());
   }
 }

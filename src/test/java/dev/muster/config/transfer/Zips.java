@@ -16,7 +16,7 @@ public final class Zips {
     return withComment("", files);
   }
 
-  static byte[] withComment(String comment, String... files) {
+  public static byte[] withComment(String comment, String... files) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(out)) {
       zip.setComment(comment);
@@ -25,8 +25,8 @@ public final class Zips {
         zip.write(files[i + 1].getBytes(StandardCharsets.UTF_8));
         zip.closeEntry();
       }
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
     return out.toByteArray();
   }

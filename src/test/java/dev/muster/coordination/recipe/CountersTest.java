@@ -5,20 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.Precondition;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.Steps;
-import dev.muster.store.replicated.Turns;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.Precondition;
+import dev.muster.store.replicated.write.WriteQueues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -30,10 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class CountersTest extends RecipeWorld {
+class CountersTest extends RecipeFixture {
   private static final Precondition ANY = new Precondition.None();
   private final Counters counters = new Counters(steps);
-  private final Place orders = Counters.place(NAMESPACE, "orders");
+  private final PrimitiveKey orders = Counters.key(NAMESPACE, "orders");
 
   private long value() {
     return Counters.of(state(), orders).value();
@@ -42,10 +42,10 @@ class CountersTest extends RecipeWorld {
   @Test
   void countsFromZero() {
     assertFalse(Counters.of(state(), orders).isSet());
-    Counters.Changed first = get(counters.add(orders, 5));
+    Counters.Update first = get(counters.add(orders, 5));
     assertEquals(0, first.before());
     assertEquals(5, first.after().value());
-    Counters.Changed second = get(counters.add(orders, -7));
+    Counters.Update second = get(counters.add(orders, -7));
     assertEquals(5, second.before());
     assertEquals(-2, second.after().value());
     assertEquals(second.after(), Counters.of(state(), orders));
@@ -53,7 +53,7 @@ class CountersTest extends RecipeWorld {
   }
 
   @Test
-  void addingNothingToACounterChangesNothing() {
+  void writesNothingIfValueIsUnchanged() {
     get(counters.add(orders, 5));
     long revision = state().revision();
     assertEquals(5, get(counters.add(orders, 0)).after().value());
@@ -68,32 +68,34 @@ class CountersTest extends RecipeWorld {
     "-9223372036854775808, -1",
     "-1, -9223372036854775808"
   })
-  void refusesToOverflow(long value, long delta) {
+  void rejectsOverflow(long value, long delta) {
     get(counters.set(orders, value, ANY));
     long revision = state().revision();
-    MusterException refusal = refused(ErrorCode.COUNTER_OVERFLOW, counters.add(orders, delta));
-    assertEquals(value, refusal.members().get("value"));
+    MusterException error = assertRejected(ErrorCode.COUNTER_OVERFLOW, counters.add(orders, delta));
+    assertEquals(value, error.members().get("value"));
     assertEquals(revision, state().revision());
     assertEquals(value, value());
   }
 
   @Test
   void comparesAndSets() {
-    refused(ErrorCode.REVISION_CONFLICT, counters.set(orders, 1, new Precondition.Present()));
-    refused(ErrorCode.REVISION_CONFLICT, counters.set(orders, 1, new Precondition.Modified(3)));
-    Counters.Changed set = get(counters.set(orders, 0, new Precondition.Absent()));
+    assertRejected(
+        ErrorCode.REVISION_CONFLICT, counters.set(orders, 1, new Precondition.Present()));
+    assertRejected(
+        ErrorCode.REVISION_CONFLICT, counters.set(orders, 1, new Precondition.Modified(3)));
+    Counters.Update set = get(counters.set(orders, 0, new Precondition.Absent()));
     assertTrue(set.after().isSet(), "0 is a value");
     assertTrue(set.created());
     assertFalse(get(counters.set(orders, 0, ANY)).created());
     long revision = set.after().modifiedRevision();
-    refused(ErrorCode.ALREADY_EXISTS, counters.set(orders, 1, new Precondition.Absent()));
+    assertRejected(ErrorCode.ALREADY_EXISTS, counters.set(orders, 1, new Precondition.Absent()));
     assertEquals(
         2, get(counters.set(orders, 2, new Precondition.Modified(revision))).after().value());
-    MusterException late =
-        refused(
+    MusterException conflict =
+        assertRejected(
             ErrorCode.REVISION_CONFLICT,
             counters.set(orders, 3, new Precondition.Modified(revision)));
-    assertEquals(Counters.of(state(), orders).modifiedRevision(), late.members().get("actual"));
+    assertEquals(Counters.of(state(), orders).modifiedRevision(), conflict.members().get("actual"));
     assertEquals(3, get(counters.set(orders, 3, new Precondition.Present())).after().value());
   }
 
@@ -101,7 +103,7 @@ class CountersTest extends RecipeWorld {
   void deletes() {
     get(counters.delete(orders, ANY));
     long revision = get(counters.add(orders, 4)).after().modifiedRevision();
-    refused(
+    assertRejected(
         ErrorCode.REVISION_CONFLICT,
         counters.delete(orders, new Precondition.Modified(revision - 1)));
     get(counters.delete(orders, new Precondition.Modified(revision)));
@@ -110,16 +112,16 @@ class CountersTest extends RecipeWorld {
   }
 
   @Test
-  void refusesByAFreshLook() {
+  void checksPreconditionWithLinearizableRead() {
     store.holdBack();
-    store.submitElsewhere(
+    store.submitFromOtherNode(
         new Command.Transact(
             List.of(),
             List.of(
-                new Change.Ensure(orders.path().parent(), Life.persistent()),
-                new Change.Ensure(orders.path(), Life.container()),
-                Change.Create.persistent(Counters.value(orders), Bytes.utf8("7")))));
-    CompletableFuture<Counters.Changed> set = counters.set(orders, 8, new Precondition.Present());
+                new Change.Ensure(orders.path().parent(), NodeLifetime.persistent()),
+                new Change.Ensure(orders.path(), NodeLifetime.container()),
+                Change.Create.persistent(Counters.valuePath(orders), Bytes.utf8("7")))));
+    CompletableFuture<Counters.Update> set = counters.set(orders, 8, new Precondition.Present());
     assertFalse(set.isDone(), "the lagging node waits for a linearizable read");
     store.catchUp();
     assertEquals(8, get(set).after().value());
@@ -127,24 +129,24 @@ class CountersTest extends RecipeWorld {
 
   @ParameterizedTest
   @ValueSource(strings = {"", ".a", "a/b", "a b", "ä", "a\n"})
-  void refusesNames(String name) {
+  void rejectsInvalidNames(String name) {
     assertEquals(
         ErrorCode.INVALID_NAME,
-        assertThrows(MusterException.class, () -> Counters.place(NAMESPACE, name)).code());
+        assertThrows(MusterException.class, () -> Counters.key(NAMESPACE, name)).code());
   }
 
   @Test
-  void needsTheNamespace() {
-    Place elsewhere = Counters.place("nowhere", "orders");
-    refused(ErrorCode.UNKNOWN_NAMESPACE, counters.add(elsewhere, 1));
-    refused(ErrorCode.UNKNOWN_NAMESPACE, counters.set(elsewhere, 1, ANY));
-    refused(ErrorCode.UNKNOWN_NAMESPACE, counters.delete(elsewhere, ANY));
+  void requiresNamespace() {
+    PrimitiveKey elsewhere = Counters.key("nowhere", "orders");
+    assertRejected(ErrorCode.UNKNOWN_NAMESPACE, counters.add(elsewhere, 1));
+    assertRejected(ErrorCode.UNKNOWN_NAMESPACE, counters.set(elsewhere, 1, ANY));
+    assertRejected(ErrorCode.UNKNOWN_NAMESPACE, counters.delete(elsewhere, ANY));
   }
 
   /** Another node's addition commits just before each of this node's commands. */
   @Test
-  void nobodyIsKeptBackByOthersWhoAddAllTheTime() {
-    ReplicatedStore overtaken =
+  void concurrentAdditionsDoNotStarveWrites() {
+    ReplicatedStore contended =
         new ForwardingStore(store) {
           @Override
           public CompletableFuture<Applied> propose(Command command) {
@@ -152,30 +154,31 @@ class CountersTest extends RecipeWorld {
             return super.propose(command);
           }
         };
-    Counters behind = new Counters(new Steps(overtaken, new Turns()));
-    Counters.Changed added = get(behind.add(orders, 10));
+    Counters contendedCounters = new Counters(new OptimisticWriter(contended, new WriteQueues()));
+    Counters.Update added = get(contendedCounters.add(orders, 10));
     assertEquals(1, added.before());
     assertEquals(11, added.after().value());
-    Counters.Changed set = get(behind.set(orders, 100, ANY));
+    Counters.Update set = get(contendedCounters.set(orders, 100, ANY));
     assertEquals(12, set.before(), "the previous value includes concurrent additions");
     assertEquals(100, value());
-    get(behind.set(orders, 200, new Precondition.Present()));
-    get(behind.delete(orders, ANY));
+    get(contendedCounters.set(orders, 200, new Precondition.Present()));
+    get(contendedCounters.delete(orders, ANY));
     assertFalse(Counters.of(state(), orders).isSet());
   }
 
   /** Two nodes add concurrently. */
   @Test
-  void losesNothingHoweverManyAdd() {
+  void losesNoConcurrentAdditions() {
     ExecutorService pool = Executors.newFixedThreadPool(4);
     try (LocalStore shared = new LocalStore(System::currentTimeMillis, pool)) {
-      shared.submitElsewhere(
+      shared.submitFromOtherNode(
           new Command.Transact(
               List.of(),
-              List.of(new Change.Ensure(NamespaceNodes.path(NAMESPACE), Life.persistent()))));
-      Counters one = new Counters(new Steps(shared, new Turns()));
-      Counters two = new Counters(new Steps(shared, new Turns()));
-      List<CompletableFuture<Counters.Changed>> all = new ArrayList<>();
+              List.of(
+                  new Change.Ensure(NamespaceNodes.path(NAMESPACE), NodeLifetime.persistent()))));
+      Counters one = new Counters(new OptimisticWriter(shared, new WriteQueues()));
+      Counters two = new Counters(new OptimisticWriter(shared, new WriteQueues()));
+      List<CompletableFuture<Counters.Update>> all = new ArrayList<>();
       for (int i = 0; i < 200; i++) {
         all.add((i % 2 == 0 ? one : two).add(orders, 1));
       }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
@@ -16,15 +16,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class DoubleBarriersTest extends RecipeWorld {
+class DoubleBarriersTest extends RecipeFixture {
   private final DoubleBarriers barriers = new DoubleBarriers(steps);
-  private final Place start = DoubleBarriers.place(NAMESPACE, "start");
+  private final PrimitiveKey start = DoubleBarriers.key(NAMESPACE, "start");
 
-  private DoubleBarriers.Standing enter(long session, int needed) {
+  private DoubleBarriers.MemberStatus enter(long session, int needed) {
     return get(barriers.enter(start, session, needed));
   }
 
-  private DoubleBarriers.Left leave(long session) {
+  private DoubleBarriers.LeaveResult leave(long session) {
     return get(barriers.leave(start, session, 0));
   }
 
@@ -33,21 +33,21 @@ class DoubleBarriersTest extends RecipeWorld {
   }
 
   private boolean isOpenTo(long session) {
-    return DoubleBarriers.standing(state(), start, session).open();
+    return DoubleBarriers.status(state(), start, session).open();
   }
 
   @Test
-  void opensWhenAsManyHaveEnteredAndStaysOpenUntilAllHaveLeft() {
-    long one = session();
-    long two = session();
-    long three = session();
+  void opensWhenFullAndStaysOpenUntilAllLeave() {
+    long one = openSession();
+    long two = openSession();
+    long three = openSession();
     assertFalse(enter(one, 3).open());
     assertEquals(2, enter(two, 3).members());
-    DoubleBarriers.Standing opened = enter(three, 3);
+    DoubleBarriers.MemberStatus opened = enter(three, 3);
     assertTrue(opened.open());
     assertEquals(3, opened.members());
     assertTrue(isOpenTo(one) && isOpenTo(two));
-    assertEquals(opened.round(), DoubleBarriers.standing(state(), start, one).round());
+    assertEquals(opened.round(), DoubleBarriers.status(state(), start, one).round());
 
     assertEquals(2, leave(two).remaining());
     assertTrue(isOpenTo(one) && isOpenTo(three));
@@ -58,9 +58,9 @@ class DoubleBarriersTest extends RecipeWorld {
   }
 
   @Test
-  void askingAgainChangesNothing() {
-    long one = session();
-    long two = session();
+  void enterAndLeaveAreIdempotent() {
+    long one = openSession();
+    long two = openSession();
     enter(one, 2);
     long revision = state().revision();
     assertEquals(1, enter(one, 2).members());
@@ -77,33 +77,33 @@ class DoubleBarriersTest extends RecipeWorld {
   }
 
   @Test
-  void oneIsEnough() {
-    long one = session();
+  void supportsRoundsOfOneMember() {
+    long one = openSession();
     assertTrue(enter(one, 1).open());
-    long two = session();
+    long two = openSession();
     assertFalse(enter(two, 1).open(), "it waits for the next round");
     assertEquals(0, leave(one).remaining());
     assertTrue(isOpenTo(two));
   }
 
   @Test
-  void whoeverDiesBeforeItOpensIsNotCounted() {
-    long one = session();
-    long two = session();
-    long three = session();
+  void ignoresWaiterWhoseSessionExpired() {
+    long one = openSession();
+    long two = openSession();
+    long three = openSession();
     enter(one, 2);
-    kill(one);
+    expire(one);
     assertFalse(enter(two, 2).open());
     assertTrue(enter(three, 2).open());
   }
 
   @Test
-  void whoeverDiesAfterItOpenedHasLeft() {
-    long one = session();
-    long two = session();
+  void treatsSessionExpiryAsLeaving() {
+    long one = openSession();
+    long two = openSession();
     enter(one, 2);
     long round = enter(two, 2).round();
-    kill(one);
+    expire(one);
     assertTrue(isOpenTo(two));
     assertEquals(1, barrier().remaining(round));
     assertEquals(0, leave(two).remaining());
@@ -111,13 +111,13 @@ class DoubleBarriersTest extends RecipeWorld {
   }
 
   @Test
-  void whoeverComesMeanwhileWaitsForTheNextRound() {
-    long one = session();
-    long two = session();
+  void lateMemberWaitsForNextRound() {
+    long one = openSession();
+    long two = openSession();
     enter(one, 2);
     long first = enter(two, 2).round();
-    long three = session();
-    long four = session();
+    long three = openSession();
+    long four = openSession();
     assertFalse(enter(three, 2).open());
     assertFalse(enter(four, 2).open());
     assertFalse(isOpenTo(four));
@@ -134,103 +134,106 @@ class DoubleBarriersTest extends RecipeWorld {
   }
 
   @Test
-  void aRoundThatEndsByADeathIsFollowedByTheNext() {
-    long one = session();
+  void opensNextRoundAfterSessionExpiry() {
+    long one = openSession();
     enter(one, 1);
-    long two = session();
-    long three = session();
+    long two = openSession();
+    long three = openSession();
     enter(two, 1);
     enter(three, 1);
-    kill(one);
+    expire(one);
     assertFalse(isOpenTo(two), "no request has opened the round yet");
     assertTrue(barrier().canOpen());
     assertTrue(get(barriers.open(start)));
     assertFalse(get(barriers.open(start)));
     assertTrue(isOpenTo(two));
     assertFalse(isOpenTo(three));
-    kill(two);
+    expire(two);
     assertTrue(enter(three, 1).open(), "repeating the request opens the round");
-    kill(three);
-    long four = session();
+    expire(three);
+    long four = openSession();
     assertTrue(enter(four, 1).open());
   }
 
   @Test
-  void oneWhoEntersOpensItToThoseWhoWaitedLonger() {
-    long one = session();
-    long two = session();
+  void newMemberOpensRoundForEarlierWaiters() {
+    long one = openSession();
+    long two = openSession();
     enter(one, 2);
     enter(two, 2);
-    long three = session();
-    long four = session();
+    long three = openSession();
+    long four = openSession();
     enter(three, 2);
     enter(four, 2);
-    kill(one, two);
-    long five = session();
-    DoubleBarriers.Standing standing = enter(five, 2);
-    assertFalse(standing.open());
-    assertEquals(1, standing.members());
+    expire(one, two);
+    long five = openSession();
+    DoubleBarriers.MemberStatus status = enter(five, 2);
+    assertFalse(status.open());
+    assertEquals(1, status.members());
     assertTrue(isOpenTo(three) && isOpenTo(four));
   }
 
   @Test
-  void leavingBeforeItOpensIsWithdrawing() {
-    long one = session();
-    long two = session();
+  void waiterCanLeaveBeforeRoundOpens() {
+    long one = openSession();
+    long two = openSession();
     enter(one, 2);
-    DoubleBarriers.Left left = leave(one);
+    DoubleBarriers.LeaveResult left = leave(one);
     assertEquals(0, left.round());
     assertEquals(0, left.remaining());
     assertFalse(enter(two, 2).open());
-    refused(
+    assertRejected(
         ErrorCode.NOT_HELD,
         java.util.concurrent.CompletableFuture.supplyAsync(
-            () -> DoubleBarriers.standing(state(), start, one)));
+            () -> DoubleBarriers.status(state(), start, one)));
   }
 
   @Test
-  void allSayTheSameNumber() {
-    long one = session();
-    long two = session();
+  void rejectsDifferentRoundSize() {
+    long one = openSession();
+    long two = openSession();
     enter(one, 2);
     assertEquals(
         2,
-        refused(ErrorCode.MEMBERS_DIFFER, barriers.enter(start, two, 3)).members().get("needed"));
-    refused(ErrorCode.MEMBERS_DIFFER, barriers.enter(start, one, 3));
+        assertRejected(ErrorCode.MEMBERS_DIFFER, barriers.enter(start, two, 3))
+            .members()
+            .get("needed"));
+    assertRejected(ErrorCode.MEMBERS_DIFFER, barriers.enter(start, one, 3));
     leave(one);
     assertFalse(enter(two, 3).open());
   }
 
   @ParameterizedTest
   @ValueSource(longs = {0, -1, CoordinationLimits.BARRIER_MEMBERS_MAX + 1, 1L << 32})
-  void refusesNumbers(long needed) {
+  void rejectsInvalidRoundSizes(long needed) {
     assertEquals(
         ErrorCode.INVALID_MEMBERS,
-        assertThrows(MusterException.class, () -> barriers.enter(start, session(), needed)).code());
+        assertThrows(MusterException.class, () -> barriers.enter(start, openSession(), needed))
+            .code());
   }
 
   @Test
-  void leavesNothingBehindWhenAllAreDead() {
-    long one = session();
-    long two = session();
+  void leavesNoNodesAfterAllSessionsExpire() {
+    long one = openSession();
+    long two = openSession();
     enter(one, 2);
     enter(two, 2);
-    kill(one, two);
+    expire(one, two);
     assertTrue(
         state().tree().find(start.path()).children().isEmpty(), "the container can be collected");
     submit(new Change.Delete(start.path()));
     assertNull(state().tree().find(start.path()));
-    assertFalse(enter(session(), 2).open());
-    assertTrue(enter(session(), 2).open());
+    assertFalse(enter(openSession(), 2).open());
+    assertTrue(enter(openSession(), 2).open());
   }
 
   @Test
-  void needsTheNamespaceAndTheSession() {
-    Place elsewhere = DoubleBarriers.place("nowhere", "start");
-    refused(ErrorCode.UNKNOWN_NAMESPACE, barriers.enter(elsewhere, session(), 2));
-    refused(ErrorCode.UNKNOWN_NAMESPACE, barriers.leave(elsewhere, session(), 0));
-    refused(ErrorCode.UNKNOWN_NAMESPACE, barriers.open(elsewhere));
-    refusedWithoutSession(barriers.enter(start, 4_711, 2));
+  void requiresNamespaceAndSession() {
+    PrimitiveKey elsewhere = DoubleBarriers.key("nowhere", "start");
+    assertRejected(ErrorCode.UNKNOWN_NAMESPACE, barriers.enter(elsewhere, openSession(), 2));
+    assertRejected(ErrorCode.UNKNOWN_NAMESPACE, barriers.leave(elsewhere, openSession(), 0));
+    assertRejected(ErrorCode.UNKNOWN_NAMESPACE, barriers.open(elsewhere));
+    assertUnknownSession(barriers.enter(start, 4_711, 2));
     assertEquals(List.of(), barrier().waiting());
   }
 }

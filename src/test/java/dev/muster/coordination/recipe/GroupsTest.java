@@ -7,29 +7,29 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Limits;
 import org.junit.jupiter.api.Test;
 
-class GroupsTest extends RecipeWorld {
+class GroupsTest extends RecipeFixture {
   private static final Bytes DATA = Bytes.utf8("{\"a\":1}");
   private final Groups groups = new Groups(steps);
-  private final Place workers = Groups.place(NAMESPACE, "workers");
+  private final PrimitiveKey workers = Groups.key(NAMESPACE, "workers");
 
   @Test
   void joinsChangesAndLeaves() {
-    long one = session();
-    Groups.Joined joined = get(groups.join(workers, "w1", one, DATA));
+    long one = openSession();
+    Groups.JoinResult joined = get(groups.join(workers, "w1", one, DATA));
     assertTrue(joined.created());
     long revision = state().revision();
-    Groups.Joined again = get(groups.join(workers, "w1", one, DATA));
+    Groups.JoinResult again = get(groups.join(workers, "w1", one, DATA));
     assertFalse(again.created());
     assertEquals(joined.modifiedRevision(), again.modifiedRevision());
     assertEquals(revision, state().revision(), "joining is idempotent");
-    Groups.Joined changed = get(groups.join(workers, "w1", one, Bytes.utf8("2")));
+    Groups.JoinResult changed = get(groups.join(workers, "w1", one, Bytes.utf8("2")));
     assertTrue(changed.modifiedRevision() > joined.modifiedRevision());
     Groups.Member member = Groups.find(state(), workers, "w1");
     assertEquals(one, member.session());
@@ -37,42 +37,43 @@ class GroupsTest extends RecipeWorld {
     assertEquals(joined.modifiedRevision(), member.joinedRevision());
     get(groups.leave(workers, "w1", one));
     assertNull(Groups.find(state(), workers, "w1"));
-    refused(ErrorCode.UNKNOWN_MEMBER, groups.leave(workers, "w1", one));
+    assertRejected(ErrorCode.UNKNOWN_MEMBER, groups.leave(workers, "w1", one));
   }
 
   @Test
-  void anIdIsOneSessionsAsLongAsItLives() {
-    long one = session();
-    long two = session();
+  void reservesIdUntilSessionEnds() {
+    long one = openSession();
+    long two = openSession();
     get(groups.join(workers, "w1", one, DATA));
     assertEquals(
         "1",
-        refused(ErrorCode.MEMBER_TAKEN, groups.join(workers, "w1", two, DATA))
+        assertRejected(ErrorCode.MEMBER_TAKEN, groups.join(workers, "w1", two, DATA))
             .members()
             .get("session"));
-    refused(ErrorCode.MEMBER_TAKEN, groups.leave(workers, "w1", two));
-    kill(one);
+    assertRejected(ErrorCode.MEMBER_TAKEN, groups.leave(workers, "w1", two));
+    expire(one);
     assertTrue(get(groups.join(workers, "w1", two, DATA)).created());
-    refusedWithoutSession(groups.join(workers, "w2", one, DATA));
+    assertUnknownSession(groups.join(workers, "w2", one, DATA));
   }
 
   @Test
-  void hasLimits() {
-    long one = session();
+  void enforcesLimits() {
+    long one = openSession();
     Bytes large = Bytes.wrap(new byte[CoordinationLimits.MEMBER_DATA_BYTES_MAX + 1]);
     assertThrows(LimitExceededException.class, () -> groups.join(workers, "w", one, large));
     assertTrue(CoordinationLimits.GROUP_MEMBERS_MAX <= Limits.SESSION_EPHEMERALS_MAX);
     for (int i = 0; i < CoordinationLimits.GROUP_MEMBERS_MAX; i++) {
       get(groups.join(workers, "w" + i, one, Bytes.EMPTY));
     }
-    refused(ErrorCode.TOO_MANY_MEMBERS, groups.join(workers, "one-more", session(), DATA));
+    assertRejected(
+        ErrorCode.TOO_MANY_MEMBERS, groups.join(workers, "one-more", openSession(), DATA));
     get(groups.join(workers, "w7", one, DATA));
   }
 
   @Test
-  void needsTheNamespace() {
-    Place elsewhere = Groups.place("nowhere", "workers");
-    refused(ErrorCode.UNKNOWN_NAMESPACE, groups.join(elsewhere, "w1", session(), DATA));
-    refused(ErrorCode.UNKNOWN_NAMESPACE, groups.leave(elsewhere, "w1", session()));
+  void requiresNamespace() {
+    PrimitiveKey elsewhere = Groups.key("nowhere", "workers");
+    assertRejected(ErrorCode.UNKNOWN_NAMESPACE, groups.join(elsewhere, "w1", openSession(), DATA));
+    assertRejected(ErrorCode.UNKNOWN_NAMESPACE, groups.leave(elsewhere, "w1", openSession()));
   }
 }

@@ -6,18 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.Steps;
-import dev.muster.store.replicated.Turns;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteQueues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,19 +28,19 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 
-class QueuesTest extends RecipeWorld {
+class QueuesTest extends RecipeFixture {
   private final Queues queues = new Queues(steps);
-  private final Place mails = Queues.place(NAMESPACE, "mails");
+  private final PrimitiveKey mails = Queues.key(NAMESPACE, "mails");
 
   private long add(String content) {
     return get(queues.add(mails, Bytes.utf8(content), "text/plain"));
   }
 
-  private Queues.Taken take(long session) {
+  private Queues.ClaimedItem take(long session) {
     return get(queues.take(mails, session));
   }
 
-  private static String content(Queues.Taken taken) {
+  private static String content(Queues.ClaimedItem taken) {
     return taken.item().content().utf8();
   }
 
@@ -53,10 +53,10 @@ class QueuesTest extends RecipeWorld {
     long first = add("a");
     long second = add("b");
     assertTrue(second > first);
-    long one = session();
-    long two = session();
-    Queues.Taken a = take(one);
-    Queues.Taken b = take(two);
+    long one = openSession();
+    long two = openSession();
+    Queues.ClaimedItem a = take(one);
+    Queues.ClaimedItem b = take(two);
     assertEquals(first, a.item().id());
     assertEquals("text/plain", a.item().contentType());
     assertEquals("a", content(a));
@@ -73,8 +73,8 @@ class QueuesTest extends RecipeWorld {
   void givesTheSameItemAgainUntilItIsAcknowledged() {
     add("a");
     add("b");
-    long one = session();
-    Queues.Taken taken = take(one);
+    long one = openSession();
+    Queues.ClaimedItem taken = take(one);
     long revision = state().revision();
     assertEquals(taken.item(), take(one).item());
     assertEquals(taken.token(), take(one).token());
@@ -84,84 +84,85 @@ class QueuesTest extends RecipeWorld {
   }
 
   @Test
-  void whatADeadOneHadIsFreeAtItsPlace() {
+  void requeuesItemOfExpiredSession() {
     add("a");
     add("b");
     add("c");
-    long one = session();
-    long two = session();
-    Queues.Taken lost = take(one);
-    Queues.Taken other = take(two);
-    kill(one);
+    long one = openSession();
+    long two = openSession();
+    Queues.ClaimedItem lost = take(one);
+    Queues.ClaimedItem other = take(two);
+    expire(one);
     assertEquals(1, queue().held());
     get(queues.acknowledge(mails, two, other.token()));
-    Queues.Taken again = take(two);
+    Queues.ClaimedItem again = take(two);
     assertEquals("a", content(again));
     assertTrue(again.token() > lost.token());
-    refusedWithoutSession(queues.acknowledge(mails, one, lost.token()));
-    refusedWithoutSession(queues.take(mails, one));
+    assertUnknownSession(queues.acknowledge(mails, one, lost.token()));
+    assertUnknownSession(queues.take(mails, one));
     assertEquals(2, queue().length());
   }
 
   @Test
-  void putsBackToItsPlace() {
+  void requeuesAtOriginalPosition() {
     add("a");
     add("b");
-    long one = session();
-    Queues.Taken taken = take(one);
+    long one = openSession();
+    Queues.ClaimedItem taken = take(one);
     get(queues.requeue(mails, one, taken.token()));
     assertEquals(0, queue().held());
-    Queues.Taken again = take(one);
+    Queues.ClaimedItem again = take(one);
     assertEquals("a", content(again));
     assertTrue(again.token() > taken.token());
   }
 
   @Test
-  void refusesStaleTokens() {
+  void rejectsStaleTokens() {
     add("a");
     add("b");
-    long one = session();
-    Queues.Taken a = take(one);
-    refused(ErrorCode.STALE_TOKEN, queues.acknowledge(mails, one, a.token() + 1));
+    long one = openSession();
+    Queues.ClaimedItem a = take(one);
+    assertRejected(ErrorCode.STALE_TOKEN, queues.acknowledge(mails, one, a.token() + 1));
     get(queues.acknowledge(mails, one, a.token()));
-    refused(ErrorCode.STALE_TOKEN, queues.acknowledge(mails, one, a.token()));
-    Queues.Taken b = take(one);
-    MusterException stale = refused(ErrorCode.STALE_TOKEN, queues.requeue(mails, one, a.token()));
+    assertRejected(ErrorCode.STALE_TOKEN, queues.acknowledge(mails, one, a.token()));
+    Queues.ClaimedItem b = take(one);
+    MusterException stale =
+        assertRejected(ErrorCode.STALE_TOKEN, queues.requeue(mails, one, a.token()));
     assertEquals(b.token(), stale.members().get("actual"));
     assertEquals(1, queue().length(), "the current claim is unaffected");
   }
 
   @Test
-  void tellsThatNothingIsFree() {
-    long one = session();
-    long two = session();
-    refused(ErrorCode.QUEUE_EMPTY, queues.take(mails, one));
-    assertFalse(Queues.mayTake(state(), mails, one));
+  void failsIfNoItemIsFree() {
+    long one = openSession();
+    long two = openSession();
+    assertRejected(ErrorCode.QUEUE_EMPTY, queues.take(mails, one));
+    assertFalse(Queues.canTake(state(), mails, one));
     add("a");
-    assertTrue(Queues.mayTake(state(), mails, one));
+    assertTrue(Queues.canTake(state(), mails, one));
     take(one);
     assertEquals(
-        1, refused(ErrorCode.QUEUE_EMPTY, queues.take(mails, two)).members().get("length"));
-    assertFalse(Queues.mayTake(state(), mails, two));
-    assertTrue(Queues.mayTake(state(), mails, one), "the session already holds an item");
+        1, assertRejected(ErrorCode.QUEUE_EMPTY, queues.take(mails, two)).members().get("length"));
+    assertFalse(Queues.canTake(state(), mails, two));
+    assertTrue(Queues.canTake(state(), mails, one), "the session already holds an item");
   }
 
   @Test
-  void skipsWhatIsHeldWhereverItStands() {
+  void skipsClaimedItems() {
     List.of("a", "b", "c", "d").forEach(this::add);
-    long one = session();
-    long two = session();
-    long three = session();
+    long one = openSession();
+    long two = openSession();
+    long three = openSession();
     take(one);
     take(two);
     take(three);
-    kill(two);
-    assertEquals("b", content(take(session())));
-    assertEquals("d", content(take(session())));
+    expire(two);
+    assertEquals("b", content(take(openSession())));
+    assertEquals("d", content(take(openSession())));
   }
 
   @Test
-  void hasLimits() {
+  void enforcesLimits() {
     assertThrows(
         LimitExceededException.class,
         () ->
@@ -171,54 +172,55 @@ class QueuesTest extends RecipeWorld {
     for (int i = 1; i < CoordinationLimits.QUEUE_ITEMS_MAX; i++) {
       add("");
     }
-    refused(ErrorCode.QUEUE_FULL, queues.add(mails, Bytes.EMPTY, "a/b"));
-    long one = session();
+    assertRejected(ErrorCode.QUEUE_FULL, queues.add(mails, Bytes.EMPTY, "a/b"));
+    long one = openSession();
     get(queues.acknowledge(mails, one, take(one).token()));
     add("");
   }
 
   @Test
-  void needsTheNamespaceAndTheSession() {
-    Place elsewhere = Queues.place("nowhere", "mails");
-    refused(ErrorCode.UNKNOWN_NAMESPACE, queues.add(elsewhere, Bytes.EMPTY, "a/b"));
-    refused(ErrorCode.UNKNOWN_NAMESPACE, queues.take(elsewhere, session()));
-    refusedWithoutSession(queues.take(mails, 4_711));
-    refusedWithoutSession(queues.requeue(mails, 4_711, 1));
+  void requiresNamespaceAndSession() {
+    PrimitiveKey elsewhere = Queues.key("nowhere", "mails");
+    assertRejected(ErrorCode.UNKNOWN_NAMESPACE, queues.add(elsewhere, Bytes.EMPTY, "a/b"));
+    assertRejected(ErrorCode.UNKNOWN_NAMESPACE, queues.take(elsewhere, openSession()));
+    assertUnknownSession(queues.take(mails, 4_711));
+    assertUnknownSession(queues.requeue(mails, 4_711, 1));
   }
 
   /**
    * Consumers on two nodes compete for items. Each item takes two writes, so there are too few
-   * writes to exhaust the {@link Steps#ATTEMPTS_MAX} retries of any request.
+   * writes to exhaust the {@link OptimisticWriter#ATTEMPTS_MAX} retries of any request.
    */
   @Test
-  void nobodyGetsWhatAnotherHas() {
-    int items = Steps.ATTEMPTS_MAX / 2 - 1;
+  void deliversEachItemToOneConsumer() {
+    int items = OptimisticWriter.ATTEMPTS_MAX / 2 - 1;
     ExecutorService pool = Executors.newFixedThreadPool(4);
     try (LocalStore shared = new LocalStore(System::currentTimeMillis, pool)) {
-      shared.submitElsewhere(
+      shared.submitFromOtherNode(
           new Command.Transact(
               List.of(),
-              List.of(new Change.Ensure(NamespaceNodes.path(NAMESPACE), Life.persistent()))));
+              List.of(
+                  new Change.Ensure(NamespaceNodes.path(NAMESPACE), NodeLifetime.persistent()))));
       List<Queues> nodes =
           List.of(
-              new Queues(new Steps(shared, new Turns())),
-              new Queues(new Steps(shared, new Turns())));
+              new Queues(new OptimisticWriter(shared, new WriteQueues())),
+              new Queues(new OptimisticWriter(shared, new WriteQueues())));
       Set<Long> added = new TreeSet<>();
       for (int i = 0; i < items; i++) {
         added.add(get(nodes.get(i % 2).add(mails, Bytes.EMPTY, "a/b")));
       }
-      List<Queues.Taken> done = Collections.synchronizedList(new ArrayList<>());
+      List<Queues.ClaimedItem> done = Collections.synchronizedList(new ArrayList<>());
       List<CompletableFuture<Void>> consumers = new ArrayList<>();
       for (long session = 1; session <= 6; session++) {
-        shared.submitElsewhere(
+        shared.submitFromOtherNode(
             new Command.OpenSession(session, 5_000, "test", Bytes.wrap(new byte[] {1})));
         consumers.add(consumeAll(nodes.get((int) (session % 2)), session, done));
       }
-      consumers.forEach(each -> refused(ErrorCode.QUEUE_EMPTY, each));
+      consumers.forEach(each -> assertRejected(ErrorCode.QUEUE_EMPTY, each));
       assertEquals(items, done.size());
       Set<Long> ids = new TreeSet<>();
       Set<Long> tokens = new TreeSet<>();
-      for (Queues.Taken taken : done) {
+      for (Queues.ClaimedItem taken : done) {
         ids.add(taken.item().id());
         tokens.add(taken.token());
       }
@@ -229,7 +231,8 @@ class QueuesTest extends RecipeWorld {
     }
   }
 
-  private CompletableFuture<Void> consumeAll(Queues node, long session, List<Queues.Taken> done) {
+  private CompletableFuture<Void> consumeAll(
+      Queues node, long session, List<Queues.ClaimedItem> done) {
     return node.take(mails, session)
         .thenCompose(
             taken -> {

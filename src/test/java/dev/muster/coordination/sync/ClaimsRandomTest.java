@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTerm;
@@ -40,10 +40,10 @@ class ClaimsRandomTest {
   private static final int STEPS = 250;
   private static final List<SyncKey> KEYS =
       List.of(
-          SyncWorld.lock("a"),
-          SyncWorld.lock("b"),
-          SyncWorld.lock("c"),
-          SyncWorld.semaphore("pool"));
+          SyncFixture.lock("a"),
+          SyncFixture.lock("b"),
+          SyncFixture.lock("c"),
+          SyncFixture.semaphore("pool"));
 
   static List<Long> seeds() {
     List<Long> seeds = new ArrayList<>();
@@ -55,38 +55,38 @@ class ClaimsRandomTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void itIsAsPromised(long seed) {
-    new Run(new Random(seed)).go();
+  void preservesInvariants(long seed) {
+    new Run(new Random(seed)).execute();
   }
 
   /** Checks the invariants after each command, before its reply is delivered. */
-  private static final class Watched extends ForwardingStore {
-    private final Runnable look;
+  private static final class CheckedStore extends ForwardingStore {
+    private final Runnable check;
 
-    Watched(ReplicatedStore store, Runnable look) {
+    CheckedStore(ReplicatedStore store, Runnable check) {
       super(store);
-      this.look = look;
+      this.check = check;
     }
 
     @Override
     public CompletableFuture<Reply> submit(Command command) {
       CompletableFuture<Reply> reply = super.submit(command);
-      look.run();
+      check.run();
       return reply;
     }
   }
 
   private static final class Run {
-    private final Deque<Runnable> toRun = new ArrayDeque<>();
-    private final SyncWorld world =
-        new SyncWorld(
-            new LocalStore(System::currentTimeMillis, toRun::add),
-            store -> new Watched(store, this::check));
+    private final Deque<Runnable> pendingReplies = new ArrayDeque<>();
+    private final SyncFixture fixture =
+        new SyncFixture(
+            new LocalStore(System::currentTimeMillis, pendingReplies::add),
+            store -> new CheckedStore(store, this::check));
     private final Random random;
     private final List<Claims> nodes;
-    private final Successions successions;
+    private final HandoverTask handover;
     private final List<Long> sessions = new ArrayList<>();
-    private final List<CompletableFuture<?>> asked = new ArrayList<>();
+    private final List<CompletableFuture<?>> requests = new ArrayList<>();
     private final Map<SyncKey, Long> newestToken = new HashMap<>();
     private State before = State.EMPTY;
     private boolean lagging;
@@ -94,69 +94,71 @@ class ClaimsRandomTest {
 
     Run(Random random) {
       this.random = random;
-      this.nodes = List.of(world.claims, world.claimsOfAnotherNode(), world.claimsOfAnotherNode());
-      this.successions = new Successions(new Watched(world.store, this::check));
-      ask(world.claims.configure(KEYS.get(3), new SyncSettings(3, 0)));
-      run();
-      ask(world.claims.configure(KEYS.get(2), new SyncSettings(null, 1_000)));
-      run();
+      this.nodes =
+          List.of(fixture.claims, fixture.claimsOfAnotherNode(), fixture.claimsOfAnotherNode());
+      this.handover = new HandoverTask(new CheckedStore(fixture.store, this::check));
+      track(fixture.claims.configure(KEYS.get(3), new SyncSettings(3, 0)));
+      deliverReplies();
+      track(fixture.claims.configure(KEYS.get(2), new SyncSettings(null, 1_000)));
+      deliverReplies();
       Command claim =
           new Command.Transact(
               List.of(),
               List.of(
-                  new Change.Ensure(LeaderTerm.PATH.parent(), Life.persistent()),
+                  new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
                   new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of()))));
-      world.store.submitElsewhere(claim);
-      successions.begin(new LeaderTerm(world.store.local().revision()));
-      before = world.store.agreed();
+      fixture.store.submitFromOtherNode(claim);
+      handover.begin(new LeaderTerm(fixture.store.local().revision()));
+      before = fixture.store.committed();
     }
 
     /** Delivers the pending replies in order. */
-    private void run() {
-      for (Runnable task = toRun.poll(); task != null; task = toRun.poll()) {
+    private void deliverReplies() {
+      for (Runnable task = pendingReplies.poll(); task != null; task = pendingReplies.poll()) {
         task.run();
       }
     }
 
-    void go() {
+    void execute() {
       for (int step = 0; step < STEPS; step++) {
-        act();
+        randomStep();
         if (flip()) {
-          run();
+          deliverReplies();
         }
       }
       catchUp();
-      run();
+      deliverReplies();
       for (int tick = 0; tick < 40; tick++) {
         tick(200);
-        run();
+        deliverReplies();
       }
-      assertTrue(asked.stream().allMatch(CompletableFuture::isDone), "all requests completed");
+      assertTrue(requests.stream().allMatch(CompletableFuture::isDone), "all requests completed");
       for (SyncKey key : KEYS) {
         assertFalse(
-            Claims.canSettle(world.store.local(), key), key + ": no waiter could be granted");
-        assertEquals(List.of(), world.see(key).embargoes());
-        for (Contender waiter : world.see(key).waiters()) {
+            Claims.canGrantNext(fixture.store.local(), key), key + ": no waiter could be granted");
+        assertEquals(List.of(), fixture.snapshot(key).lockDelays());
+        for (Contender waiter : fixture.snapshot(key).waiters()) {
           assertTrue(
-              isStopped(world.store.local(), waiter, key), key + ": every waiter is blocked");
+              isBlocked(fixture.store.local(), waiter, key), key + ": every waiter is blocked");
         }
       }
-      world.close();
+      fixture.close();
     }
 
     /**
      * Returns whether too few permits are free, or an earlier waiter that does not wait for this
      * one is ahead.
      */
-    private static boolean isStopped(State state, Contender waiter, SyncKey key) {
-      Set<String> names = waiter.isTogether() ? waiter.together().keySet() : Set.of(key.name());
+    private static boolean isBlocked(State state, Contender waiter, SyncKey key) {
+      Set<String> names = waiter.isMultiLock() ? waiter.together().keySet() : Set.of(key.name());
       for (SyncKey each : KEYS) {
         Synchronizer sync = Synchronizer.of(state, each);
-        Contender there = names.contains(each.name()) ? sync.waiter(waiter.session()) : null;
-        if (there != null) {
+        Contender queued = names.contains(each.name()) ? sync.waiter(waiter.session()) : null;
+        if (queued != null) {
           Contender first = sync.waiters().get(0);
-          boolean isNext = first.equals(there) || waitsFor(state, first.session(), there.session());
-          if (there.permits() > sync.free() || !isNext) {
+          boolean isNext =
+              first.equals(queued) || waitsFor(state, first.session(), queued.session());
+          if (queued.permits() > sync.free() || !isNext) {
             return true;
           }
         }
@@ -188,29 +190,30 @@ class ClaimsRandomTest {
       return holds;
     }
 
-    private void act() {
+    private void randomStep() {
       switch (random.nextInt(12)) {
         case 0, 1 -> sessions.add(open());
-        case 2, 3, 4, 5 -> someSession(session -> ask(node().claim(wanted(), session, flip())));
-        case 6, 7 -> someSession(this::release);
-        case 8 -> someSession(this::end);
-        case 9 -> someSession(this::die);
+        case 2, 3, 4, 5 ->
+            withRandomSession(session -> track(node().claim(randomClaims(), session, flip())));
+        case 6, 7 -> withRandomSession(this::release);
+        case 8 -> withRandomSession(this::endRequest);
+        case 9 -> withRandomSession(this::expire);
         case 10 -> tick(random.nextInt(400));
         default -> {
           if (lagging) {
             catchUp();
           } else {
             lagging = true;
-            world.store.holdBack();
+            fixture.store.holdBack();
           }
         }
       }
     }
 
     /** Ends a request by a timeout or a disconnection. */
-    private void end(long session) {
+    private void endRequest(long session) {
       List<SyncKey> key = List.of(KEYS.get(random.nextInt(KEYS.size())));
-      ask(
+      track(
           flip()
               ? node().withdraw(key, session, request())
               : node().abandon(key, session, request()));
@@ -222,46 +225,46 @@ class ClaimsRandomTest {
 
     private long open() {
       long id = 1_000 + before.revision() * 10 + random.nextInt(10);
-      elsewhere(new Command.OpenSession(id, 10_000, "session " + id, Bytes.utf8("secret")));
+      submitElsewhere(new Command.OpenSession(id, 10_000, "session " + id, Bytes.utf8("secret")));
       return id;
     }
 
-    private void die(long session) {
+    private void expire(long session) {
       sessions.remove(session);
-      elsewhere(new Command.CloseSessions(List.of(), List.of(session)));
+      submitElsewhere(new Command.CloseSessions(List.of(), List.of(session)));
     }
 
-    private void elsewhere(Command command) {
-      world.store.submitElsewhere(command);
+    private void submitElsewhere(Command command) {
+      fixture.store.submitFromOtherNode(command);
       check();
     }
 
     private void release(long session) {
       List<SyncKey> held = new ArrayList<>();
       for (SyncKey key : KEYS) {
-        Synchronizer sync = world.see(key);
+        Synchronizer sync = fixture.snapshot(key);
         if (sync.holder(session) != null || sync.waiter(session) != null) {
           held.add(key);
         }
       }
       if (!held.isEmpty()) {
-        ask(node().release(flip() ? held : List.of(held.get(0)), session, null));
+        track(node().release(flip() ? held : List.of(held.get(0)), session, null));
       }
     }
 
-    private SortedMap<SyncKey, Claim> wanted() {
-      SortedMap<SyncKey, Claim> wanted = new TreeMap<>();
+    private SortedMap<SyncKey, Claim> randomClaims() {
+      SortedMap<SyncKey, Claim> requested = new TreeMap<>();
       if (random.nextInt(4) == 0) {
-        wanted.put(KEYS.get(3), Claim.of(1 + random.nextInt(3)).by(request()));
-        return wanted;
+        requested.put(KEYS.get(3), Claim.of(1 + random.nextInt(3)).withRequest(request()));
+        return requested;
       }
       long request = request();
-      int many = 1 + random.nextInt(3);
-      for (int i = 0; i < many; i++) {
+      int count = 1 + random.nextInt(3);
+      for (int i = 0; i < count; i++) {
         Claim claim = flip() ? Claim.exclusive() : Claim.shared();
-        wanted.put(KEYS.get(random.nextInt(3)), claim.by(request));
+        requested.put(KEYS.get(random.nextInt(3)), claim.withRequest(request));
       }
-      return wanted;
+      return requested;
     }
 
     private Claims node() {
@@ -272,62 +275,62 @@ class ClaimsRandomTest {
       return random.nextBoolean();
     }
 
-    private void someSession(java.util.function.LongConsumer act) {
+    private void withRandomSession(java.util.function.LongConsumer action) {
       if (!sessions.isEmpty()) {
-        act.accept(sessions.get(random.nextInt(sessions.size())));
+        action.accept(sessions.get(random.nextInt(sessions.size())));
       }
     }
 
-    private void ask(CompletableFuture<?> future) {
-      asked.add(future);
+    private void track(CompletableFuture<?> future) {
+      requests.add(future);
     }
 
     private void tick(long millis) {
       clock += millis;
-      successions.tick(clock);
+      handover.tick(clock);
     }
 
     private void catchUp() {
       lagging = false;
-      world.store.catchUp();
+      fixture.store.catchUp();
     }
 
     private void check() {
-      State now = world.store.agreed();
-      if (!NamespaceNodes.exists(before, SyncWorld.NAMESPACE)) {
+      State now = fixture.store.committed();
+      if (!NamespaceNodes.exists(before, SyncFixture.NAMESPACE)) {
         before = now;
         return;
       }
       for (SyncKey key : KEYS) {
         check(key, Synchronizer.of(before, key), Synchronizer.of(now, key));
       }
-      Map<Long, Set<String>> held = new HashMap<>();
-      Map<Long, Set<String>> wanted = new HashMap<>();
+      Map<Long, Set<String>> queuedAt = new HashMap<>();
+      Map<Long, Set<String>> requested = new HashMap<>();
       for (SyncKey key : KEYS) {
         for (Contender waiter : Synchronizer.of(now, key).waiters()) {
-          held.computeIfAbsent(waiter.session(), none -> new HashSet<>()).add(key.name());
-          wanted
+          queuedAt.computeIfAbsent(waiter.session(), none -> new HashSet<>()).add(key.name());
+          requested
               .computeIfAbsent(waiter.session(), none -> new HashSet<>())
-              .addAll(waiter.isTogether() ? waiter.together().keySet() : Set.of(key.name()));
+              .addAll(waiter.isMultiLock() ? waiter.together().keySet() : Set.of(key.name()));
         }
       }
-      assertEquals(wanted, held, "a multi-lock waiter is in all its queues");
+      assertEquals(requested, queuedAt, "a multi-lock waiter is in all its queues");
       before = now;
     }
 
-    private void check(SyncKey key, Synchronizer was, Synchronizer is) {
-      assertTrue(is.free() >= 0, key + " is within its capacity");
+    private void check(SyncKey key, Synchronizer previous, Synchronizer current) {
+      assertTrue(current.free() >= 0, key + " is within its capacity");
       long newest = newestToken.getOrDefault(key, 0L);
       Set<Long> tokens = new HashSet<>();
-      for (Contender holder : is.holders()) {
+      for (Contender holder : current.holders()) {
         assertTrue(tokens.add(holder.revision()), key + ": tokens are unique");
-        Contender same = was.holder(holder.session());
+        Contender same = previous.holder(holder.session());
         if (same != null && same.revision() == holder.revision()) {
           continue;
         }
         assertTrue(holder.revision() > newest, key + ": tokens increase");
-        for (Contender waiter : is.waiters()) {
-          Contender waited = was.waiter(holder.session());
+        for (Contender waiter : current.waiters()) {
+          Contender waited = previous.waiter(holder.session());
           long since = waited == null ? holder.revision() : waited.revision();
           assertTrue(
               since < waiter.revision() || waitsFor(before, waiter.session(), holder.session()),
@@ -335,10 +338,11 @@ class ClaimsRandomTest {
         }
         newestToken.merge(key, holder.revision(), Math::max);
       }
-      for (Embargo embargo : was.embargoes()) {
-        boolean kept =
-            is.embargoes().stream().anyMatch(still -> still.session() == embargo.session());
-        assertTrue(kept || clock >= embargo.delayMillis(), key + ": the lock delay is observed");
+      for (LockDelayMarker marker : previous.lockDelays()) {
+        boolean stillDelayed =
+            current.lockDelays().stream().anyMatch(other -> other.session() == marker.session());
+        assertTrue(
+            stillDelayed || clock >= marker.delayMillis(), key + ": the lock delay is observed");
       }
     }
   }

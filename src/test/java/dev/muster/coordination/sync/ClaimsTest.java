@@ -1,9 +1,9 @@
 package dev.muster.coordination.sync;
 
-import static dev.muster.coordination.sync.SyncWorld.get;
-import static dev.muster.coordination.sync.SyncWorld.lock;
-import static dev.muster.coordination.sync.SyncWorld.one;
-import static dev.muster.coordination.sync.SyncWorld.refused;
+import static dev.muster.coordination.sync.SyncFixture.assertRejected;
+import static dev.muster.coordination.sync.SyncFixture.get;
+import static dev.muster.coordination.sync.SyncFixture.lock;
+import static dev.muster.coordination.sync.SyncFixture.single;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -27,298 +27,303 @@ class ClaimsTest {
   private static final SyncKey A = lock("a");
   private static final SyncKey B = lock("b");
 
-  private final SyncWorld world = new SyncWorld();
-  private final Claims claims = world.claims;
+  private final SyncFixture fixture = new SyncFixture();
+  private final Claims claims = fixture.claims;
 
   @AfterEach
   void close() {
-    world.close();
+    fixture.close();
   }
 
   // ---- Exclusive locks
 
   @Test
-  void whoComesFirstHoldsIt() {
-    long one = world.open();
-    Standing held = world.lock(A, one);
+  void grantsFreeLock() {
+    long one = fixture.openSession();
+    ClaimStatus held = fixture.lock(A, one);
 
     assertTrue(held.isHeld());
     assertEquals(held.revision(), held.tokens().get(A));
-    assertEquals(List.of(one), world.holders(A));
+    assertEquals(List.of(one), fixture.holders(A));
   }
 
   @Test
-  void itIsGrantedInTheOrderOfArrivalAndTokensGrow() {
+  void grantsInArrivalOrderWithIncreasingTokens() {
     List<Long> sessions = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
-      long session = world.open();
-      Standing standing = world.lock(A, session);
-      assertEquals(i, standing.position());
+      long session = fixture.openSession();
+      ClaimStatus status = fixture.lock(A, session);
+      assertEquals(i, status.position());
       sessions.add(session);
     }
     long last = 0;
     for (int i = 0; i < 5; i++) {
-      assertEquals(List.of(sessions.get(i)), world.holders(A));
-      long token = world.token(A, sessions.get(i));
+      assertEquals(List.of(sessions.get(i)), fixture.holders(A));
+      long token = fixture.token(A, sessions.get(i));
       assertTrue(token > last, "tokens increase");
       last = token;
       get(claims.release(List.of(A), sessions.get(i), token));
     }
-    assertEquals(List.of(), world.holders(A));
+    assertEquals(List.of(), fixture.holders(A));
   }
 
   @Test
-  void whoReleasesHandsOverInTheSameRevision() {
-    long one = world.open();
-    long two = world.open();
-    world.lock(A, one);
-    world.lock(A, two);
+  void handsOverInRevisionOfRelease() {
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    fixture.lock(A, one);
+    fixture.lock(A, two);
 
     long revision = get(claims.release(List.of(A), one, null)).revision();
 
-    assertEquals(revision, world.token(A, two));
+    assertEquals(revision, fixture.token(A, two));
   }
 
   @Test
-  void askingAgainChangesNothing() {
-    long one = world.open();
-    long two = world.open();
-    world.lock(A, one);
-    world.lock(A, two);
-    long before = world.store.local().revision();
+  void claimIsIdempotent() {
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    fixture.lock(A, one);
+    fixture.lock(A, two);
+    long before = fixture.store.local().revision();
 
-    assertEquals(world.token(A, one), world.lock(A, one).tokens().get(A));
-    assertEquals(1, world.lock(A, two).position());
-    assertEquals(before, world.store.local().revision());
+    assertEquals(fixture.token(A, one), fixture.lock(A, one).tokens().get(A));
+    assertEquals(1, fixture.lock(A, two).position());
+    assertEquals(before, fixture.store.local().revision());
   }
 
   @Test
-  void whoOnlyTriesLeavesNothing() {
-    long one = world.open();
-    long two = world.open();
-    world.lock(A, one);
-    long before = world.store.local().revision();
+  void failedTryLockWritesNothing() {
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    fixture.lock(A, one);
+    long before = fixture.store.local().revision();
 
-    MusterException refusal =
-        refused(ErrorCode.NOT_ACQUIRED, claims.claim(one(A, Claim.exclusive()), two, false));
+    MusterException error =
+        assertRejected(
+            ErrorCode.NOT_ACQUIRED, claims.claim(single(A, Claim.exclusive()), two, false));
 
-    assertTrue(refusal.members().get("holders").toString().contains("session " + one));
-    assertEquals(before, world.store.local().revision());
-    assertEquals(List.of(), world.waiters(A));
+    assertTrue(error.members().get("holders").toString().contains("session " + one));
+    assertEquals(before, fixture.store.local().revision());
+    assertEquals(List.of(), fixture.waiters(A));
   }
 
   @Test
-  void aTryDoesNotOvertakeThoseWhoWait() {
-    long dead = world.open();
-    long waiting = world.open();
-    long trying = world.open();
-    world.lock(A, dead);
-    world.lock(A, waiting);
-    world.die(dead); // The lock has no holder, but it still has a waiter.
+  void tryLockDoesNotOvertakeWaiters() {
+    long dead = fixture.openSession();
+    long waiting = fixture.openSession();
+    long trying = fixture.openSession();
+    fixture.lock(A, dead);
+    fixture.lock(A, waiting);
+    fixture.expire(dead); // The lock has no holder, but it still has a waiter.
 
-    refused(ErrorCode.NOT_ACQUIRED, claims.claim(one(A, Claim.exclusive()), trying, false));
+    assertRejected(
+        ErrorCode.NOT_ACQUIRED, claims.claim(single(A, Claim.exclusive()), trying, false));
   }
 
   @Test
-  void aDeadHolderIsNoHolderAndADeadWaiterIsPassedOver() {
-    long one = world.open();
-    long two = world.open();
-    long three = world.open();
-    world.lock(A, one);
-    world.lock(A, two);
-    world.lock(A, three);
+  void removesExpiredHoldersAndWaiters() {
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    long three = fixture.openSession();
+    fixture.lock(A, one);
+    fixture.lock(A, two);
+    fixture.lock(A, three);
 
-    world.die(two);
-    assertEquals(List.of(three), world.waiters(A));
+    fixture.expire(two);
+    assertEquals(List.of(three), fixture.waiters(A));
     get(claims.release(List.of(A), one, null));
-    assertEquals(List.of(three), world.holders(A));
-    world.die(three);
-    assertEquals(List.of(), world.holders(A));
+    assertEquals(List.of(three), fixture.holders(A));
+    fixture.expire(three);
+    assertEquals(List.of(), fixture.holders(A));
   }
 
   @Test
-  void whatOneDoesNotHoldIsNotReleased() {
-    long one = world.open();
-    long two = world.open();
-    world.lock(A, one);
+  void rejectsReleaseWithoutClaimOrWithStaleToken() {
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    fixture.lock(A, one);
 
-    refused(ErrorCode.NOT_HELD, claims.release(List.of(A), two, null));
-    refused(ErrorCode.NOT_HELD, claims.release(List.of(B), two, null));
-    refused(ErrorCode.STALE_TOKEN, claims.release(List.of(A), one, world.token(A, one) - 1));
-    assertEquals(List.of(one), world.holders(A));
+    assertRejected(ErrorCode.NOT_HELD, claims.release(List.of(A), two, null));
+    assertRejected(ErrorCode.NOT_HELD, claims.release(List.of(B), two, null));
+    assertRejected(
+        ErrorCode.STALE_TOKEN, claims.release(List.of(A), one, fixture.token(A, one) - 1));
+    assertEquals(List.of(one), fixture.holders(A));
   }
 
   @Test
-  void whoWaitsCanLeave() {
-    long one = world.open();
-    long two = world.open();
-    world.lock(A, one);
-    world.lock(A, two);
+  void waiterCanLeaveQueue() {
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    fixture.lock(A, one);
+    fixture.lock(A, two);
 
     get(claims.release(List.of(A), two, null));
 
-    assertEquals(List.of(), world.waiters(A));
-    refused(ErrorCode.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncWorld.REQUEST));
+    assertEquals(List.of(), fixture.waiters(A));
+    assertRejected(ErrorCode.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncFixture.REQUEST));
   }
 
   @Test
-  void whoWithdrawsTooLateHoldsIt() {
-    long one = world.open();
-    long two = world.open();
-    world.lock(A, one);
-    world.lock(A, two);
+  void withdrawalAfterGrantKeepsLock() {
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    fixture.lock(A, one);
+    fixture.lock(A, two);
     get(claims.release(List.of(A), one, null));
 
-    assertTrue(get(claims.withdraw(List.of(A), two, SyncWorld.REQUEST)).isHeld());
+    assertTrue(get(claims.withdraw(List.of(A), two, SyncFixture.REQUEST)).isHeld());
   }
 
   @Test
-  void whoWithdrawsIsToldWhoHoldsIt() {
-    long one = world.open();
-    long two = world.open();
-    world.lock(A, one);
-    world.lock(A, two);
+  void withdrawalReportsHolder() {
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    fixture.lock(A, one);
+    fixture.lock(A, two);
 
-    MusterException refusal =
-        refused(ErrorCode.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncWorld.REQUEST));
-    assertEquals("The lock 'a' is held by 'session " + one + "'.", refusal.getMessage());
-    assertEquals(0, refusal.members().get("waiters"), "the withdrawn waiter is not counted");
-    assertEquals(List.of(), world.waiters(A));
+    MusterException error =
+        assertRejected(
+            ErrorCode.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncFixture.REQUEST));
+    assertEquals("The lock 'a' is held by 'session " + one + "'.", error.getMessage());
+    assertEquals(0, error.members().get("waiters"), "the withdrawn waiter is not counted");
+    assertEquals(List.of(), fixture.waiters(A));
   }
 
   @Test
-  void anEndedSessionIsToldSo() {
-    long one = world.open();
-    world.die(one);
+  void rejectsEndedSession() {
+    long one = fixture.openSession();
+    fixture.expire(one);
 
-    assertThrows(MusterException.class, () -> world.lock(A, one));
+    assertThrows(MusterException.class, () -> fixture.lock(A, one));
     assertThrows(MusterException.class, () -> get(claims.release(List.of(A), one, null)));
   }
 
   @Test
-  void aNamespaceThatDoesNotExistHasNoLocks() {
-    long one = world.open();
-    SyncKey nowhere = new SyncKey("nowhere", Kind.LOCK, "a");
+  void rejectsUnknownNamespace() {
+    long one = fixture.openSession();
+    SyncKey nowhere = new SyncKey("nowhere", SyncKind.LOCK, "a");
 
-    refused(ErrorCode.UNKNOWN_NAMESPACE, claims.claim(one(nowhere, Claim.exclusive()), one, true));
-    assertNull(world.store.local().tree().find(Path.of("/muster/coordination/nowhere")));
+    assertRejected(
+        ErrorCode.UNKNOWN_NAMESPACE, claims.claim(single(nowhere, Claim.exclusive()), one, true));
+    assertNull(fixture.store.local().tree().find(Path.of("/muster/coordination/nowhere")));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a/b", "a b", "-a", "\u0007", "a,b", "a=b"})
   void namesAreChecked(String name) {
-    MusterException refused = assertThrows(MusterException.class, () -> lock(name));
-    assertEquals(ErrorCode.INVALID_NAME, refused.code());
+    MusterException error = assertThrows(MusterException.class, () -> lock(name));
+    assertEquals(ErrorCode.INVALID_NAME, error.code());
   }
 
   // ---- Read and write locks
 
   @Test
-  void readersShareAndAWriterIsAlone() {
-    long one = world.open();
-    long two = world.open();
-    long writer = world.open();
-    assertTrue(world.read(A, one).isHeld());
-    assertTrue(world.read(A, two).isHeld());
-    assertTrue(world.token(A, two) > world.token(A, one), "each reader has its own token");
+  void readersShareAndWriterExcludes() {
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    long writer = fixture.openSession();
+    assertTrue(fixture.read(A, one).isHeld());
+    assertTrue(fixture.read(A, two).isHeld());
+    assertTrue(fixture.token(A, two) > fixture.token(A, one), "each reader has its own token");
 
-    assertEquals(1, world.lock(A, writer).position());
+    assertEquals(1, fixture.lock(A, writer).position());
     get(claims.release(List.of(A), one, null));
-    assertEquals(List.of(two), world.holders(A));
+    assertEquals(List.of(two), fixture.holders(A));
     get(claims.release(List.of(A), two, null));
-    assertEquals(List.of(writer), world.holders(A));
+    assertEquals(List.of(writer), fixture.holders(A));
   }
 
   @Test
-  void aWriterThatWaitsIsNotStarvedByReaders() {
-    long reader = world.open();
-    long writer = world.open();
-    long late = world.open();
-    world.read(A, reader);
-    world.lock(A, writer);
+  void readersDoNotStarveWriter() {
+    long reader = fixture.openSession();
+    long writer = fixture.openSession();
+    long late = fixture.openSession();
+    fixture.read(A, reader);
+    fixture.lock(A, writer);
 
-    assertFalse(world.read(A, late).isHeld());
+    assertFalse(fixture.read(A, late).isHeld());
     get(claims.release(List.of(A), reader, null));
-    assertEquals(List.of(writer), world.holders(A));
+    assertEquals(List.of(writer), fixture.holders(A));
     get(claims.release(List.of(A), writer, null));
-    assertEquals(List.of(late), world.holders(A));
+    assertEquals(List.of(late), fixture.holders(A));
   }
 
   @Test
-  void allReadersBehindAWriterGetItEachWithATokenOfItsOwn() {
-    long writer = world.open();
-    world.lock(A, writer);
+  void grantsQueuedReadersDistinctTokens() {
+    long writer = fixture.openSession();
+    fixture.lock(A, writer);
     List<Long> readers = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      readers.add(world.open());
-      world.read(A, readers.get(i));
+      readers.add(fixture.openSession());
+      fixture.read(A, readers.get(i));
     }
 
     get(claims.release(List.of(A), writer, null));
 
-    assertEquals(readers, world.holders(A));
+    assertEquals(readers, fixture.holders(A));
     assertEquals(
-        20, readers.stream().mapToLong(reader -> world.token(A, reader)).distinct().count());
+        20, readers.stream().mapToLong(reader -> fixture.token(A, reader)).distinct().count());
   }
 
   @Test
-  void aWriterMayReadButAReaderCannotBecomeAWriter() {
-    long one = world.open();
-    world.lock(A, one);
-    assertEquals(world.token(A, one), world.read(A, one).tokens().get(A));
+  void writeLockCoversReadButReadLockCannotUpgrade() {
+    long one = fixture.openSession();
+    fixture.lock(A, one);
+    assertEquals(fixture.token(A, one), fixture.read(A, one).tokens().get(A));
     get(claims.release(List.of(A), one, null));
 
-    world.read(A, one);
-    refused(ErrorCode.CLAIM_DIFFERS, claims.claim(one(A, Claim.exclusive()), one, true));
+    fixture.read(A, one);
+    assertRejected(ErrorCode.CLAIM_DIFFERS, claims.claim(single(A, Claim.exclusive()), one, true));
   }
 
   // ---- Several nodes
 
   @Test
-  void twoNodesThatSeeItFreeDoNotBothGetIt() {
-    long one = world.open();
-    long two = world.open();
-    Claims other = world.claimsOfAnotherNode();
+  void grantsOnlyOneOfTwoConcurrentClaims() {
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    Claims other = fixture.claimsOfAnotherNode();
 
-    world.store.holdBack();
-    CompletableFuture<Standing> first = claims.claim(one(A, Claim.exclusive()), one, true);
-    CompletableFuture<Standing> second = other.claim(one(A, Claim.exclusive()), two, true);
-    world.store.catchUp();
+    fixture.store.holdBack();
+    CompletableFuture<ClaimStatus> first = claims.claim(single(A, Claim.exclusive()), one, true);
+    CompletableFuture<ClaimStatus> second = other.claim(single(A, Claim.exclusive()), two, true);
+    fixture.store.catchUp();
 
     assertTrue(get(first).isHeld());
     assertEquals(1, get(second).position());
-    assertEquals(List.of(one), world.holders(A));
+    assertEquals(List.of(one), fixture.holders(A));
   }
 
   @Test
-  void aReleaseAndANewcomerThatCrossLeaveNobodyWaitingForAFreeLock() {
-    long one = world.open();
-    long two = world.open();
-    Claims other = world.claimsOfAnotherNode();
-    world.lock(A, one);
+  void grantsClaimThatRacesWithRelease() {
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    Claims other = fixture.claimsOfAnotherNode();
+    fixture.lock(A, one);
 
-    world.store.holdBack();
-    CompletableFuture<Released> released = claims.release(List.of(A), one, null);
-    CompletableFuture<Standing> came = other.claim(one(A, Claim.exclusive()), two, true);
-    world.store.catchUp();
+    fixture.store.holdBack();
+    CompletableFuture<ReleasedKeys> released = claims.release(List.of(A), one, null);
+    CompletableFuture<ClaimStatus> arrived = other.claim(single(A, Claim.exclusive()), two, true);
+    fixture.store.catchUp();
 
     get(released);
-    get(came);
-    assertEquals(List.of(two), world.holders(A));
+    get(arrived);
+    assertEquals(List.of(two), fixture.holders(A));
   }
 
   @Test
-  void aNodeThatIsBehindRefusesNothingThatIsThere() {
-    long one = world.open();
-    world.lock(A, one);
-    long two = world.open();
+  void laggingNodeDoesNotRejectFreeLock() {
+    long one = fixture.openSession();
+    fixture.lock(A, one);
+    long two = fixture.openSession();
 
-    world.store.holdBack();
-    CompletableFuture<Released> released = claims.release(List.of(A), one, null);
-    CompletableFuture<Standing> tried =
-        world.claimsOfAnotherNode().claim(one(A, Claim.exclusive()), two, false);
+    fixture.store.holdBack();
+    CompletableFuture<ReleasedKeys> released = claims.release(List.of(A), one, null);
+    CompletableFuture<ClaimStatus> tried =
+        fixture.claimsOfAnotherNode().claim(single(A, Claim.exclusive()), two, false);
     assertFalse(tried.isDone(), "the lagging node waits for a linearizable read");
-    world.store.catchUp();
+    fixture.store.catchUp();
 
     get(released);
     assertTrue(get(tried).isHeld());
@@ -327,61 +332,61 @@ class ClaimsTest {
   // ---- Settings, elections and forced releases
 
   @Test
-  void whatNobodyUsesIsDeletedAndWhatSomebodyUsesIsNot() {
-    long one = world.open();
+  void deletesOnlyUnusedLock() {
+    long one = fixture.openSession();
     get(claims.configure(A, new SyncSettings(null, 1_000)));
-    world.lock(A, one);
-    refused(ErrorCode.IN_USE, claims.delete(A));
+    fixture.lock(A, one);
+    assertRejected(ErrorCode.IN_USE, claims.delete(A));
     get(claims.release(List.of(A), one, null));
 
     get(claims.delete(A));
-    assertNull(world.see(A).node());
+    assertNull(fixture.snapshot(A).node());
     get(claims.delete(A));
   }
 
   @Test
-  void theSameSettingsAgainChangeNothing() {
+  void configureIsIdempotent() {
     get(claims.configure(A, new SyncSettings(null, 1_000)));
-    long before = world.store.local().revision();
+    long before = fixture.store.local().revision();
     get(claims.configure(A, new SyncSettings(null, 1_000)));
-    assertEquals(before, world.store.local().revision());
+    assertEquals(before, fixture.store.local().revision());
   }
 
   @Test
-  void theLeaderProclaims() {
-    SyncKey election = new SyncKey(SyncWorld.NAMESPACE, Kind.ELECTION, "scheduler");
-    long one = world.open();
-    long two = world.open();
-    world.claim(election, one, new Claim(1, "", Bytes.utf8("\"one\"")));
-    world.claim(election, two, new Claim(1, "", Bytes.utf8("\"two\"")));
-    long term = world.token(election, one);
+  void onlyCurrentLeaderProclaims() {
+    SyncKey election = new SyncKey(SyncFixture.NAMESPACE, SyncKind.ELECTION, "scheduler");
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    fixture.claim(election, one, new Claim(1, "", Bytes.utf8("\"one\"")));
+    fixture.claim(election, two, new Claim(1, "", Bytes.utf8("\"two\"")));
+    long term = fixture.token(election, one);
 
     get(claims.proclaim(election, one, term, new Claim(1, "", Bytes.utf8("\"new\""))));
-    assertEquals("\"new\"", world.see(election).holder(one).data().utf8());
-    assertEquals(term, world.token(election, one), "the term is unchanged");
-    MusterException refusal =
-        refused(
+    assertEquals("\"new\"", fixture.snapshot(election).holder(one).data().utf8());
+    assertEquals(term, fixture.token(election, one), "the term is unchanged");
+    MusterException error =
+        assertRejected(
             ErrorCode.NOT_HELD,
             claims.proclaim(election, two, null, new Claim(1, "", Bytes.utf8("\"usurper\""))));
     assertTrue(
-        refusal
+        error
             .getMessage()
             .endsWith("is waiting for election 'scheduler' and does not hold it yet."));
-    refused(
+    assertRejected(
         ErrorCode.STALE_TOKEN,
         claims.proclaim(election, one, term - 1, new Claim(1, "", Bytes.utf8("\"old\""))));
 
     get(claims.release(List.of(election), one, null));
-    assertEquals("\"two\"", world.see(election).holder(two).data().utf8());
-    assertTrue(world.token(election, two) > term);
+    assertEquals("\"two\"", fixture.snapshot(election).holder(two).data().utf8());
+    assertTrue(fixture.token(election, two) > term);
   }
 
   @Test
-  void whatAnOperatorForcesIsRecordedInTheSameRevision() {
-    long one = world.open();
-    long two = world.open();
-    world.lock(A, one);
-    world.lock(A, two);
+  void auditsForcedReleaseInSameRevision() {
+    long one = fixture.openSession();
+    long two = fixture.openSession();
+    fixture.lock(A, one);
+    fixture.lock(A, two);
     Path record = Path.of("/forced");
 
     long revision =
@@ -392,7 +397,7 @@ class ClaimsTest {
                 state -> List.of(Change.Create.persistent(record, Bytes.EMPTY))))
             .revision();
 
-    assertEquals(List.of(two), world.holders(A));
-    assertEquals(revision, world.store.local().tree().find(record).stat().createdRevision());
+    assertEquals(List.of(two), fixture.holders(A));
+    assertEquals(revision, fixture.store.local().tree().find(record).stat().createdRevision());
   }
 }

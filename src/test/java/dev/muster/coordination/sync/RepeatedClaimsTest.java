@@ -1,8 +1,8 @@
 package dev.muster.coordination.sync;
 
-import static dev.muster.coordination.sync.SyncWorld.get;
-import static dev.muster.coordination.sync.SyncWorld.lock;
-import static dev.muster.coordination.sync.SyncWorld.refused;
+import static dev.muster.coordination.sync.SyncFixture.assertRejected;
+import static dev.muster.coordination.sync.SyncFixture.get;
+import static dev.muster.coordination.sync.SyncFixture.lock;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,116 +20,117 @@ class RepeatedClaimsTest {
   private static final long FIRST = 7;
   private static final long SECOND = 8;
 
-  private final SyncWorld world = new SyncWorld();
-  private final Claims claims = world.claims;
-  private final Claims otherNode = world.claimsOfAnotherNode();
-  private final long holder = world.open();
-  private final long waiter = world.open();
+  private final SyncFixture fixture = new SyncFixture();
+  private final Claims claims = fixture.claims;
+  private final Claims otherNode = fixture.claimsOfAnotherNode();
+  private final long holder = fixture.openSession();
+  private final long waiter = fixture.openSession();
 
   @BeforeEach
   void hold() {
-    world.lock(A, holder);
+    fixture.lock(A, holder);
   }
 
   @AfterEach
   void close() {
-    world.close();
+    fixture.close();
   }
 
-  private Standing ask(Claims node, long request) {
-    return get(node.claim(SyncWorld.one(A, Claim.exclusive().by(request)), waiter, true));
+  private ClaimStatus claim(Claims node, long request) {
+    return get(
+        node.claim(SyncFixture.single(A, Claim.exclusive().withRequest(request)), waiter, true));
   }
 
   private void handOver() {
     get(claims.release(ONLY_A, holder, null));
-    assertEquals(List.of(waiter), world.holders(A));
+    assertEquals(List.of(waiter), fixture.holders(A));
   }
 
   @Test
-  void whatWasGrantedToAClientThatHasGoneIsForTheNextOne() {
-    long next = world.open();
-    ask(claims, FIRST);
-    world.lock(A, next);
+  void handsOverLockOfDisconnectedClient() {
+    long next = fixture.openSession();
+    claim(claims, FIRST);
+    fixture.lock(A, next);
     handOver();
 
     assertTrue(get(claims.abandon(ONLY_A, waiter, FIRST)));
 
-    assertEquals(List.of(next), world.holders(A));
+    assertEquals(List.of(next), fixture.holders(A));
   }
 
   @Test
-  void aClientThatHasGoneWaitsNoLonger() {
-    ask(claims, FIRST);
+  void dequeuesDisconnectedClient() {
+    claim(claims, FIRST);
     get(claims.abandon(ONLY_A, waiter, FIRST));
-    assertEquals(List.of(), world.waiters(A));
+    assertEquals(List.of(), fixture.waiters(A));
   }
 
   @Test
-  void whoAsksAgainKeepsItsPlaceWhenTheFirstRequestEnds() {
-    long next = world.open();
-    ask(claims, FIRST);
-    world.lock(A, next);
+  void retryKeepsPositionWhenFirstRequestEnds() {
+    long next = fixture.openSession();
+    claim(claims, FIRST);
+    fixture.lock(A, next);
 
-    assertEquals(1, ask(otherNode, SECOND).position());
+    assertEquals(1, claim(otherNode, SECOND).position());
 
     assertEquals(1, get(claims.withdraw(ONLY_A, waiter, FIRST)).position());
     assertFalse(get(claims.abandon(ONLY_A, waiter, FIRST)));
-    assertEquals(List.of(waiter, next), world.waiters(A));
-    refused(ErrorCode.NOT_ACQUIRED, otherNode.withdraw(ONLY_A, waiter, SECOND));
-    assertEquals(List.of(next), world.waiters(A));
+    assertEquals(List.of(waiter, next), fixture.waiters(A));
+    assertRejected(ErrorCode.NOT_ACQUIRED, otherNode.withdraw(ONLY_A, waiter, SECOND));
+    assertEquals(List.of(next), fixture.waiters(A));
   }
 
   @Test
-  void whoStaysWaitsWhateverBecomesOfARequest() {
-    ask(claims, FIRST);
-    ask(claims, Claim.NO_REQUEST);
+  void stayingClaimOutlivesRequests() {
+    claim(claims, FIRST);
+    claim(claims, Claim.NO_REQUEST);
 
     get(claims.abandon(ONLY_A, waiter, FIRST));
     assertEquals(1, get(claims.withdraw(ONLY_A, waiter, Claim.NO_REQUEST)).position());
   }
 
   @Test
-  void whoOnlyTriesMeanwhileChangesNothing() {
-    ask(claims, FIRST);
-    var tried = SyncWorld.one(A, Claim.exclusive().by(SECOND));
+  void tryLockDoesNotTakeOverQueuedClaim() {
+    claim(claims, FIRST);
+    var tried = SyncFixture.single(A, Claim.exclusive().withRequest(SECOND));
     assertEquals(1, get(claims.claim(tried, waiter, false)).position());
 
     get(claims.abandon(ONLY_A, waiter, SECOND));
-    assertEquals(List.of(waiter), world.waiters(A));
-    refused(ErrorCode.NOT_ACQUIRED, claims.withdraw(ONLY_A, waiter, FIRST));
+    assertEquals(List.of(waiter), fixture.waiters(A));
+    assertRejected(ErrorCode.NOT_ACQUIRED, claims.withdraw(ONLY_A, waiter, FIRST));
   }
 
   @Test
-  void whatOneRequestWasToldToHoldAnotherOneDoesNotGiveBack() {
-    ask(claims, FIRST);
+  void keepsLockThatAnotherRequestReportedAsHeld() {
+    claim(claims, FIRST);
     handOver();
-    long token = world.token(A, waiter);
+    long token = fixture.token(A, waiter);
 
-    assertEquals(token, ask(otherNode, SECOND).tokens().get(A));
+    assertEquals(token, claim(otherNode, SECOND).tokens().get(A));
 
     get(claims.abandon(ONLY_A, waiter, FIRST));
     get(claims.abandon(ONLY_A, waiter, SECOND));
-    assertEquals(token, world.token(A, waiter));
+    assertEquals(token, fixture.token(A, waiter));
   }
 
   @Test
-  void norDoesItIfBothWaited() {
-    ask(claims, FIRST);
-    ask(otherNode, SECOND);
+  void keepsReportedLockIfBothRequestsWaited() {
+    claim(claims, FIRST);
+    claim(otherNode, SECOND);
     handOver();
-    assertTrue(Claims.isKept(world.store.local(), ONLY_A, waiter, SECOND));
-    assertFalse(Claims.isKept(world.store.local(), ONLY_A, waiter, FIRST));
+    assertTrue(Claims.isHeldFor(fixture.store.local(), ONLY_A, waiter, SECOND));
+    assertFalse(Claims.isHeldFor(fixture.store.local(), ONLY_A, waiter, FIRST));
 
     assertTrue(get(claims.withdraw(ONLY_A, waiter, FIRST)).isHeld());
 
     get(otherNode.abandon(ONLY_A, waiter, SECOND));
-    assertEquals(List.of(waiter), world.holders(A));
+    assertEquals(List.of(waiter), fixture.holders(A));
   }
 
   @Test
-  void askingAgainNeedsNoRoom() {
-    ask(claims, FIRST);
-    world.fillTheBudget();
-    assertEquals(1, ask(claims, Long.MAX_VALUE).position());
+  void retrySucceedsWithExhaustedDataBudget() {
+    claim(claims, FIRST);
+    fixture.exhaustDataBudget();
+    assertEquals(1, claim(claims, Long.MAX_VALUE).position());
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class DiffTest {
   @Test
-  void keysThatDiffer() {
+  void reportsAddedRemovedAndChangedKeys() {
     assertEquals(
         "CHANGED server.port 1->2, REMOVED list[1] b->, CHANGED type 1->1, ADDED new ->x",
         changes(
@@ -32,7 +32,7 @@ class DiffTest {
   }
 
   @Test
-  void keysAcrossFormats() {
+  void comparesKeysAcrossFormats() {
     assertEquals("", changes(Format.YAML, "a: {b: 1}", Format.JSON, "{\"a\":{\"b\":1}}"));
     assertEquals("", changes(Format.PROPERTIES, "a.b=1", Format.JSON, "{\"a\":{\"b\":1}}"));
     assertEquals("CHANGED a 1->1", changes(Format.JSON, "{\"a\":\"1\"}", Format.TOML, "a = 1"));
@@ -56,7 +56,7 @@ class DiffTest {
   }
 
   @Test
-  void sideBySide() {
+  void buildsSideBySideRows() {
     List<Row> rows = TextDiff.between("a\nb\nc\n", "a\nB\nx\nc").rows();
     assertEquals(
         List.of(
@@ -68,7 +68,7 @@ class DiffTest {
   }
 
   @Test
-  void unified() {
+  void buildsUnifiedDiff() {
     String before = "1\n2\n3\n4\n5\n6\n7\n8\n9\n";
     assertEquals(
         """
@@ -96,7 +96,7 @@ class DiffTest {
   /** Both texts can be reconstructed from the rows and from the unified diff. */
   @ParameterizedTest
   @MethodSource("seeds")
-  void nothingIsLost(long seed) {
+  void diffReconstructsBothTexts(long seed) {
     Random random = new Random(seed);
     String before = text(random);
     String after = text(random);
@@ -118,16 +118,16 @@ class DiffTest {
 
   private static String side(String unified, char sign) {
     StringBuilder out = new StringBuilder();
-    boolean ours = false;
+    boolean isOnSide = false;
     for (String line : unified.lines().skip(3).toList()) {
       if (line.startsWith("\\")) {
-        if (ours) {
+        if (isOnSide) {
           out.setLength(out.length() - 1);
         }
         continue;
       }
-      ours = line.charAt(0) == ' ' || line.charAt(0) == sign;
-      if (ours) {
+      isOnSide = line.charAt(0) == ' ' || line.charAt(0) == sign;
+      if (isOnSide) {
         out.append(line.substring(1)).append('\n');
       }
     }
@@ -144,7 +144,7 @@ class DiffTest {
   }
 
   @Test
-  void textsWithNothingInCommonTakeNoLongTime() {
+  void diffsUnrelatedTextsQuickly() {
     String before =
         IntStream.range(0, 100_000).mapToObj(i -> "a" + i + "\n").collect(Collectors.joining());
     String after =

@@ -46,11 +46,11 @@ class MergePatchTest {
         "[1,2] | {\"a\":\"b\",\"c\":null} | {\"a\":\"b\"}",
         "{} | {\"a\":{\"bb\":{\"ccc\":null}}} | {\"a\":{\"bb\":{}}}"
       })
-  void theExamplesOfTheRfc(String content, String patch, String expected) {
+  void matchesRfcExamples(String content, String patch, String expected) {
     for (Format format : new Format[] {Format.JSON, Format.YAML}) {
       Value patched = Document.parse(format, apply(format, content, patch).text()).root();
-      Value wanted = Document.parse(Format.JSON, expected).root();
-      assertTrue(Values.same(wanted, patched), () -> format + ": " + patched);
+      Value expectedValue = Document.parse(Format.JSON, expected).root();
+      assertTrue(Values.contentEquals(expectedValue, patched), () -> format + ": " + patched);
     }
   }
 
@@ -110,7 +110,7 @@ class MergePatchTest {
 
   /** Kubernetes manifests use this indentation. */
   @Test
-  void aSequenceAsFarLeftAsItsKeyIsReplaced() {
+  void replacesUnindentedSequence() {
     String yaml = "# top\na: # list\n- x # one\n- y\nb:\n  c:\n  - 1\n  d: 2 # two\n";
     Patched patched = apply(Format.YAML, yaml, "{\"a\": [\"q\", \"r\"], \"b\": {\"c\": [3]}}");
     assertEquals(
@@ -119,7 +119,7 @@ class MergePatchTest {
   }
 
   @Test
-  void commentsBetweenBracesGetToNobodyElse() {
+  void neverMovesFlowCommentToAnotherMember() {
     String yaml = "a: {\n  b: 1, # one\n  c: 2 # two\n}\n";
     assertEquals(
         "a: {\n  b: 3, # one\n  c: 2 # two\n}\n",
@@ -144,7 +144,7 @@ class MergePatchTest {
   }
 
   @Test
-  void whatIsShared() {
+  void rewritesFileOnlyIfAliasedValueChanges() {
     String yaml = "# c\nbase: &b\n  k: 1\ncopy: *b\nother: 1\n";
     assertEquals(
         new Patched(yaml.replace("other: 1", "other: 2"), true),
@@ -161,14 +161,14 @@ class MergePatchTest {
   }
 
   @Test
-  void nothingToChangeChangesNothing() {
+  void noOpPatchKeepsText() {
     String yaml = "a:   {b: 0x10}\n";
     assertEquals(
         new Patched(yaml, true), apply(Format.YAML, yaml, "{\"a\":{\"b\":16},\"c\":null}"));
   }
 
   @Test
-  void badPatchesAreRefused() {
+  void rejectsInvalidPatches() {
     assertThrows(FormatException.class, () -> apply(Format.JSON, "{}", "{\"a\":1,\"a\":2}"));
     assertThrows(FormatException.class, () -> apply(Format.PROPERTIES, "a=1", "{\"a\":\"2\"}"));
   }
@@ -180,7 +180,7 @@ class MergePatchTest {
   /** The result must match RFC 7396 in every layout. */
   @ParameterizedTest
   @MethodSource("seeds")
-  void randomPatches(long seed) {
+  void appliesRandomPatchesCorrectly(long seed) {
     Random random = new Random(seed);
     Value content = value(random, 0);
     Value patch = value(random, 0);
@@ -197,7 +197,7 @@ class MergePatchTest {
         }
         String patched = apply(format, text, Emitter.json(patch)).text();
         assertTrue(
-            Values.same(expected, Document.parse(format, patched).root()),
+            Values.contentEquals(expected, Document.parse(format, patched).root()),
             () -> text + "\n+ " + Emitter.json(patch) + "\n= " + patched);
       }
     }

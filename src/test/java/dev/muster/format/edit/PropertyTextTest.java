@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.format.Format;
 import dev.muster.format.Property;
-import dev.muster.format.Property.Kind;
-import dev.muster.format.PropertyView;
+import dev.muster.format.Property.ValueKind;
 import dev.muster.format.parse.Document;
+import dev.muster.format.parse.PropertyView;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
@@ -24,23 +24,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class PropertyTextTest {
-  private static final List<Kind> KINDS =
-      List.of(Kind.STRING, Kind.INTEGER, Kind.DECIMAL, Kind.BOOLEAN);
+  private static final List<ValueKind> KINDS =
+      List.of(ValueKind.STRING, ValueKind.INTEGER, ValueKind.DECIMAL, ValueKind.BOOLEAN);
 
   private static SortedMap<String, Property> strings(String... keysAndValues) {
     SortedMap<String, Property> map = new TreeMap<>();
     for (int i = 0; i < keysAndValues.length; i += 2) {
-      put(map, keysAndValues[i], keysAndValues[i + 1], Kind.STRING);
+      put(map, keysAndValues[i], keysAndValues[i + 1], ValueKind.STRING);
     }
     return map;
   }
 
-  private static void put(Map<String, Property> map, String key, String value, Kind kind) {
+  private static void put(Map<String, Property> map, String key, String value, ValueKind kind) {
     map.put(key, new Property(key, value, kind, 1, 1));
   }
 
   @Test
-  void yamlIsNestedWhereItCanBe() {
+  void nestsYamlWherePossible() {
     SortedMap<String, Property> map =
         strings(
             "a.b",
@@ -65,10 +65,10 @@ class PropertyTextTest {
             "x",
             "m[0][1]",
             "y");
-    put(map, "port", "8080", Kind.INTEGER);
-    put(map, "none", "", Kind.NULL);
-    put(map, "map", "", Kind.EMPTY_MAPPING);
-    put(map, "list", "", Kind.EMPTY_SEQUENCE);
+    put(map, "port", "8080", ValueKind.INTEGER);
+    put(map, "none", "", ValueKind.NULL);
+    put(map, "map", "", ValueKind.EMPTY_MAPPING);
+    put(map, "list", "", ValueKind.EMPTY_SEQUENCE);
     assertEquals(
         """
         a:
@@ -95,7 +95,7 @@ class PropertyTextTest {
   }
 
   @Test
-  void propertiesAreEscapedForEveryReader() {
+  void escapesPropertiesAsAscii() {
     assertEquals(
         """
         \\ k\\ \\=\\:\\#\\!=\\  v =:#!
@@ -115,7 +115,7 @@ class PropertyTextTest {
   }
 
   @Test
-  void flatIsOneObjectOfTexts() {
+  void writesFlatJsonWithStringValues() {
     assertEquals(
         "{\n  \"a\": \"\\\"\\n\",\n  \"b.c\": \"é\"\n}\n",
         new String(PropertyText.json(strings("a", "\"\n", "b.c", "é")), UTF_8));
@@ -128,7 +128,7 @@ class PropertyTextTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void whatIsWrittenIsReadAgain(long seed) throws IOException {
+  void randomPropertiesRoundTrip(long seed) throws IOException {
     Random random = new Random(seed);
     SortedMap<String, Property> map = new TreeMap<>();
     String[] pieces = {

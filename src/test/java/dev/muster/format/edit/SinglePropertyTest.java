@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.Property;
-import dev.muster.format.PropertyView;
 import dev.muster.format.parse.Document;
+import dev.muster.format.parse.PropertyView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,9 +92,9 @@ class SinglePropertyTest {
         "flow.c | 3 | \"two\" | \"two\", \"c\": 3",
         "fresh | 1 | last: end  # tail | last: end  # tail<LF>fresh: 1"
       })
-  void yamlKeepsEverythingElse(String key, String value, String old, String now) {
+  void yamlKeepsEverythingElse(String key, String value, String old, String updated) {
     // Changing base would also change copy and merged, which alias it.
-    String expected = YAML.replace(old, now.replace("<LF>", "\n"));
+    String expected = YAML.replace(old, updated.replace("<LF>", "\n"));
     if (key.startsWith("base")) {
       assertThrows(FormatException.class, () -> set(Format.YAML, YAML, key, value));
     } else {
@@ -115,18 +115,18 @@ class SinglePropertyTest {
     "fresh[0], no list",
     "'', no key"
   })
-  void yamlRefusesWhatItCannotChangeAlone(String key, String why) {
-    assertThrows(FormatException.class, () -> set(Format.YAML, YAML, key, "1"), why);
+  void rejectsYamlEditsThatAreNotPossibleInPlace(String key, String reason) {
+    assertThrows(FormatException.class, () -> set(Format.YAML, YAML, key, "1"), reason);
   }
 
   @Test
-  void yamlBlockScalars() {
-    String now = set(Format.YAML, YAML, "text", "short");
-    assertEquals(YAML.replace("|\n  line one\n  line two", "short"), now);
+  void replacesYamlBlockScalar() {
+    String updated = set(Format.YAML, YAML, "text", "short");
+    assertEquals(YAML.replace("|\n  line one\n  line two", "short"), updated);
   }
 
   @Test
-  void yamlFromNothing() {
+  void setsKeysInEmptyAndMinimalYaml() {
     assertEquals("a:\n  b: 1\n", set(Format.YAML, "", "a.b", "1"));
     assertEquals("# c\na: 1\n", set(Format.YAML, "# c", "a", "1"));
     assertEquals("a: 1\nb: 2\n", set(Format.YAML, "a: 1", "b", "2"));
@@ -150,8 +150,9 @@ class SinglePropertyTest {
         "server.tls | true | \"a\\u0062\" | \"a\\u0062\",<LF>    \"tls\": true",
         "fresh.x | 1 | null | null,<LF>  \"fresh\": {<LF>    \"x\": 1<LF>  }"
       })
-  void jsonKeepsEverythingElse(String key, String value, String old, String now) {
-    assertEquals(JSON.replace(old, now.replace("<LF>", "\n")), set(Format.JSON, JSON, key, value));
+  void jsonKeepsEverythingElse(String key, String value, String old, String updated) {
+    assertEquals(
+        JSON.replace(old, updated.replace("<LF>", "\n")), set(Format.JSON, JSON, key, value));
   }
 
   @ParameterizedTest
@@ -166,17 +167,17 @@ class SinglePropertyTest {
         "last | y | last=x | last=y",
         "fresh key | v | last=x | last=x<CR><LF>fresh\\ key=v<CR><LF>"
       })
-  void propertiesKeepEverythingElse(String key, String value, String old, String now) {
-    String expected = PROPERTIES.replace(ends(old), ends(now));
+  void propertiesKeepEverythingElse(String key, String value, String old, String updated) {
+    String expected = PROPERTIES.replace(withLineEndings(old), withLineEndings(updated));
     assertEquals(expected, set(Format.PROPERTIES, PROPERTIES, key, value));
   }
 
-  private static String ends(String text) {
+  private static String withLineEndings(String text) {
     return text.replace("<CR>", "\r").replace("<LF>", "\n");
   }
 
   @Test
-  void otherFormatsAreRefused() {
+  void rejectsNonEditableFormats() {
     assertThrows(FormatException.class, () -> set(Format.TOML, "a = 1\n", "a", "2"));
   }
 
@@ -187,7 +188,7 @@ class SinglePropertyTest {
   /** Applies several edits in a row. Each must be read back, and no other property may change. */
   @ParameterizedTest
   @MethodSource("seeds")
-  void whatIsSetIsReadAndNothingElseChanges(long seed) {
+  void randomEditsChangeOnlyTheirKey(long seed) {
     Random random = new Random(seed);
     Format format = List.of(Format.PROPERTIES, Format.YAML, Format.JSON).get(random.nextInt(3));
     String text = format == Format.YAML ? YAML : format == Format.JSON ? JSON : PROPERTIES;
@@ -204,12 +205,12 @@ class SinglePropertyTest {
         continue; // A rejected edit changes nothing.
       }
       Document after = Document.parse(format, text.getBytes(UTF_8));
-      Map<String, Property> now = new LinkedHashMap<>(PropertyView.of(after));
-      Property set = now.remove(key);
+      Map<String, Property> updated = new LinkedHashMap<>(PropertyView.of(after));
+      Property set = updated.remove(key);
       assertEquals(
-          value.equals("null") && set.kind() == Property.Kind.NULL ? "" : value, set.value());
+          value.equals("null") && set.kind() == Property.ValueKind.NULL ? "" : value, set.value());
       expected.remove(key);
-      assertEquals(values(expected), values(now));
+      assertEquals(values(expected), values(updated));
       assertEquals(comments(before.text()), comments(text));
     }
   }
@@ -256,17 +257,17 @@ class SinglePropertyTest {
         "PROPERTIES;a=b;\\u0061\\=b=c\\t<CR><LF>",
         "PROPERTIES;last;last=x",
       })
-  void oneIsRemovedAndNothingElse(Format format, String key, String gone) {
+  void removesOnlyTheGivenProperty(Format format, String key, String removedText) {
     String text =
         switch (format) {
           case YAML -> YAML;
           case JSON -> JSON;
           default -> PROPERTIES;
         };
-    String written = gone.replace("<CR>", "\r").replace("<LF>", "\n");
-    int at = text.indexOf(written);
+    String written = removedText.replace("<CR>", "\r").replace("<LF>", "\n");
+    int offset = text.indexOf(written);
     assertEquals(
-        text.substring(0, at) + text.substring(at + written.length()),
+        text.substring(0, offset) + text.substring(offset + written.length()),
         remove(format, text, key).orElseThrow());
   }
 
@@ -282,13 +283,13 @@ class SinglePropertyTest {
         "twice.a | in two spellings",
         "only.one | the mapping would be null",
       })
-  void whatCannotBeRemovedAloneStays(String key, String why) {
+  void rejectsRemovalsThatAreNotPossibleInPlace(String key, String reason) {
     String text = YAML + "twice:\n  a: 1\ntwice.a: 2\nonly:\n  one: 1\n";
-    assertThrows(FormatException.class, () -> remove(Format.YAML, text, key), why);
+    assertThrows(FormatException.class, () -> remove(Format.YAML, text, key), reason);
   }
 
   @Test
-  void whatIsNotThereIsNotRemoved() {
+  void removingMissingKeyReturnsEmpty() {
     assertEquals(Optional.empty(), remove(Format.YAML, YAML, "server.none"));
     assertEquals(Optional.empty(), remove(Format.JSON, JSON, "list[7]"));
     assertEquals(Optional.empty(), remove(Format.PROPERTIES, PROPERTIES, "server"));

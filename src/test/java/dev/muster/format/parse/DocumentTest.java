@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.format.Format;
 import dev.muster.format.Problem;
-import dev.muster.format.PropertyView;
 import dev.muster.format.SourceText;
 import java.util.List;
 import org.junit.jupiter.api.Test;

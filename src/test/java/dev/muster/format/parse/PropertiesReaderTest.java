@@ -47,14 +47,14 @@ class PropertiesReaderTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void saysWhatJavaSays(long seed) throws IOException {
+  void matchesJdkParser(long seed) throws IOException {
     String text = text(new Random(seed));
     Properties java = new Properties();
     java.load(new StringReader(text));
-    Map<String, String> ours = new HashMap<>();
+    Map<String, String> actual = new HashMap<>();
     PropertiesReader.entries(new SourceText(text))
-        .forEach(document -> document.forEach((key, entry) -> ours.put(key, entry.value())));
-    assertEquals(java, ours, () -> text.replace("\n", "<LF>").replace("\r", "<CR>"));
+        .forEach(document -> document.forEach((key, entry) -> actual.put(key, entry.value())));
+    assertEquals(java, actual, () -> text.replace("\n", "<LF>").replace("\r", "<CR>"));
   }
 
   private static String text(Random random) {

@@ -26,7 +26,7 @@ class SyntaxTest {
   private static final Path CORPUS = Path.of("src/test/resources/format");
 
   /** A file named {@code name.L2C5.yaml} has an error at line 2, column 5. */
-  private static final Pattern PLACE = Pattern.compile("\\.L(\\d+)C(\\d+)\\.");
+  private static final Pattern POSITION = Pattern.compile("\\.L(\\d+)C(\\d+)\\.");
 
   static List<Path> invalidFiles() throws IOException {
     return files("bad");
@@ -44,16 +44,16 @@ class SyntaxTest {
 
   @ParameterizedTest
   @MethodSource("invalidFiles")
-  void badFilesAreRefusedWhereTheyAreBad(Path file) throws IOException {
-    Matcher place = PLACE.matcher(file.getFileName().toString());
-    assertTrue(place.find());
+  void reportsErrorPositionOfInvalidFiles(Path file) throws IOException {
+    Matcher position = POSITION.matcher(file.getFileName().toString());
+    assertTrue(position.find());
 
     List<Problem> problems = Syntax.check(format(file), Files.readAllBytes(file));
 
     assertFalse(problems.isEmpty(), "accepted");
     Problem first = problems.get(0);
     assertEquals(
-        place.group(1) + ":" + place.group(2),
+        position.group(1) + ":" + position.group(2),
         first.line() + ":" + first.column(),
         first.message());
     assertTrue(first.message().matches("(?s)\\P{Ll}.*\\."), "not a sentence: " + first.message());
@@ -61,21 +61,21 @@ class SyntaxTest {
 
   @ParameterizedTest
   @MethodSource("validFiles")
-  void goodFilesPass(Path file) throws IOException {
+  void acceptsValidFiles(Path file) throws IOException {
     assertEquals(List.of(), Syntax.check(format(file), Files.readAllBytes(file)));
   }
 
   /** Each format needs its own syntax errors in the corpus, not only encoding errors. */
   @ParameterizedTest
   @EnumSource
-  void theCorpusHasEveryTextFormat(Format format) throws IOException {
+  void corpusCoversEveryTextFormat(Format format) throws IOException {
     if (format.isText()) {
       assertTrue(invalidFiles().stream().filter(file -> format(file) == format).count() >= 3);
     }
   }
 
   @Test
-  void allProblemsOfPropertiesAreTold() {
+  void reportsAllErrorsInProperties() {
     List<Problem> problems =
         Syntax.check(Format.PROPERTIES, "a=1\na=\\u2\nb=\\u1\n".getBytes(UTF_8));
     assertEquals(List.of(2, 3), problems.stream().map(Problem::line).toList());
@@ -83,20 +83,20 @@ class SyntaxTest {
 
   @ParameterizedTest
   @EnumSource
-  void tooLargeIsRefused(Format format) {
+  void rejectsOversizedContent(Format format) {
     byte[] content = " ".repeat(FormatLimits.CONTENT_BYTES_MAX + 1).getBytes(UTF_8);
     assertEquals(1, Syntax.check(format, content).size());
   }
 
   @Test
-  void binaryIsAnything() {
+  void acceptsAnyBinaryContent() {
     assertEquals(List.of(), Syntax.check(Format.BINARY, new byte[] {-1, 0, -2}));
   }
 
   /** Very deep nesting must not overflow any parser's stack. */
   @ParameterizedTest
   @EnumSource
-  void deepNestingIsRefused(Format format) {
+  void rejectsDeepNesting(Format format) {
     int half = FormatLimits.CONTENT_BYTES_MAX / 8;
     String deep =
         switch (format) {
@@ -120,14 +120,14 @@ class SyntaxTest {
   /** Dotted keys also count as nesting. */
   @ParameterizedTest
   @EnumSource(names = {"TOML", "HOCON"})
-  void deepKeysAreRefused(Format format) {
+  void rejectsDeepDottedKeys(Format format) {
     String deep = "a" + ".a".repeat(10_000) + " = 1\n";
     assertFalse(Syntax.check(format, deep.getBytes(UTF_8)).isEmpty());
   }
 
   /** Computing columns on a long line with surrogate pairs must not take quadratic time. */
   @Test
-  void aLongLineIsReadInGoodTime() {
+  void parsesLongLineQuickly() {
     String line = "[" + "\"\uD83D\uDE00\",".repeat(100_000) + "1]";
     assertTimeoutPreemptively(
         Duration.ofSeconds(30),

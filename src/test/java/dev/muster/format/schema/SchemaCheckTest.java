@@ -51,7 +51,7 @@ class SchemaCheckTest {
 
   /** Neither a recursive tree schema nor a long finite chain of references is a cycle. */
   @Test
-  void referencesThatStepIntoTheValueEnd() {
+  void acceptsTerminatingReferences() {
     String tree =
         "{\"properties\":{\"left\":{\"$ref\":\"#\"},\"right\":{\"anyOf\":[{\"$ref\":\"#\"}]}}}";
     assertEquals(
@@ -66,7 +66,7 @@ class SchemaCheckTest {
   }
 
   @Test
-  void contentsThatFit() {
+  void acceptsValidContentInEveryFormat() {
     assertEquals(
         "",
         check(Format.YAML, "server: {port: 80, tls: true, ratio: .5, level: high}\nhosts: [ab]"));
@@ -77,7 +77,7 @@ class SchemaCheckTest {
   }
 
   @Test
-  void whereYamlFails() {
+  void reportsViolationLinesInYaml() {
     assertEquals(
         """
         /server/port 2
@@ -97,7 +97,7 @@ class SchemaCheckTest {
   }
 
   @Test
-  void whereTheOthersFail() {
+  void reportsViolationLinesInOtherFormats() {
     assertEquals("/server/port 3", check(Format.JSON, "{\n \"server\": {\n \"port\": \"80\"}}"));
     assertEquals("/server/port 3", check(Format.TOML, "\n[server]\nport = '80'\n"));
     assertEquals("/server/port 2", check(Format.HOCON, "server {\n port = x\n}\n"));
@@ -108,15 +108,15 @@ class SchemaCheckTest {
 
   /** {@code hosts[00]} must not hide the invalid value of {@code hosts[0]}. */
   @Test
-  void anotherSpellingOfAnIndexIsNoElement() {
+  void nonCanonicalIndexIsNotListElement() {
     assertTrue(
         check(Format.PROPERTIES, "server.port=80\nserver.name=ab\nhosts[0]=b\nhosts[00]=good\n")
             .contains("/hosts"));
   }
 
   @Test
-  void propertiesAreNestedAndReadAsAskedFor() {
-    String fine =
+  void nestsAndCoercesProperties() {
+    String valid =
         """
         server.port=8080
         server.tls=true
@@ -127,24 +127,24 @@ class SchemaCheckTest {
         hosts[1]=true
         ports[0]=1
         """;
-    assertEquals("", check(Format.PROPERTIES, fine));
-    assertEquals("/server/port 1", check(Format.PROPERTIES, fine.replace("8080", "99999")));
-    assertEquals("/server/port 1", check(Format.PROPERTIES, fine.replace("8080", "http")));
+    assertEquals("", check(Format.PROPERTIES, valid));
+    assertEquals("/server/port 1", check(Format.PROPERTIES, valid.replace("8080", "99999")));
+    assertEquals("/server/port 1", check(Format.PROPERTIES, valid.replace("8080", "http")));
     assertEquals(
-        "/server/tls 2", check(Format.PROPERTIES, fine.replace("true\nserver", "yes\nserver")));
+        "/server/tls 2", check(Format.PROPERTIES, valid.replace("true\nserver", "yes\nserver")));
     assertEquals(
-        "/ports/0 8", check(Format.PROPERTIES, fine.replace("ports[0]=1", "ports[0]=1.5")));
-    assertEquals("/server/level 5", check(Format.PROPERTIES, fine.replace("level=2", "level=3")));
+        "/ports/0 8", check(Format.PROPERTIES, valid.replace("ports[0]=1", "ports[0]=1.5")));
+    assertEquals("/server/level 5", check(Format.PROPERTIES, valid.replace("level=2", "level=3")));
   }
 
   @Test
-  void propertiesThatDoNotNest() {
+  void reportsConflictingPropertyKeys() {
     assertEquals("/server 1", check(Format.PROPERTIES, "server=1\nserver.port=1\n"));
     assertEquals("/hosts 2", check(Format.PROPERTIES, "server.port=1\nhosts[1]=ab\n"));
   }
 
   @Test
-  void sentences() {
+  void formatsViolationAsSentence() {
     List<Violation> violations = CHECK.check(document(Format.YAML, "server:\n  port: x\n"));
     assertEquals(
         List.of(new Violation("/server/port", 2, "String found, integer expected.")), violations);
@@ -174,10 +174,10 @@ class SchemaCheckTest {
         "{\"$ref\": \"file:///etc/passwd\"} | points outside",
         "{\"allOf\": [{\"$ref\": \"other.json\"}]} | points outside"
       })
-  void malformedSchemasAreRefused(String schema, String why) {
+  void rejectsMalformedSchemas(String schema, String expectedMessage) {
     FormatException e =
         assertThrows(FormatException.class, () -> SchemaCheck.compile(schema.getBytes(UTF_8)));
-    assertTrue(e.getMessage().contains(why), e.getMessage());
+    assertTrue(e.getMessage().contains(expectedMessage), e.getMessage());
   }
 
   @ParameterizedTest
@@ -187,7 +187,7 @@ class SchemaCheckTest {
         "http://json-schema.org/draft-07/schema#",
         "https://json-schema.org/draft/2019-09/schema"
       })
-  void olderDrafts(String dialect) {
+  void supportsOlderDrafts(String dialect) {
     SchemaCheck check =
         SchemaCheck.compile(
             ("{\"$schema\":\""
@@ -201,7 +201,7 @@ class SchemaCheckTest {
 
   /** Property names and constant data are not treated as keywords. */
   @Test
-  void wordsThatAreNoKeywords() {
+  void ignoresKeywordsInNamesAndData() {
     SchemaCheck check =
         SchemaCheck.compile(
             "{\"properties\":{\"pattern\":{\"const\":{\"pattern\":\"(\",\"$ref\":\"x\"}},\"$ref\":true}}"
@@ -236,7 +236,7 @@ class SchemaCheckTest {
         "{\"$defs\":{\"a\":{\"allOf\":[{\"$ref\":\"#\"},{\"$ref\":\"#\"}]}},\"properties\":{\"a\":{\"$ref\":\"#/$defs/a\"}}}"
       })
   @Tag("extended")
-  void schemasWithoutEndAreStopped(String schema) {
+  void abortsRunawayValidation(String schema) {
     SchemaCheck check = SchemaCheck.compile(schema.getBytes(UTF_8));
     String deep = "{\"a\":".repeat(60) + "1" + "}".repeat(60);
     assertTimeoutPreemptively(
@@ -255,12 +255,12 @@ class SchemaCheckTest {
   }
 
   @Test
-  void xmlHasNone() {
+  void rejectsXml() {
     assertThrows(FormatException.class, () -> CHECK.check(document(Format.XML, "<a/>")));
   }
 
   @Test
-  void tooLargeIsRefused() {
+  void rejectsOversizedSchema() {
     byte[] schema = (" ".repeat(FormatLimits.SCHEMA_BYTES_MAX) + "{}").getBytes(UTF_8);
     assertThrows(FormatException.class, () -> SchemaCheck.compile(schema));
   }

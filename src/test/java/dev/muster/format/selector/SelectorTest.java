@@ -60,7 +60,7 @@ class SelectorTest {
         "team=\"a \\\"b\\\" c\"",
         "team='a \"b\" c'"
       })
-  void picks(String expression) {
+  void matchesAndRoundTrips(String expression) {
     Selector selector = Selector.parse(expression);
     assertTrue(selector.matches(LABELS), expression);
     assertEquals(selector, Selector.parse(selector.toString()), selector.toString());
@@ -87,7 +87,7 @@ class SelectorTest {
         "zone=a and zone=b",
         "zone=a, zone=b"
       })
-  void leavesOut(String expression) {
+  void doesNotMatch(String expression) {
     assertFalse(Selector.parse(expression).matches(LABELS), expression);
   }
 
@@ -111,15 +111,15 @@ class SelectorTest {
         "!zone=a | 5 | not expected",
         "(zone=a) | 0 | name of a label"
       })
-  void saysWhatIsWrongAndWhere(String expression, int position, String what) {
+  void reportsSyntaxErrorAndPosition(String expression, int position, String expectedMessage) {
     SelectorException invalid =
         assertThrows(SelectorException.class, () -> Selector.parse(expression));
     assertEquals(position, invalid.position(), invalid.getMessage());
-    assertTrue(invalid.getMessage().contains(what), invalid.getMessage());
+    assertTrue(invalid.getMessage().contains(expectedMessage), invalid.getMessage());
   }
 
   @Test
-  void isBounded() {
+  void enforcesSizeLimits() {
     assertThrows(SelectorException.class, () -> Selector.parse("a".repeat(2_049)));
     assertThrows(SelectorException.class, () -> Selector.parse("a,".repeat(40) + "a"));
     assertThrows(SelectorException.class, () -> Selector.parse("a in (" + values(129) + ")"));

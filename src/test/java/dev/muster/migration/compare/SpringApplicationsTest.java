@@ -2,7 +2,7 @@ package dev.muster.migration.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.migration.compare.Muster.Item;
+import dev.muster.migration.compare.MusterNamespace.Item;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -40,11 +40,11 @@ class TreeComparisonTest {
 
   @Test
   void findsEachKindOfDifference() throws Exception {
-    plant("/a", OPEN_ACL_UNSAFE, source, target);
+    injectNode("/a", OPEN_ACL_UNSAFE, source, target);
     for (int i = 0; i < 100; i++) {
-      plant("/a/" + i, OPEN_ACL_UNSAFE, source, target);
+      injectNode("/a/" + i, OPEN_ACL_UNSAFE, source, target);
     }
-    plant("/excluded", OPEN_ACL_UNSAFE, source);
+    injectNode("/excluded", OPEN_ACL_UNSAFE, source);
     source.tree().createNode("/a/ephemeral", null, OPEN_ACL_UNSAFE, 7, 100, 1, 1);
     assertEquals(new TreeComparison(104, List.of()), compare());
 
@@ -52,8 +52,8 @@ class TreeComparisonTest {
     target.tree().setData("/a/1", new byte[0], 0, 1, 1);
     target.tree().setACL("/a/2", READ_ACL_UNSAFE, 0);
     target.tree().getNode("/a/3").stat = new StatPersisted(2, 3, 4, 5, 6, 7, 8, 0, 9);
-    plant("/extra", OPEN_ACL_UNSAFE, target);
-    plant("/lost", OPEN_ACL_UNSAFE, source);
+    injectNode("/extra", OPEN_ACL_UNSAFE, target);
+    injectNode("/lost", OPEN_ACL_UNSAFE, source);
     assertEquals(
         """
         /a/1 The data differs.
@@ -75,21 +75,21 @@ class TreeComparisonTest {
   }
 
   @Test
-  void unreadableZnodesDoNotPass() throws Exception {
+  void reportsUnreadableZnodes() throws Exception {
     var owner =
         new ACL(
             Acl.ALL, new Id("digest", DigestAuthenticationProvider.generateDigest("app:secret")));
-    plant("/denied", List.of(owner), source, target);
-    plant("/masked", List.of(owner, READ_ACL_UNSAFE.get(0)), source, target);
+    injectNode("/denied", List.of(owner), source, target);
+    injectNode("/masked", List.of(owner, READ_ACL_UNSAFE.get(0)), source, target);
     assertEquals(
         List.of("/denied", "/masked"),
-        compare().differences().stream().map(Finding::path).toList());
+        compare().differences().stream().map(ZnodeFinding::path).toList());
     assertEquals(new TreeComparison(5, List.of()), compare("digest:app:secret"));
     String message = assertThrows(IOException.class, () -> compare("unknown:secret")).getMessage();
     assertTrue(message.contains(source.address()), message);
   }
 
-  private static void plant(String path, List<ACL> acl, EmbeddedZooKeeper... servers)
+  private static void injectNode(String path, List<ACL> acl, EmbeddedZooKeeper... servers)
       throws Exception {
     for (EmbeddedZooKeeper server : servers) {
       server.tree().createNode(path, null, acl, 0, -1, 1, 1);

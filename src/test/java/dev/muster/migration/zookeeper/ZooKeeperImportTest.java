@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.backup.ClusterRestore;
 import dev.muster.store.core.Acl;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.State;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -287,9 +287,11 @@ class ZooKeeperImportTest {
     DataNode expected = source.tree().getNode(path);
     var stat = actual.stat();
     long owner =
-        stat.life() instanceof Life.Ttl ttl
+        stat.lifetime() instanceof NodeLifetime.Ttl ttl
             ? EphemeralType.TTL.toEphemeralOwner(ttl.ttlMillis())
-            : stat.life() instanceof Life.Container ? EphemeralType.CONTAINER_EPHEMERAL_OWNER : 0;
+            : stat.lifetime() instanceof NodeLifetime.Container
+                ? EphemeralType.CONTAINER_EPHEMERAL_OWNER
+                : 0;
     assertEquals(
         expected.stat,
         new StatPersisted(
@@ -308,7 +310,11 @@ class ZooKeeperImportTest {
     assertEquals(
         source.tree().getACL(expected),
         Acl.of(actual).rules().stream()
-            .map(rule -> new ACL(rule.permissions(), new Id(rule.who().scheme(), rule.who().id())))
+            .map(
+                rule ->
+                    new ACL(
+                        rule.permissions(),
+                        new Id(rule.principal().scheme(), rule.principal().id())))
             .toList(),
         path);
     Set<String> children = new TreeSet<>(expected.getChildren());
@@ -317,8 +323,8 @@ class ZooKeeperImportTest {
     actual.children().forEach((name, child) -> assertSubtree(path + "/" + name, child, omitted));
   }
 
-  private static List<String> paths(List<Finding> findings) {
-    return findings.stream().map(Finding::path).toList();
+  private static List<String> paths(List<ZnodeFinding> findings) {
+    return findings.stream().map(ZnodeFinding::path).toList();
   }
 
   private static int usedBytes(Path log) throws IOException {

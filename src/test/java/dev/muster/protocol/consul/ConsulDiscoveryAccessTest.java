@@ -2,8 +2,8 @@ package dev.muster.protocol.consul;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.audit.AuditLog;
 import dev.muster.audit.DenialBudget;
-import dev.muster.audit.Journal;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -30,7 +30,7 @@ class ConsulDiscoveryAccessTest {
   @ConfigProperty(name = "muster.data.dir")
   Path data;
 
-  @Inject Journal journal;
+  @Inject AuditLog journal;
 
   private String admin;
 

@@ -3,7 +3,7 @@ package dev.muster.protocol.consul;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.core.Change;
@@ -67,7 +67,7 @@ class ConsulDiscoveryTest {
   }
 
   @Test
-  void indexFollowsOnlyItsServiceAndNeverDecreases() {
+  void indexTracksOnlyItsServiceAndNeverDecreases() {
     var created = block(HEALTH);
     put(REGISTER, WEB);
     assertEquals(List.of("w"), JsonPath.from(created.join().body()).getList("Service.ID"));

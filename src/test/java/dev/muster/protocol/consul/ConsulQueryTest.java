@@ -53,7 +53,7 @@ class ConsulQueryTest {
   }
 
   @Test
-  void anyOtherQueryFailsWithoutALeader() {
+  void nonStaleQueryFailsWithoutLeader() {
     leader = null;
     assertEquals(
         ErrorCode.UNAVAILABLE,

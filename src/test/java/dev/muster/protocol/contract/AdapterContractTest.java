@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.audit.AuditLog;
 import dev.muster.audit.DenialBudget;
-import dev.muster.audit.Journal;
-import dev.muster.protocol.contract.Protocol.Capability;
+import dev.muster.protocol.contract.ContractProtocol.Capability;
 import dev.muster.protocol.contract.ProtocolClient.Reason;
 import dev.muster.protocol.contract.ProtocolClient.RejectedException;
 import dev.muster.protocol.rest.Http;
@@ -52,31 +52,31 @@ class AdapterContractTest {
   @ConfigProperty(name = "muster.data.dir")
   Path data;
 
-  @Inject Journal journal;
+  @Inject AuditLog auditLog;
 
   private final List<ProtocolClient> clients = new ArrayList<>();
   private String adminToken;
   private String namespace;
   private String base;
 
-  static Stream<Protocol> config() {
-    return Stream.of(Protocol.values()).filter(each -> each.has(Capability.CONFIG));
+  static Stream<ContractProtocol> config() {
+    return Stream.of(ContractProtocol.values()).filter(each -> each.has(Capability.CONFIG));
   }
 
-  static Stream<Protocol> watching() {
-    return config().filter(each -> each != Protocol.SPRING);
+  static Stream<ContractProtocol> watching() {
+    return config().filter(each -> each != ContractProtocol.SPRING);
   }
 
-  static Stream<Protocol> writing() {
+  static Stream<ContractProtocol> writing() {
     return config().filter(each -> !each.onlyReadsConfig());
   }
 
-  static Stream<Protocol> discovery() {
-    return Stream.of(Protocol.values()).filter(each -> !each.onlyReadsConfig());
+  static Stream<ContractProtocol> discovery() {
+    return Stream.of(ContractProtocol.values()).filter(each -> !each.onlyReadsConfig());
   }
 
-  static Stream<Protocol> routing() {
-    return Stream.of(Protocol.values()).filter(each -> each.has(Capability.ROUTING));
+  static Stream<ContractProtocol> routing() {
+    return Stream.of(ContractProtocol.values()).filter(each -> each.has(Capability.ROUTING));
   }
 
   @BeforeEach
@@ -94,7 +94,7 @@ class AdapterContractTest {
   @BeforeEach
   @AfterEach
   void resetDenialBudget() {
-    DenialBudget.reset(journal);
+    DenialBudget.reset(auditLog);
   }
 
   @AfterEach
@@ -104,7 +104,7 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @MethodSource("config")
-  void deniesMissingAndInvalidTokens(Protocol protocol) throws Exception {
+  void deniesMissingAndInvalidTokens(ContractProtocol protocol) throws Exception {
     assertRejected(Reason.DENIED, () -> connect(protocol, null, "app").read(protocol.item(ITEM)));
     assertRejected(
         Reason.DENIED, () -> connect(protocol, "invalid", "app").read(protocol.item(ITEM)));
@@ -113,7 +113,7 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @MethodSource("config")
-  void deniesAndAuditsRequestsWithoutPermission(Protocol protocol) throws Exception {
+  void deniesAndAuditsRequestsWithoutPermission(ContractProtocol protocol) throws Exception {
     ProtocolClient client = client(protocol, "lock");
     assertRejected(Reason.DENIED, () -> client.read(protocol.item(ITEM)));
     assertRejected(Reason.DENIED, () -> client.read(protocol.item("absent")));
@@ -128,7 +128,7 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @MethodSource("config")
-  void roleChangesApplyToConnectedClients(Protocol protocol) throws Exception {
+  void roleChangesApplyToConnectedClients(ContractProtocol protocol) throws Exception {
     ProtocolClient client = client(protocol, "read");
     assertEquals("v1", client.read(protocol.item(ITEM)));
     putRole(name("read"), "lock");
@@ -137,7 +137,7 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @MethodSource("watching")
-  void revocationEndsReadsAndWatches(Protocol protocol) throws Exception {
+  void revocationEndsReadsAndWatches(ContractProtocol protocol) throws Exception {
     ProtocolClient client = client(protocol, "read");
     var changed = client.watch(protocol.item(ITEM));
     admin("DELETE", "/access/tokens/" + name("read"), "");
@@ -148,7 +148,7 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @MethodSource("watching")
-  void wakesWatchersOnChange(Protocol protocol) throws Exception {
+  void wakesWatchersOnChange(ContractProtocol protocol) throws Exception {
     ProtocolClient client = client(protocol, "read");
     var changed = client.watch(protocol.item(ITEM));
     assertFalse(changed.isDone());
@@ -159,7 +159,7 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @MethodSource("config")
-  void rateLimitsOnlyProtocolsThatCanReportIt(Protocol protocol) throws Throwable {
+  void rateLimitsOnlyProtocolsThatCanReportIt(ContractProtocol protocol) throws Throwable {
     ProtocolClient client = client(protocol, "read");
     Executable burst =
         () -> {
@@ -183,7 +183,7 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @MethodSource("config")
-  void returnsSecretsOnlyAsPlaintextAndWithReveal(Protocol protocol) throws Exception {
+  void returnsSecretsOnlyAsPlaintextAndWithReveal(ContractProtocol protocol) throws Exception {
     admin("PUT", base + "/configs/" + protocol.item("key.txt") + "?secret=true", "hunter2");
     assertRejected(Reason.DENIED, () -> client(protocol, "read").read(protocol.item("key.txt")));
     assertDenialsAudited("read", 1);
@@ -197,7 +197,7 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @MethodSource("config")
-  void servesAndTracksCanariesOnlyForSelectedClients(Protocol protocol) throws Exception {
+  void servesAndTracksCanariesOnlyForSelectedClients(ContractProtocol protocol) throws Exception {
     admin("PUT", base + "/rollouts/" + protocol.item(ITEM) + "?clients=canary", "v2");
     String token = token("read");
     boolean selects = protocol.has(Capability.ROLLOUTS);
@@ -218,13 +218,13 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @MethodSource("writing")
-  void cannotBypassReview(Protocol protocol) throws Exception {
+  void cannotBypassReview(ContractProtocol protocol) throws Exception {
     assertBlocksWrites(protocol, Map.of("approvals", 1));
   }
 
   @ParameterizedTest
   @MethodSource("writing")
-  void cannotBypassAFreeze(Protocol protocol) throws Exception {
+  void cannotBypassAFreeze(ContractProtocol protocol) throws Exception {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     var freeze =
         Map.of(
@@ -239,7 +239,7 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @EnumSource(names = {"REST", "NACOS"})
-  void auditsPublishing(Protocol protocol) throws Exception {
+  void auditsPublishing(ContractProtocol protocol) throws Exception {
     client(protocol, "publish").write(ITEM, "v2");
     String records = "/audit?who=" + name("publish");
     Await.until(
@@ -251,12 +251,14 @@ class AdapterContractTest {
 
   @Test
   void storesNacosCipherItemsAsSecrets() throws Exception {
-    client(Protocol.NACOS, "publish").write("cipher-key.txt", "hunter2");
-    assertRejected(Reason.DENIED, () -> client(Protocol.REST, "read").read("cipher-key.txt"));
-    assertEquals("hunter2", client(Protocol.NACOS, "read", "reveal").read("cipher-key.txt"));
+    client(ContractProtocol.NACOS, "publish").write("cipher-key.txt", "hunter2");
+    assertRejected(
+        Reason.DENIED, () -> client(ContractProtocol.REST, "read").read("cipher-key.txt"));
+    assertEquals(
+        "hunter2", client(ContractProtocol.NACOS, "read", "reveal").read("cipher-key.txt"));
   }
 
-  private void assertBlocksWrites(Protocol protocol, Map<String, ?> rule) throws Exception {
+  private void assertBlocksWrites(ContractProtocol protocol, Map<String, ?> rule) throws Exception {
     ProtocolClient client = client(protocol, "read", "write", "publish");
     boolean publishes = protocol.has(Capability.PUBLISH);
     if (publishes) {
@@ -269,7 +271,7 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @MethodSource("routing")
-  void appliesWeightRules(Protocol protocol) throws Exception {
+  void appliesWeightRules(ContractProtocol protocol) throws Exception {
     ProtocolClient client = clientOfTwoInstances(protocol);
     admin(
         "PUT",
@@ -280,7 +282,7 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @MethodSource("routing")
-  void excludesDrainingInstances(Protocol protocol) throws Exception {
+  void excludesDrainingInstances(ContractProtocol protocol) throws Exception {
     ProtocolClient client = clientOfTwoInstances(protocol);
     admin("PUT", base + "/services/cart/instances/i2/drain", "");
     assertEquals(Set.of("127.0.0.1"), client.route("cart"));
@@ -308,14 +310,14 @@ class AdapterContractTest {
   }
 
   private void awaitRoutes(String token, Set<String> addresses) throws Exception {
-    for (Protocol protocol : routing().toList()) {
+    for (ContractProtocol protocol : routing().toList()) {
       ProtocolClient client = connect(protocol, token, "app");
       Await.until(
           protocol + " routes to " + addresses, () -> client.route("cart").equals(addresses));
     }
   }
 
-  private ProtocolClient clientOfTwoInstances(Protocol protocol) throws Exception {
+  private ProtocolClient clientOfTwoInstances(ContractProtocol protocol) throws Exception {
     for (String n : List.of("1", "2")) {
       admin(
           "PUT",
@@ -329,7 +331,7 @@ class AdapterContractTest {
 
   @ParameterizedTest
   @MethodSource("discovery")
-  void hidesHealthCheckHeadersFromReaders(Protocol protocol) throws Exception {
+  void hidesHealthCheckHeadersFromReaders(ContractProtocol protocol) throws Exception {
     String instance = base + "/services/cart/instances/a";
     var check =
         Map.of(
@@ -364,11 +366,11 @@ class AdapterContractTest {
     assertEquals(Collections.nCopies(count, "refused"), outcomes.get());
   }
 
-  private ProtocolClient client(Protocol protocol, String... verbs) throws IOException {
+  private ProtocolClient client(ContractProtocol protocol, String... verbs) throws IOException {
     return connect(protocol, token(verbs), "app");
   }
 
-  private ProtocolClient connect(Protocol protocol, @Nullable String token, String clientId)
+  private ProtocolClient connect(ContractProtocol protocol, @Nullable String token, String clientId)
       throws IOException {
     ProtocolClient client = protocol.connect(new ProtocolClient.Login(namespace, token, clientId));
     clients.add(client);
@@ -395,7 +397,7 @@ class AdapterContractTest {
   }
 
   private void publish(String content) {
-    Stream.of(Protocol.values())
+    Stream.of(ContractProtocol.values())
         .map(protocol -> protocol.item(ITEM))
         .distinct()
         .forEach(item -> admin("PUT", base + "/configs/" + item, content));

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.Matchers.containsString;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.audit.AuditLog;
 import dev.muster.audit.DenialBudget;
-import dev.muster.audit.Journal;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -39,7 +39,7 @@ class ForeignCredentialsTest {
   @ConfigProperty(name = "muster.data.dir")
   Path data;
 
-  @Inject Journal journal;
+  @Inject AuditLog auditLog;
 
   private final String namespace = "foreign-" + UUID.randomUUID();
   private String adminToken;
@@ -65,7 +65,7 @@ class ForeignCredentialsTest {
 
   @AfterEach
   void resetDenialBudget() {
-    DenialBudget.reset(journal);
+    DenialBudget.reset(auditLog);
   }
 
   @Test

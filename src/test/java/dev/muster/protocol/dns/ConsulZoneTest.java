@@ -1,12 +1,12 @@
 package dev.muster.protocol.dns;
 
-import static dev.muster.protocol.dns.DnsWorld.at;
-import static dev.muster.protocol.dns.DnsWorld.tagged;
-import static dev.muster.protocol.dns.DnsWorld.telling;
+import static dev.muster.protocol.dns.DnsFixture.at;
+import static dev.muster.protocol.dns.DnsFixture.tagged;
+import static dev.muster.protocol.dns.DnsFixture.withMetadata;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.discovery.Health;
+import dev.muster.discovery.instance.Health;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
 import java.io.IOException;
@@ -26,22 +26,22 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 class ConsulZoneTest {
-  private final DnsWorld world = new DnsWorld();
+  private final DnsFixture fixture = new DnsFixture();
   private DnsSettings settings =
       DnsSettings.of("127.0.0.1", 0, "muster.", 1, 1232)
-          .withConsul("consul.", DnsWorld.NAMESPACE, "dc1");
+          .withConsul("consul.", DnsFixture.NAMESPACE, "dc1");
 
   @BeforeEach
   void register() {
-    world.put("Web", "a", tagged(at("10.0.0.1", 80), "primary", "v1.2"));
-    world.put("Web", "b", at("10.0.0.2", 81).withWeight(5));
-    world.put("Web", "failed", at("10.0.0.3", 80));
-    world.find("Web", "failed", Health.CRITICAL);
-    world.put("saas", "s", at("db.example.com", 5432));
-    world.put(
+    fixture.put("Web", "a", tagged(at("10.0.0.1", 80), "primary", "v1.2"));
+    fixture.put("Web", "b", at("10.0.0.2", 81).withWeight(5));
+    fixture.put("Web", "failed", at("10.0.0.3", 80));
+    fixture.reportHealth("Web", "failed", Health.CRITICAL);
+    fixture.put("saas", "s", at("db.example.com", 5432));
+    fixture.put(
         "db",
         "db1:db",
-        telling(
+        withMetadata(
             at("10.0.0.9", 5432),
             null,
             Map.of(
@@ -57,7 +57,7 @@ class ConsulZoneTest {
 
   @AfterEach
   void close() {
-    world.close();
+    fixture.close();
   }
 
   @ParameterizedTest
@@ -84,42 +84,42 @@ class ConsulZoneTest {
       nearest.query.consul             | A    | NOTIMP
       web.shop.muster                  | A    | NOERROR 10.0.0.1, 10.0.0.2
       """)
-  void answers(String name, String type, String expected) throws IOException {
-    assertEquals(expected, ask(name, type));
+  void resolvesConsulNames(String name, String type, String expected) throws IOException {
+    assertEquals(expected, resolve(name, type));
   }
 
   @Test
   void handlesSpacesPortZeroAndLongMetadata() throws IOException {
-    world.store.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
-    world.put("my$20app", "a", at("10.0.0.1", 80));
-    world.put(
+    fixture.store.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
+    fixture.put("my$20app", "a", at("10.0.0.1", 80));
+    fixture.put(
         "my$20app",
         "worker",
-        telling(at("10.0.0.2", 0), null, Map.of("long", "x".repeat(2_000), "short", "y")));
+        withMetadata(at("10.0.0.2", 0), null, Map.of("long", "x".repeat(2_000), "short", "y")));
 
-    assertEquals("NOERROR 10.0.0.1, 10.0.0.2", ask("my app.service.consul", "A"));
-    assertEquals("NOERROR 10.0.0.1, 10.0.0.2", ask("my app.shop.muster", "A"));
-    assertEquals("NOERROR 0 1 80 0a000001.addr.muster.", ask("my app.shop.muster", "SRV"));
+    assertEquals("NOERROR 10.0.0.1, 10.0.0.2", resolve("my app.service.consul", "A"));
+    assertEquals("NOERROR 10.0.0.1, 10.0.0.2", resolve("my app.shop.muster", "A"));
+    assertEquals("NOERROR 0 1 80 0a000001.addr.muster.", resolve("my app.shop.muster", "SRV"));
     assertEquals(
         "NOERROR \"id=worker\" \"address=10.0.0.2\" \"port=0\" \"weight=1\" \"metadata.short=y\"",
-        ask("worker.id.my app.shop.muster", "TXT"));
+        resolve("worker.id.my app.shop.muster", "TXT"));
   }
 
   @Test
   void txtRecordsCanBeTurnedOff() throws IOException {
-    assertTrue(ask("db.shop.muster", "TXT").contains("metadata."));
+    assertTrue(resolve("db.shop.muster", "TXT").contains("metadata."));
     settings = settings.withTxtRecords(false);
-    assertEquals("NOERROR", ask("db.shop.muster", "TXT"));
-    assertEquals("NOERROR", ask("db1.node.consul", "TXT"));
-    assertEquals("NOERROR 10.0.0.9", ask("db.shop.muster", "A"));
+    assertEquals("NOERROR", resolve("db.shop.muster", "TXT"));
+    assertEquals("NOERROR", resolve("db1.node.consul", "TXT"));
+    assertEquals("NOERROR 10.0.0.9", resolve("db.shop.muster", "A"));
   }
 
-  private String ask(String name, String type) throws IOException {
+  private String resolve(String name, String type) throws IOException {
     var responder = new Responder(settings, new Random(1)::nextDouble);
     Record question =
         Record.newRecord(Name.fromString(name, Name.root), Type.value(type), DClass.IN);
     Responder.Query query = responder.read(Message.newQuery(question).toWire(), false);
-    Responder.Reply reply = responder.answer(query, world.catalog.snapshot());
+    Responder.Reply reply = responder.respond(query, fixture.catalog.snapshot());
     String answers =
         new Message(reply.bytes().array())
             .getSection(Section.ANSWER).stream()

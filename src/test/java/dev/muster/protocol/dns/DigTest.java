@@ -1,8 +1,8 @@
 package dev.muster.protocol.dns;
 
-import static dev.muster.protocol.dns.DnsWorld.at;
-import static dev.muster.protocol.dns.DnsWorld.get;
-import static dev.muster.protocol.dns.DnsWorld.telling;
+import static dev.muster.protocol.dns.DnsFixture.at;
+import static dev.muster.protocol.dns.DnsFixture.get;
+import static dev.muster.protocol.dns.DnsFixture.withMetadata;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -21,34 +21,35 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the responses with BIND's dig, an independent codec. Skipped if dig is not installed. */
 class DigTest {
-  private final DnsWorld world = new DnsWorld();
+  private final DnsFixture fixture = new DnsFixture();
   private final Vertx vertx = Vertx.vertx();
   private final DnsServer server =
       new DnsServer(
           vertx,
-          world.catalog,
+          fixture.catalog,
           DnsSettings.of("127.0.0.1", 0, "muster.", 1, 1_232),
           new Random(1)::nextDouble,
           new DnsListener() {
             @Override
-            public void answered(String transport, String type, String rcode) {}
+            public void onResponse(String transport, String type, String rcode) {}
 
             @Override
-            public void dropped(String transport) {}
+            public void onDrop(String transport) {}
           });
   private int port;
 
   @BeforeEach
   void listen() {
     port = get(server.listen().toCompletionStage().toCompletableFuture());
-    world.put("payment", "p1", telling(at("10.0.0.7", 8443), "2.1", Map.of("team", "größe")));
+    fixture.put(
+        "payment", "p1", withMetadata(at("10.0.0.7", 8443), "2.1", Map.of("team", "größe")));
   }
 
   @AfterEach
   void close() {
     server.close();
     get(vertx.close().toCompletionStage().toCompletableFuture());
-    world.close();
+    fixture.close();
   }
 
   private String dig(String... arguments) throws IOException, InterruptedException {
@@ -71,11 +72,11 @@ class DigTest {
       assumeTrue(false, "dig is not installed");
       throw missing;
     }
-    String said = new String(dig.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(dig.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertTrue(dig.waitFor(30, TimeUnit.SECONDS), "dig exits");
-    assertEquals(0, dig.exitValue(), said);
-    assertTrue(!said.contains("WARNING") && !said.contains("malformed"), said);
-    return said.strip();
+    assertEquals(0, dig.exitValue(), output);
+    assertTrue(!output.contains("WARNING") && !output.contains("malformed"), output);
+    return output.strip();
   }
 
   @Test
@@ -93,7 +94,7 @@ class DigTest {
   }
 
   @Test
-  void readsWhatThereIsNot() throws Exception {
+  void readsNegativeResponses() throws Exception {
     assertTrue(dig("cart.shop.muster").contains("status: NXDOMAIN"));
     assertTrue(dig("example.com").contains("status: REFUSED"));
     String none = dig("payment.shop.muster", "AAAA");
@@ -102,11 +103,11 @@ class DigTest {
   }
 
   @Test
-  void agreesOnEdns() throws Exception {
+  void negotiatesEdns() throws Exception {
     assertTrue(dig("payment.shop.muster").contains("EDNS: version: 0, flags:; udp: 1232"));
     assertTrue(dig("+noednsnegotiation", "+edns=1", "payment.shop.muster").contains("BADVERS"));
     for (int i = 0; i < 60; i++) {
-      world.put("cart", "c-" + i, at("10.0.1." + i, 80));
+      fixture.put("cart", "c-" + i, at("10.0.1." + i, 80));
     }
     assertTrue(dig("+noedns", "+ignore", "cart.shop.muster").contains("flags: qr aa tc;"));
     assertEquals(60, dig("+noedns", "+short", "cart.shop.muster").lines().count());

@@ -1,6 +1,6 @@
 package dev.muster.protocol.dns;
 
-import static dev.muster.protocol.dns.DnsWorld.get;
+import static dev.muster.protocol.dns.DnsFixture.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -32,12 +32,12 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /** Tests malformed queries and the limits on TCP connections. */
-class DnsAbuseTest extends ServedWorld {
+class DnsAbuseTest extends DnsServerTestBase {
   // Malformed queries
 
   @Test
   void survivesGarbage() throws IOException {
-    many(1);
+    registerInstances(1);
     Random random = new Random(42);
     byte[] good = query("cart.shop.muster.", Type.A).toWire();
     try (DatagramSocket socket = new DatagramSocket()) {
@@ -54,60 +54,60 @@ class DnsAbuseTest extends ServedWorld {
         }
         socket.send(packet(bytes));
         if (i % 100 == 0) { // Paces the sender, so that the kernel drops no packets.
-          assertEquals(Rcode.NOERROR, ask(query("cart.shop.muster.", Type.A)).getRcode());
+          assertEquals(Rcode.NOERROR, sendUdp(query("cart.shop.muster.", Type.A)).getRcode());
         }
       }
     }
-    assertEquals(Rcode.NOERROR, ask(query("cart.shop.muster.", Type.A)).getRcode());
-    assertTrue(heard.contains("udp dropped"));
-    assertTrue(heard.contains("udp none FORMERR"));
-    assertFalse(heard.toString().contains("SERVFAIL"), "no bug was hit");
+    assertEquals(Rcode.NOERROR, sendUdp(query("cart.shop.muster.", Type.A)).getRcode());
+    assertTrue(observed.contains("udp dropped"));
+    assertTrue(observed.contains("udp none FORMERR"));
+    assertFalse(observed.toString().contains("SERVFAIL"), "no bug was hit");
   }
 
   @Test
-  void saysWhatItCannotRead() throws IOException {
+  void returnsFormErrForMalformedQuery() throws IOException {
     byte[] query = query("cart.shop.muster.", Type.A).toWire();
     byte[] cut = Arrays.copyOf(query, query.length - 3);
-    Message answer = new Message(askRaw(cut));
-    assertEquals(Rcode.FORMERR, answer.getRcode());
-    assertEquals(new Header(query).getID(), answer.getHeader().getID());
-    assertEquals(Header.LENGTH, askRaw(cut).length, "the response is no longer than the query");
+    Message response = new Message(sendRaw(cut));
+    assertEquals(Rcode.FORMERR, response.getRcode());
+    assertEquals(new Header(query).getID(), response.getHeader().getID());
+    assertEquals(Header.LENGTH, sendRaw(cut).length, "the response is no longer than the query");
 
     byte[] none = new byte[Header.LENGTH];
-    assertEquals(Rcode.FORMERR, new Message(askRaw(none)).getRcode());
+    assertEquals(Rcode.FORMERR, new Message(sendRaw(none)).getRcode());
     Message two = query("cart.shop.muster.", Type.A);
     two.addRecord(
         Record.newRecord(Name.fromString("x.muster."), Type.A, DClass.IN), Section.QUESTION);
-    assertEquals(Rcode.FORMERR, ask(two).getRcode());
+    assertEquals(Rcode.FORMERR, sendUdp(two).getRcode());
     // A compression pointer that refers to itself.
     byte[] loop = new byte[Header.LENGTH + 6];
     loop[5] = 1;
     loop[12] = (byte) 0xC0;
     loop[13] = 12;
-    assertEquals(Rcode.FORMERR, new Message(askRaw(loop)).getRcode());
+    assertEquals(Rcode.FORMERR, new Message(sendRaw(loop)).getRcode());
   }
 
   @Test
-  void answersNoAnswer() throws IOException {
-    Message answer = query("cart.shop.muster.", Type.A);
-    answer.getHeader().setFlag(Flags.QR);
+  void dropsResponsesAndShortPackets() throws IOException {
+    Message response = query("cart.shop.muster.", Type.A);
+    response.getHeader().setFlag(Flags.QR);
     try (DatagramSocket socket = new DatagramSocket()) {
       socket.setSoTimeout(30_000);
-      socket.send(packet(answer.toWire()));
+      socket.send(packet(response.toWire()));
       socket.send(packet(new byte[] {1, 2, 3}));
       Message query = query("cart.shop.muster.", Type.A);
       socket.send(packet(query.toWire()));
       // A socket is served in order, so a response to the earlier packets would arrive first.
       assertEquals(query.getHeader().getID(), new Message(receive(socket)).getHeader().getID());
     }
-    assertEquals(List.of("udp dropped", "udp dropped", "udp A NXDOMAIN"), List.copyOf(heard));
+    assertEquals(List.of("udp dropped", "udp dropped", "udp A NXDOMAIN"), List.copyOf(observed));
   }
 
   // TCP
 
   @Test
-  void takesSeveralQueriesOfAConnectionInPieces() throws IOException {
-    many(3);
+  void servesPipelinedAndFragmentedTcpQueries() throws IOException {
+    registerInstances(3);
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(30_000);
       socket.setTcpNoDelay(true);
@@ -130,16 +130,16 @@ class DnsAbuseTest extends ServedWorld {
       for (int id : ids) {
         byte[] bytes = new byte[in.readUnsignedShort()];
         in.readFully(bytes);
-        Message answer = new Message(bytes);
-        assertEquals(id, answer.getHeader().getID());
-        assertEquals(3, answer.getSection(Section.ANSWER).size());
+        Message response = new Message(bytes);
+        assertEquals(id, response.getHeader().getID());
+        assertEquals(3, response.getSection(Section.ANSWER).size());
       }
     }
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 3, 4_097, 65_535})
-  void closesConnectionsThatSendNoQueries(int length) throws IOException {
+  void closesConnectionOnInvalidMessage(int length) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(30_000);
       DataOutputStream out = new DataOutputStream(socket.getOutputStream());
@@ -153,10 +153,10 @@ class DnsAbuseTest extends ServedWorld {
   }
 
   @Test
-  void closesConnectionsThatSendNothing() throws IOException {
-    try (DnsServer impatient = server(0, 1)) {
-      int itsPort = get(impatient.listen().toCompletionStage().toCompletableFuture());
-      try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), itsPort)) {
+  void closesIdleConnection() throws IOException {
+    try (DnsServer shortTimeout = server(0, 1)) {
+      int serverPort = get(shortTimeout.listen().toCompletionStage().toCompletableFuture());
+      try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
         socket.setSoTimeout(30_000);
         assertEquals(-1, socket.getInputStream().read());
       }
@@ -164,21 +164,21 @@ class DnsAbuseTest extends ServedWorld {
   }
 
   @Test
-  void connectionsOfAnAddressAreBounded() throws IOException {
+  void limitsConnectionsPerAddress() throws IOException {
     List<Socket> sockets = new ArrayList<>();
     try {
       for (int i = 0; i < DnsLimits.CONNECTIONS_PER_ADDRESS_MAX; i++) {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(30_000);
         sockets.add(socket);
-        assertEquals(Rcode.NXDOMAIN, askByTcp(socket).getRcode());
+        assertEquals(Rcode.NXDOMAIN, sendTcp(socket).getRcode());
       }
       try (Socket surplus = new Socket(InetAddress.getLoopbackAddress(), port)) {
         surplus.setSoTimeout(30_000);
-        assertThrows(IOException.class, () -> askByTcp(surplus));
+        assertThrows(IOException.class, () -> sendTcp(surplus));
       }
       sockets.get(0).close();
-      awaitRoom(sockets);
+      awaitFreeSlot(sockets);
     } finally {
       for (Socket socket : sockets) {
         socket.close();
@@ -186,14 +186,14 @@ class DnsAbuseTest extends ServedWorld {
     }
   }
 
-  private void awaitRoom(List<Socket> sockets) throws IOException {
+  private void awaitFreeSlot(List<Socket> sockets) throws IOException {
     long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
     while (true) {
       Socket next = new Socket(InetAddress.getLoopbackAddress(), port);
       sockets.add(next);
       next.setSoTimeout(30_000);
       try {
-        assertEquals(Rcode.NXDOMAIN, askByTcp(next).getRcode());
+        assertEquals(Rcode.NXDOMAIN, sendTcp(next).getRcode());
         return;
       } catch (IOException notYet) {
         assertTrue(System.nanoTime() < deadline, "a connection slot is freed");
@@ -201,7 +201,7 @@ class DnsAbuseTest extends ServedWorld {
     }
   }
 
-  private static Message askByTcp(Socket socket) throws IOException {
+  private static Message sendTcp(Socket socket) throws IOException {
     byte[] query = query("cart.shop.muster.", Type.A).toWire();
     DataOutputStream out = new DataOutputStream(socket.getOutputStream());
     out.writeShort(query.length);

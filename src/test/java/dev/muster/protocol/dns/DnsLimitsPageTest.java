@@ -20,17 +20,17 @@ class DnsLimitsPageTest {
         row("TCP connections", "%,d", DnsLimits.CONNECTIONS_MAX),
         row("TCP connections per address", "%,d", DnsLimits.CONNECTIONS_PER_ADDRESS_MAX),
         row("TCP idle timeout", "%,d s", DnsLimits.IDLE_SECONDS),
-        row("concurrent slow queries", "%,d", DnsLimits.UNDER_WAY_MAX),
+        row("concurrent slow queries", "%,d", DnsLimits.IN_FLIGHT_MAX),
         row("cached instances across all services", "%,d", DnsLimits.CACHED_INSTANCES_MAX),
         row("names scanned for a case-insensitive match", "%,d", DnsLimits.SCAN_MAX));
   }
 
   @Test
-  void thePageTellsTheLimits() throws IOException {
-    LimitsPage.assertTells("dns.md", "DNS limit", rows());
+  void docsMatchLimits() throws IOException {
+    LimitsPage.assertTable("dns.md", "DNS limit", rows());
     String text = Files.readString(Path.of("docs", "dns.md"));
     assertTrue(
-        text.contains(LimitsPage.number(DnsLimits.AT_ONCE_INSTANCES_MAX) + " instances"),
+        text.contains(LimitsPage.number(DnsLimits.INLINE_INSTANCES_MAX) + " instances"),
         "the threshold of slow queries is documented");
   }
 }

@@ -1,8 +1,8 @@
 package dev.muster.protocol.dns;
 
-import static dev.muster.protocol.dns.DnsWorld.at;
-import static dev.muster.protocol.dns.DnsWorld.get;
-import static dev.muster.protocol.dns.DnsWorld.telling;
+import static dev.muster.protocol.dns.DnsFixture.at;
+import static dev.muster.protocol.dns.DnsFixture.get;
+import static dev.muster.protocol.dns.DnsFixture.withMetadata;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -46,30 +46,30 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
 /** Tests the DNS server over UDP and TCP with real resolvers. */
-class DnsServerTest extends ServedWorld {
+class DnsServerTest extends DnsServerTestBase {
   // Responses
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void answersByUdpAndTcp(boolean tcp) throws IOException {
-    many(3);
+  void respondsOverUdpAndTcp(boolean tcp) throws IOException {
+    registerInstances(3);
     SimpleResolver resolver = resolver();
     resolver.setTCP(tcp);
     Message query = query("CaRt.Shop.muster.", Type.A);
     query.getHeader().setFlag(Flags.RD);
-    Message answer = resolver.send(query);
+    Message response = resolver.send(query);
 
-    Header header = answer.getHeader();
+    Header header = response.getHeader();
     assertEquals(Rcode.NOERROR, header.getRcode());
     assertTrue(header.getFlag(Flags.AA) && header.getFlag(Flags.QR) && header.getFlag(Flags.RD));
     assertFalse(header.getFlag(Flags.RA) || header.getFlag(Flags.TC));
-    assertEquals(3, answer.getSection(Section.ANSWER).size());
-    for (Record record : answer.getSection(Section.ANSWER)) {
+    assertEquals(3, response.getSection(Section.ANSWER).size());
+    for (Record record : response.getSection(Section.ANSWER)) {
       assertEquals("CaRt.Shop.muster.", record.getName().toString(), "the case is preserved");
-      assertEquals(OTHER_TTL, record.getTTL());
+      assertEquals(TTL_SECONDS, record.getTTL());
     }
-    assertNull(answer.getOPT(), "a query without EDNS gets no OPT record");
-    assertEquals(List.of((tcp ? "tcp" : "udp") + " A NOERROR"), List.copyOf(heard));
+    assertNull(response.getOPT(), "a query without EDNS gets no OPT record");
+    assertEquals(List.of((tcp ? "tcp" : "udp") + " A NOERROR"), List.copyOf(observed));
   }
 
   @ParameterizedTest
@@ -78,93 +78,92 @@ class DnsServerTest extends ServedWorld {
     "cart.shop.muster., AAAA, NOERROR",
     "cart.shop.muster., MX,   NOERROR"
   })
-  void thatThereIsNothingIsSaidForAWhile(String name, String type, String rcode)
-      throws IOException {
-    many(1);
-    Message answer = resolver().send(query(name, Type.value(type)));
-    assertEquals(rcode, Rcode.string(answer.getRcode()));
-    assertEquals(List.of(), answer.getSection(Section.ANSWER));
-    SOARecord soa = (SOARecord) answer.getSection(Section.AUTHORITY).get(0);
+  void negativeResponseHasSoaWithTtl(String name, String type, String rcode) throws IOException {
+    registerInstances(1);
+    Message response = resolver().send(query(name, Type.value(type)));
+    assertEquals(rcode, Rcode.string(response.getRcode()));
+    assertEquals(List.of(), response.getSection(Section.ANSWER));
+    SOARecord soa = (SOARecord) response.getSection(Section.AUTHORITY).get(0);
     assertEquals("muster.", soa.getName().toString());
-    assertEquals(OTHER_TTL, soa.getTTL());
-    assertEquals(OTHER_TTL, soa.getMinimum());
+    assertEquals(TTL_SECONDS, soa.getTTL());
+    assertEquals(TTL_SECONDS, soa.getMinimum());
   }
 
   @Test
-  void refusesWhatIsNotItsOwn() throws IOException {
-    many(1);
+  void rejectsForeignZonesAndUnsupportedOperations() throws IOException {
+    registerInstances(1);
     for (String name : List.of("example.", ".", "muster.example.", "notmuster.")) {
       assertEquals(Rcode.REFUSED, resolver().send(query(name, Type.A)).getRcode(), name);
     }
     Record chaos = Record.newRecord(Name.fromString("cart.shop.muster."), Type.TXT, DClass.CHAOS);
     assertEquals(Rcode.REFUSED, resolver().send(Message.newQuery(chaos)).getRcode());
-    assertEquals(Rcode.REFUSED, ask(query("muster.", Type.AXFR)).getRcode());
+    assertEquals(Rcode.REFUSED, sendUdp(query("muster.", Type.AXFR)).getRcode());
     for (int opcode : new int[] {Opcode.NOTIFY, Opcode.UPDATE, Opcode.STATUS, 15}) {
       Message other = query("cart.shop.muster.", Type.A);
       other.getHeader().setOpcode(opcode);
-      Message answer = ask(other);
-      assertEquals(Rcode.NOTIMP, answer.getRcode());
-      assertEquals(opcode, answer.getHeader().getOpcode());
+      Message response = sendUdp(other);
+      assertEquals(Rcode.NOTIMP, response.getRcode());
+      assertEquals(opcode, response.getHeader().getOpcode());
     }
   }
 
   // Size limits
 
   @Test
-  void speaksEdns() throws IOException {
-    many(60); // 60 addresses take 960 bytes.
+  void supportsEdns() throws IOException {
+    registerInstances(60); // 60 addresses take 960 bytes.
     Message query = query("cart.shop.muster.", Type.A);
     query.addRecord(new OPTRecord(4_096, 0, 0, ExtendedFlags.DO), Section.ADDITIONAL);
-    Message answer = ask(query);
-    assertEquals(60, answer.getSection(Section.ANSWER).size());
-    OPTRecord opt = answer.getOPT();
+    Message response = sendUdp(query);
+    assertEquals(60, response.getSection(Section.ANSWER).size());
+    OPTRecord opt = response.getOPT();
     assertNotNull(opt);
     assertEquals(UDP_MAX, opt.getPayloadSize());
     assertEquals(0, opt.getFlags(), "the zone is unsigned");
 
     Message newer = query("cart.shop.muster.", Type.A);
     newer.addRecord(new OPTRecord(4_096, 0, 1), Section.ADDITIONAL);
-    Message refused = ask(newer);
-    assertEquals(Rcode.BADVERS, refused.getRcode());
-    assertEquals(0, refused.getOPT().getVersion());
+    Message rejected = sendUdp(newer);
+    assertEquals(Rcode.BADVERS, rejected.getRcode());
+    assertEquals(0, rejected.getOPT().getVersion());
 
     Message twice = query("cart.shop.muster.", Type.A);
     twice.addRecord(new OPTRecord(4_096, 0, 0), Section.ADDITIONAL);
     twice.addRecord(new OPTRecord(1_024, 0, 0), Section.ADDITIONAL);
-    assertEquals(Rcode.FORMERR, ask(twice).getRcode());
+    assertEquals(Rcode.FORMERR, sendUdp(twice).getRcode());
   }
 
   @ParameterizedTest
   @CsvSource({"0, 512", "100, 512", "800, 800", "1232, 1232", "65535, 1232"})
-  void whatIsTooLongForUdpIsFetchedByTcp(int payload, int bytesMax) throws IOException {
+  void truncatesUdpResponseSoResolverUsesTcp(int payload, int bytesMax) throws IOException {
     for (int i = 0; i < 40; i++) {
-      world.put("cart", "c-" + i, telling(at("10.0.0." + i, 80), "x".repeat(100), Map.of()));
+      fixture.put("cart", "c-" + i, withMetadata(at("10.0.0." + i, 80), "x".repeat(100), Map.of()));
     }
     Message query = query("cart.shop.muster.", Type.TXT);
     if (payload > 0) {
       query.addRecord(new OPTRecord(payload, 0, 0), Section.ADDITIONAL);
     }
-    byte[] bytes = askRaw(query.toWire());
+    byte[] bytes = sendRaw(query.toWire());
     assertTrue(bytes.length <= bytesMax, "bytes: " + bytes.length);
-    Message answer = new Message(bytes);
-    assertTrue(answer.getHeader().getFlag(Flags.TC));
-    assertEquals(payload > 0, answer.getOPT() != null);
-    assertTrue(answer.getSection(Section.ANSWER).size() > 1, "the records that fit are included");
+    Message response = new Message(bytes);
+    assertTrue(response.getHeader().getFlag(Flags.TC));
+    assertEquals(payload > 0, response.getOPT() != null);
+    assertTrue(response.getSection(Section.ANSWER).size() > 1, "the records that fit are included");
 
     SimpleResolver resolver = resolver(); // Retries over TCP.
     Message whole = resolver.send(query("cart.shop.muster.", Type.TXT));
     assertFalse(whole.getHeader().getFlag(Flags.TC));
     assertEquals(40, whole.getSection(Section.ANSWER).size());
-    assertTrue(heard.contains("tcp TXT NOERROR"));
+    assertTrue(observed.contains("tcp TXT NOERROR"));
   }
 
   @Test
-  void additionalRecordsAreTheFirstToBeLeftOut() throws IOException {
-    many(9);
-    Message answer = ask(query("cart.shop.muster.", Type.SRV));
-    assertFalse(answer.getHeader().getFlag(Flags.TC));
-    assertEquals(9, answer.getSection(Section.ANSWER).size());
-    assertEquals(List.of(), answer.getSection(Section.ADDITIONAL));
+  void dropsAdditionalRecordsFirst() throws IOException {
+    registerInstances(9);
+    Message response = sendUdp(query("cart.shop.muster.", Type.SRV));
+    assertFalse(response.getHeader().getFlag(Flags.TC));
+    assertEquals(9, response.getSection(Section.ANSWER).size());
+    assertEquals(List.of(), response.getSection(Section.ADDITIONAL));
     SimpleResolver resolver = resolver();
     resolver.setTCP(true);
     Message whole = resolver.send(query("cart.shop.muster.", Type.SRV));
@@ -174,34 +173,34 @@ class DnsServerTest extends ServedWorld {
   // Node state and settings
 
   @Test
-  void longAnswersAreMadeByWorkers() throws IOException {
+  void resolvesLargeServiceOnWorker() throws IOException {
     String padding = "x".repeat(1_000);
     for (int i = 0; i < 150; i++) {
-      world.put("cart", "c-" + i, telling(at("10.0.0." + i, 80), "1", Map.of("k", padding)));
+      fixture.put("cart", "c-" + i, withMetadata(at("10.0.0." + i, 80), "1", Map.of("k", padding)));
     }
     SimpleResolver resolver = resolver();
     resolver.setTCP(true);
-    Message answer = resolver.send(query("cart.shop.muster.", Type.A));
-    assertEquals(DnsLimits.ANSWERS_MAX, answer.getSection(Section.ANSWER).size());
+    Message response = resolver.send(query("cart.shop.muster.", Type.A));
+    assertEquals(DnsLimits.ANSWERS_MAX, response.getSection(Section.ANSWER).size());
   }
 
   @Test
-  void knowsNothingUntilItHasCaughtUpAndGoesOnWithoutAMajority() throws Exception {
-    many(1);
-    assertEquals(Rcode.NOERROR, ask(query("cart.shop.muster.", Type.A)).getRcode());
-    world.store.stall();
-    assertEquals(Rcode.NOERROR, ask(query("cart.shop.muster.", Type.A)).getRcode());
+  void failsUntilCaughtUpThenServesWithoutQuorum() throws Exception {
+    registerInstances(1);
+    assertEquals(Rcode.NOERROR, sendUdp(query("cart.shop.muster.", Type.A)).getRcode());
+    fixture.store.stall();
+    assertEquals(Rcode.NOERROR, sendUdp(query("cart.shop.muster.", Type.A)).getRcode());
 
     int first = port;
     try (DnsServer later = server(0)) {
       port = get(later.listen().toCompletionStage().toCompletableFuture());
-      assertEquals(Rcode.SERVFAIL, ask(query("cart.shop.muster.", Type.A)).getRcode());
-      assertEquals(Rcode.REFUSED, ask(query("example.", Type.A)).getRcode());
-      world.store.giveUp(UnavailableException.Outcome.NOT_DONE);
-      assertEquals(Rcode.SERVFAIL, ask(query("cart.shop.muster.", Type.A)).getRcode());
-      world.store.resume();
+      assertEquals(Rcode.SERVFAIL, sendUdp(query("cart.shop.muster.", Type.A)).getRcode());
+      assertEquals(Rcode.REFUSED, sendUdp(query("example.", Type.A)).getRcode());
+      fixture.store.failStalled(UnavailableException.Outcome.NOT_DONE);
+      assertEquals(Rcode.SERVFAIL, sendUdp(query("cart.shop.muster.", Type.A)).getRcode());
+      fixture.store.resume();
       long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-      while (ask(query("cart.shop.muster.", Type.A)).getRcode() != Rcode.NOERROR) {
+      while (sendUdp(query("cart.shop.muster.", Type.A)).getRcode() != Rcode.NOERROR) {
         assertTrue(System.nanoTime() < deadline, "the server retries catching up");
         Thread.sleep(20);
       }
@@ -211,13 +210,13 @@ class DnsServerTest extends ServedWorld {
   }
 
   @Test
-  void saysWhenThePortIsTaken() {
+  void failsIfPortIsInUse() {
     try (DnsServer second = server(port)) {
-      ExecutionException taken =
+      ExecutionException failure =
           assertThrows(
               ExecutionException.class,
               () -> second.listen().toCompletionStage().toCompletableFuture().get());
-      assertTrue(taken.getCause() instanceof BindException, taken.toString());
+      assertTrue(failure.getCause() instanceof BindException, failure.toString());
     }
   }
 
@@ -232,20 +231,20 @@ class DnsServerTest extends ServedWorld {
         "127.0.0.1 | 8600  | muster. | 3601 | 1232 | muster.dns.ttl",
         "127.0.0.1 | 8600  | muster. | 1    | 511  | muster.dns.udp-payload-max"
       })
-  void settingsAreChecked(
-      String address, int wanted, String domain, int ttl, int payload, String property) {
-    IllegalArgumentException wrong =
+  void rejectsInvalidSettings(
+      String address, int requestedPort, String domain, int ttl, int payload, String property) {
+    IllegalArgumentException error =
         assertThrows(
             IllegalArgumentException.class,
-            () -> DnsSettings.of(address, wanted, domain, ttl, payload));
-    assertTrue(wrong.getMessage().startsWith(property + " "), wrong.getMessage());
+            () -> DnsSettings.of(address, requestedPort, domain, ttl, payload));
+    assertTrue(error.getMessage().startsWith(property + " "), error.getMessage());
   }
 
   // The JVM's resolver
 
   @Test
-  void theJvmResolves() throws NamingException {
-    many(60); // Exceeds 512 bytes, so the resolver retries over TCP.
+  void worksWithJvmResolver() throws NamingException {
+    registerInstances(60); // Exceeds 512 bytes, so the resolver retries over TCP.
     assertEquals(60, lookUp("cart.shop.muster", "A").size());
     assertTrue(lookUp("cart.shop.muster", "SRV").contains("0 1 80 c-7.id.cart.shop.muster."));
     assertEquals(Set.of("10.0.0.7"), lookUp("c-7.id.cart.shop.muster", "A"));
@@ -258,9 +257,9 @@ class DnsServerTest extends ServedWorld {
    */
   @SuppressWarnings({"BanJNDI", "JdkObsolete"}) // Queries only the test server.
   private Set<String> lookUp(String name, String type) throws NamingException {
-    Hashtable<String, String> patient = new Hashtable<>();
-    patient.put("com.sun.jndi.dns.timeout.initial", "20000");
-    DirContext context = (DirContext) NamingManager.getURLContext("dns", patient);
+    Hashtable<String, String> environment = new Hashtable<>();
+    environment.put("com.sun.jndi.dns.timeout.initial", "20000");
+    DirContext context = (DirContext) NamingManager.getURLContext("dns", environment);
     try {
       Attributes found =
           context.getAttributes("dns://127.0.0.1:" + port + "/" + name, new String[] {type});

@@ -3,8 +3,8 @@ package dev.muster.protocol.eureka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.muster.audit.AuditLog;
 import dev.muster.audit.DenialBudget;
-import dev.muster.audit.Journal;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -28,7 +28,7 @@ class EurekaAccessTest {
   @ConfigProperty(name = "muster.data.dir")
   Path data;
 
-  @Inject Journal journal;
+  @Inject AuditLog auditLog;
   private EurekaApi admin;
 
   @BeforeEach
@@ -48,7 +48,7 @@ class EurekaAccessTest {
 
   @AfterEach
   void resetDenialBudget() {
-    DenialBudget.reset(journal);
+    DenialBudget.reset(auditLog);
   }
 
   @Test

@@ -98,7 +98,7 @@ class EurekaTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, -1, 70_000})
-  void admitsWhatEurekaAdmits(int port) {
+  void acceptsSameRegistrationsAsEureka(int port) {
     Map<String, String> metadata =
         new TreeMap<>(Map.of("long", "x".repeat(2_048), "version", "a\nb"));
     IntStream.range(0, 70).forEach(i -> metadata.put("k" + i, "v"));

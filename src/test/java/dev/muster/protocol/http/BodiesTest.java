@@ -27,7 +27,7 @@ class BodiesTest {
   private static final int MAX = 1 << 20;
 
   @Test
-  void theLargestContentFits() {
+  void acceptsLargestBody() {
     String namespace = Http.namespace();
     byte[] content = new byte[MAX];
     content[MAX - 1] = 7;
@@ -39,17 +39,17 @@ class BodiesTest {
   }
 
   @Test
-  void aDeclaredLengthBeyondTheLimitIsRefusedUnread() throws IOException {
-    String answer =
+  void rejectsOversizedContentLengthWithoutReading() throws IOException {
+    String response =
         Http.raw(
             "PUT /api/v1/namespaces/a/configs/b HTTP/1.1\r\nHost: x\r\nContent-Length: 1048577\r\n\r\n");
-    assertTrue(answer.startsWith("HTTP/1.1 413"), answer);
-    assertTrue(answer.contains("\"code\":\"body-too-large\""), answer);
-    assertTrue(answer.contains("\"max\":1048576"), answer);
+    assertTrue(response.startsWith("HTTP/1.1 413"), response);
+    assertTrue(response.contains("\"code\":\"body-too-large\""), response);
+    assertTrue(response.contains("\"max\":1048576"), response);
   }
 
   @Test
-  void chunksAreReadUpToTheLimitOnly() throws IOException {
+  void rejectsOversizedChunkedBody() throws IOException {
     String namespace = Http.namespace();
     try (Socket socket = Http.connect()) {
       Http.write(
@@ -61,48 +61,48 @@ class BodiesTest {
       for (int i = 0; i < 17; i++) {
         Http.write(socket, chunk);
       }
-      String answer = Http.readUntil(socket, "}");
-      assertTrue(answer.startsWith("HTTP/1.1 413"), answer);
-      assertTrue(answer.contains("\"code\":\"body-too-large\""), answer);
+      String response = Http.readUntil(socket, "}");
+      assertTrue(response.startsWith("HTTP/1.1 413"), response);
+      assertTrue(response.contains("\"code\":\"body-too-large\""), response);
     }
     given().get(Http.item(namespace, "x")).then().statusCode(404);
   }
 
   @Test
-  void aLengthToldTwiceIsRefused() throws IOException {
+  void rejectsAmbiguousLength() throws IOException {
     String head = "POST /api/v1/sessions HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n";
     for (String coding : new String[] {"gzip", "xchunked", "identity"}) {
-      String answer = Http.raw(head + "Transfer-Encoding: " + coding + "\r\n\r\n{}");
-      assertTrue(answer.startsWith("HTTP/1.1 400"), answer);
-      assertTrue(answer.contains("\"code\":\"ambiguous-length\""), answer);
+      String response = Http.raw(head + "Transfer-Encoding: " + coding + "\r\n\r\n{}");
+      assertTrue(response.startsWith("HTTP/1.1 400"), response);
+      assertTrue(response.contains("\"code\":\"ambiguous-length\""), response);
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"garbage;;", "a", "application/json;q=x", "/", "a/b/c;q"})
-  void aMalformedAcceptIsNoFailure(String accept) throws IOException {
+  void rejectsMalformedAcceptWith400(String accept) throws IOException {
     for (String path : new String[] {"/api/v1/sessions", "/api/v1/none", "/none"}) {
-      String answer =
+      String response =
           Http.raw(
               "GET "
                   + path
                   + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAccept: "
                   + accept
                   + "\r\n\r\n");
-      assertTrue(answer.startsWith("HTTP/1.1 400"), answer);
-      assertTrue(answer.contains("\"code\":\"invalid-header\""), answer);
-      assertTrue(answer.contains("\"header\":\"Accept\""), answer);
+      assertTrue(response.startsWith("HTTP/1.1 400"), response);
+      assertTrue(response.contains("\"code\":\"invalid-header\""), response);
+      assertTrue(response.contains("\"header\":\"Accept\""), response);
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"*/*", "*", "application/json", "text/html, *; q=.2, */*; q=.2"})
-  void aPlainAcceptIsTaken(String accept) {
+  void allowsCommonAcceptHeaders(String accept) {
     given().header("Accept", accept).get("/api/v1/sessions").then().statusCode(200);
   }
 
   @Test
-  void aSlowBodyIsGivenUp() throws Exception {
+  void timesOutSlowBody() throws Exception {
     Vertx vertx = Vertx.vertx();
     try {
       Router router = Router.router(vertx);
@@ -128,9 +128,10 @@ class BodiesTest {
       try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.actualPort())) {
         socket.setSoTimeout(30_000);
         Http.write(socket, "PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\nslow");
-        String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertTrue(answer.startsWith("HTTP/1.1 408"), answer);
-        assertTrue(answer.contains("\"code\":\"body-timeout\""), answer);
+        String response =
+            new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertTrue(response.startsWith("HTTP/1.1 408"), response);
+        assertTrue(response.contains("\"code\":\"body-timeout\""), response);
       }
     } finally {
       vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
@@ -143,16 +144,16 @@ class BodiesTest {
         "application/x-www-form-urlencoded",
         "Application/X-WWW-Form-URLEncoded; charset=utf-8",
       })
-  void theTypeOfAFormIsNotKept(String type) throws IOException {
+  void doesNotStoreFormContentType(String type) throws IOException {
     String item = Http.item(Http.namespace(), "x");
-    String answer =
+    String response =
         Http.raw(
             "PUT "
                 + item
                 + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 3\r\nContent-Type: "
                 + type
                 + "\r\n\r\na=b");
-    assertTrue(answer.startsWith("HTTP/1.1 201"), answer);
+    assertTrue(response.startsWith("HTTP/1.1 201"), response);
     given()
         .get(item)
         .then()
@@ -177,16 +178,16 @@ class BodiesTest {
   }
 
   @Test
-  void aConnectionGoesOnAfterARefusedBody() throws IOException {
+  void keepsConnectionAfterRejectedBody() throws IOException {
     try (Socket socket = Http.connect()) {
       for (int i = 0; i < 3; i++) {
         Http.write(
             socket,
             "PUT /api/v1/namespaces/none/configs/b HTTP/1.1\r\nHost: x\r\nIf-Match: x\r\n"
                 + "Content-Length: 5\r\n\r\nhello");
-        String answer = Http.readUntil(socket, "}\n");
-        assertTrue(answer.startsWith("HTTP/1.1 400"), answer);
-        assertTrue(answer.contains("\"code\":\"invalid-etag\""), answer);
+        String response = Http.readUntil(socket, "}\n");
+        assertTrue(response.startsWith("HTTP/1.1 400"), response);
+        assertTrue(response.contains("\"code\":\"invalid-etag\""), response);
       }
     }
   }
@@ -207,7 +208,7 @@ class BodiesTest {
         "{\"descripton\":\"a\"}     | unknown-field | descripton",
         "{\"\\ud800\":\"a\"}         | invalid-json  |",
       })
-  void wrongJsonIsRefusedWithTheField(String json, String code, String field) {
+  void rejectsInvalidJsonNamingTheField(String json, String code, String field) {
     given()
         .contentType("application/json")
         .body(json)
@@ -234,21 +235,21 @@ class BodiesTest {
   }
 
   @Test
-  void nestedTooDeeplyIsRefused() throws IOException {
+  void rejectsDeepNesting() throws IOException {
     String json = "{\"description\":" + "[".repeat(20_000);
-    String answer =
+    String response =
         Http.raw(
             "PUT /api/v1/namespaces/json HTTP/1.1\r\nHost: x\r\nConnection: close\r\n"
                 + "Content-Type: application/json\r\nContent-Length: "
                 + json.length()
                 + "\r\n\r\n"
                 + json);
-    assertTrue(answer.startsWith("HTTP/1.1 400"), answer);
-    assertTrue(answer.contains("The field 'description' must be a string."), answer);
+    assertTrue(response.startsWith("HTTP/1.1 400"), response);
+    assertTrue(response.contains("The field 'description' must be a string."), response);
   }
 
   @Test
-  void jsonHasItsOwnLimitAndType() {
+  void enforcesJsonLimitsAndContentType() {
     given()
         .contentType("application/json")
         .body("{\"description\":\"" + "x".repeat(1_025) + "\"}")

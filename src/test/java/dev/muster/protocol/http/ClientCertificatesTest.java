@@ -59,12 +59,12 @@ class ClientCertificatesTest {
   public static class Profile implements QuarkusTestProfile {
     @Override
     public List<TestResourceEntry> testResources() {
-      return List.of(new TestResourceEntry(Issued.class));
+      return List.of(new TestResourceEntry(GeneratedCertificates.class));
     }
   }
 
   /** Generates the certificates, and configures the server to trust all but the forged one. */
-  public static class Issued implements QuarkusTestResourceLifecycleManager {
+  public static class GeneratedCertificates implements QuarkusTestResourceLifecycleManager {
     @Override
     public Map<String, String> start() {
       try {
@@ -87,8 +87,8 @@ class ClientCertificatesTest {
             Map.entry("quarkus.tls.key-store.pem.muster.cert", certificate.toString()),
             Map.entry("quarkus.tls.key-store.pem.muster.key", key.toString()),
             Map.entry("quarkus.tls.trust-store.pem.certs", clients.toString()));
-      } catch (Exception failed) {
-        throw new AssertionError(failed);
+      } catch (Exception failure) {
+        throw new AssertionError(failure);
       }
     }
 
@@ -136,10 +136,11 @@ class ClientCertificatesTest {
     TrustManagerFactory trust =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     trust.init(keys(certificates, SERVER));
-    KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    own.init(keys, Certificates.PASSWORD);
+    KeyManagerFactory keyManagers =
+        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keyManagers.init(keys, Certificates.PASSWORD);
     SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(own.getKeyManagers(), trust.getTrustManagers(), null);
+    tls.init(keyManagers.getKeyManagers(), trust.getTrustManagers(), null);
     return HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1).build();
   }
 
@@ -164,28 +165,29 @@ class ClientCertificatesTest {
     return payment.sendAsync(request, BodyHandlers.ofString()).join();
   }
 
-  private void role(String name, String holder) {
-    String role =
+  private void putRole(String name, String principal) {
+    String putRole =
         "{\"grants\":[{\"verbs\":[\"read\"],\"on\":\"/namespaces\"}],\"holders\":[\""
-            + holder
+            + principal
             + "\"]}";
-    HttpResponse<String> written = asAdmin("PUT", "/access/roles/" + name, role);
+    HttpResponse<String> written = asAdmin("PUT", "/access/roles/" + name, putRole);
     assertEquals(201, written.statusCode(), written.body());
-    assertTrue(written.body().contains("\"holders\":[\"" + holder + "\"]"), written.body());
+    assertTrue(written.body().contains("\"holders\":[\"" + principal + "\"]"), written.body());
   }
 
   @Test
   void nacosClientsAuthenticateWithTheirCertificate() throws Exception {
-    KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    own.init(keys(certificates, PAYMENT), Certificates.PASSWORD);
+    KeyManagerFactory keyManagers =
+        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keyManagers.init(keys(certificates, PAYMENT), Certificates.PASSWORD);
     var tls =
         TlsChannelCredentials.newBuilder()
             .trustManager(certificates.resolve("server.crt").toFile())
-            .keyManager(own.getKeyManagers())
+            .keyManager(keyManagers.getKeyManagers())
             .build();
     try (var client = new NacosTestClient(tls, "public", "", "payment")) {
       assertEquals(403, client.request("ServiceList", Map.of()).get("errorCode").asInt());
-      role("nacos", "dns:payment.shop");
+      putRole("nacos", "dns:payment.shop");
       assertEquals(0, client.request("ServiceList", Map.of()).get("errorCode").asInt());
     } finally {
       asAdmin("DELETE", "/access/roles/nacos", "");
@@ -194,13 +196,13 @@ class ClientCertificatesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"dns:payment.shop", "uri:spiffe://shop/payment", "cn:payment.shop"})
-  void aCertificateHasTheRolesThatNameIt(String holder) {
+  void certificateGetsRolesBoundToItsNames(String principal) {
     HttpResponse<String> unknown = get(payment, "/access/me");
     assertEquals(401, unknown.statusCode());
     assertTrue(unknown.body().contains("\"code\":\"token-needed\""), unknown.body());
-    assertTrue(unknown.body().contains(holder), unknown.body());
+    assertTrue(unknown.body().contains(principal), unknown.body());
 
-    role("payment", holder);
+    putRole("payment", principal);
     HttpResponse<String> known = get(payment, "/access/me");
     assertTrue(known.body().contains("\"name\":\"uri:spiffe://shop/payment\""), known.body());
     assertTrue(known.body().contains("\"roles\":[\"payment\"]"), known.body());
@@ -212,7 +214,7 @@ class ClientCertificatesTest {
   }
 
   @Test
-  void aTokenThatIsShownCountsInstead() {
+  void tokenTakesPrecedenceOverCertificate() {
     HttpResponse<String> me = get(payment, "/access/me", "Authorization", admin);
     assertTrue(me.body().contains("\"name\":\"admin\""), me.body());
     HttpResponse<String> wrong = get(payment, "/access/me", "Authorization", "Bearer muster_x");
@@ -220,22 +222,22 @@ class ClientCertificatesTest {
   }
 
   @Test
-  void withoutACertificateOneNeedsAToken() throws Exception {
-    HttpResponse<String> refused = get(client(null), "/access/me");
-    assertEquals(401, refused.statusCode());
-    assertFalse(refused.body().contains("certificate"), refused.body());
+  void requiresTokenWithoutCertificate() throws Exception {
+    HttpResponse<String> rejected = get(client(null), "/access/me");
+    assertEquals(401, rejected.statusCode());
+    assertFalse(rejected.body().contains("certificate"), rejected.body());
   }
 
   @Test
-  void nobodyConnectsWithACertificateOfTheirOwnMaking() throws Exception {
+  void rejectsUntrustedCertificate() throws Exception {
     HttpClient forger = client(keys(certificates.resolve("forged"), PAYMENT));
     HttpRequest request = request("/access/me").build();
     assertThrows(IOException.class, () -> forger.send(request, BodyHandlers.ofString()));
   }
 
   @Test
-  void whoWaitsIsToldNothingOnceNoRoleNamesIt() {
-    role("waiting", "dns:payment.shop");
+  void longPollFailsAfterRoleIsDeleted() {
+    putRole("waiting", "dns:payment.shop");
     asAdmin("PUT", "/namespaces/waiting", "");
     String path = "/namespaces/waiting/configs/a.json";
     asAdmin("PUT", path, "1");
@@ -255,7 +257,7 @@ class ClientCertificatesTest {
    * Uses the official ZooKeeper client, whose role is granted and revoked while it is connected.
    */
   @Test
-  void itOpensTheDoorForZooKeepersClientsToo() throws Exception {
+  void zooKeeperClientsAuthenticateWithTheirCertificate() throws Exception {
     asAdmin("PUT", "/namespaces/zoo", "");
     ZKClientConfig config = new ZKClientConfig();
     config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
@@ -284,10 +286,12 @@ class ClientCertificatesTest {
       assertTrue(connected.await(60, TimeUnit.SECONDS));
       assertThrows(
           KeeperException.NoAuthException.class, () -> client.getChildren("/config", false));
-      role("zoo", "dns:payment.shop");
+      putRole("zoo", "dns:payment.shop");
       assertTrue(client.getChildren("/config", false).contains("zoo"));
       List<String> names =
-          client.whoAmI().stream().map(who -> who.getAuthScheme() + ":" + who.getUser()).toList();
+          client.whoAmI().stream()
+              .map(info -> info.getAuthScheme() + ":" + info.getUser())
+              .toList();
       assertTrue(names.contains("muster:uri:spiffe://shop/payment"), names::toString);
       assertTrue(names.contains("x509:CN=payment.shop"), names::toString);
       assertEquals(200, asAdmin("DELETE", "/access/roles/zoo", "").statusCode());

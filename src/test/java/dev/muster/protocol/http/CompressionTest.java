@@ -47,22 +47,22 @@ class CompressionTest {
     return send("GET", path, headers).get(30, TimeUnit.SECONDS);
   }
 
-  private static String header(HttpResponse<?> answer, String name) {
-    return answer.headers().firstValue(name).orElse(null);
+  private static String header(HttpResponse<?> response, String name) {
+    return response.headers().firstValue(name).orElse(null);
   }
 
-  private static String text(HttpResponse<byte[]> answer) throws IOException {
-    assertEquals("gzip", header(answer, "Content-Encoding"));
-    assertEquals("" + answer.body().length, header(answer, "Content-Length"));
+  private static String text(HttpResponse<byte[]> response) throws IOException {
+    assertEquals("gzip", header(response, "Content-Encoding"));
+    assertEquals("" + response.body().length, header(response, "Content-Length"));
     return new String(
-        new GZIPInputStream(new ByteArrayInputStream(answer.body())).readAllBytes(),
+        new GZIPInputStream(new ByteArrayInputStream(response.body())).readAllBytes(),
         StandardCharsets.UTF_8);
   }
 
   /** The sizes cover inline compression, a worker with caching, and a body too large to cache. */
   @ParameterizedTest
   @ValueSource(ints = {2_000, 100_000, 500_000})
-  void whoTakesGzipGetsIt(int size) throws Exception {
+  void compressesIfClientAcceptsGzip(int size) throws Exception {
     StringBuilder content = new StringBuilder();
     Random random = new Random(1);
     while (content.length() < size) {
@@ -71,19 +71,19 @@ class CompressionTest {
     String path = Http.item(Http.namespace(), "x");
     long revision = Http.put(path.split("/", -1)[4], "x", content.toString());
     for (int i = 0; i < 3; i++) {
-      HttpResponse<byte[]> answer = get(path, "Accept-Encoding", "gzip, deflate");
-      assertEquals(content.toString(), text(answer));
-      assertTrue(answer.body().length < size * 3 / 4, answer.body().length + " bytes");
-      assertEquals("\"" + revision + "-gzip\"", header(answer, "ETag"));
-      assertEquals("accept-encoding", header(answer, "Vary").toLowerCase(Locale.ROOT));
-      assertEquals("text/plain", header(answer, "Content-Type"));
+      HttpResponse<byte[]> response = get(path, "Accept-Encoding", "gzip, deflate");
+      assertEquals(content.toString(), text(response));
+      assertTrue(response.body().length < size * 3 / 4, response.body().length + " bytes");
+      assertEquals("\"" + revision + "-gzip\"", header(response, "ETag"));
+      assertEquals("accept-encoding", header(response, "Vary").toLowerCase(Locale.ROOT));
+      assertEquals("text/plain", header(response, "Content-Type"));
       HttpResponse<byte[]> head =
           send("HEAD", path, "Accept-Encoding", "gzip").get(30, TimeUnit.SECONDS);
       assertEquals("gzip", header(head, "Content-Encoding"));
-      assertEquals(header(answer, "ETag"), header(head, "ETag"));
+      assertEquals(header(response, "ETag"), header(head, "ETag"));
       assertEquals(0, head.body().length);
       String length = header(head, "Content-Length");
-      assertTrue(length == null || length.equals("" + answer.body().length), length);
+      assertTrue(length == null || length.equals("" + response.body().length), length);
     }
     HttpResponse<byte[]> plain = get(path, "Accept-Encoding", "gzip;q=0");
     assertEquals(null, header(plain, "Content-Encoding"));
@@ -133,7 +133,7 @@ class CompressionTest {
   }
 
   @Test
-  void whatIsSmallOrBinaryIsSentAsItIs() throws Exception {
+  void doesNotCompressSmallOrBinaryContent() throws Exception {
     String namespace = Http.namespace();
     Http.put(namespace, "small", "x".repeat(1_000));
     given()
@@ -143,15 +143,15 @@ class CompressionTest {
         .then()
         .statusCode(201);
     for (String name : List.of("small", "binary")) {
-      HttpResponse<byte[]> answer = get(Http.item(namespace, name), "Accept-Encoding", "gzip");
-      assertEquals(null, header(answer, "Content-Encoding"));
-      assertEquals(null, header(answer, "Vary"));
-      assertEquals(200, answer.statusCode());
+      HttpResponse<byte[]> response = get(Http.item(namespace, name), "Accept-Encoding", "gzip");
+      assertEquals(null, header(response, "Content-Encoding"));
+      assertEquals(null, header(response, "Vary"));
+      assertEquals(200, response.statusCode());
     }
   }
 
   @Test
-  void listsAndPollsAreCompressedToo() throws Exception {
+  void compressesListsAndPolls() throws Exception {
     String namespace = Http.namespace();
     for (int i = 0; i < 20; i++) {
       Http.put(namespace, "item-" + i, "x");
@@ -177,7 +177,7 @@ class CompressionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"gzip", "br", "gzip, identity", ""})
-  void compressedBodiesAreRefused(String coding) {
+  void rejectsCompressedRequestBodies(String coding) {
     given()
         .config(Http.AS_IS)
         .contentType("text/plain")
@@ -191,7 +191,7 @@ class CompressionTest {
   }
 
   @Test
-  void identityIsNoCoding() {
+  void acceptsIdentityEncoding() {
     given()
         .config(Http.AS_IS)
         .contentType("text/plain")

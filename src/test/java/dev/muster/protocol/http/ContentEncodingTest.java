@@ -59,7 +59,7 @@ class ContentEncodingTest {
   }
 
   @Test
-  void gzipIsGzip() throws IOException {
+  void gzipRoundTrips() throws IOException {
     byte[] plain = "some text, ".repeat(1_000).getBytes(StandardCharsets.UTF_8);
     byte[] compressed = ContentEncoding.gzip(plain);
     assertArrayEquals(
@@ -67,11 +67,11 @@ class ContentEncodingTest {
   }
 
   @Test
-  void whatIsKeptIsThatOfTheSameBytesOnly() {
+  void cachesByArrayIdentity() {
     byte[] plain = {1};
     byte[] compressed = {2};
     assertNull(GzipCache.find(plain));
-    GzipCache.keep(plain, compressed);
+    GzipCache.put(plain, compressed);
     assertSame(compressed, GzipCache.find(plain));
     assertNull(GzipCache.find(plain.clone()));
   }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.access.Identity;
+import dev.muster.access.identity.Identity;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.Http;
@@ -49,7 +49,7 @@ class EventStreamTest {
   private final WaitingCalls watchers = new WaitingCalls();
 
   /** Runs whenever the stream rechecks the client's credentials. */
-  private volatile Runnable again = () -> {};
+  private volatile Runnable onReauthenticate = () -> {};
 
   @AfterEach
   void close() throws Exception {
@@ -57,18 +57,19 @@ class EventStreamTest {
     store.close();
   }
 
-  private Socket open(EventStream.Pace pace, Function<Event, StreamEvent> describe)
+  private Socket open(EventStream.Timeouts timeouts, Function<Event, StreamEvent> describe)
       throws Exception {
-    return open(Scope.SUBTREE, pace, describe);
-  }
-
-  private Socket open(Scope scope, EventStream.Pace pace, Function<Event, StreamEvent> describe)
-      throws Exception {
-    return open(scope, pace, describe, store.local().revision());
+    return open(Scope.SUBTREE, timeouts, describe);
   }
 
   private Socket open(
-      Scope scope, EventStream.Pace pace, Function<Event, StreamEvent> describe, long after)
+      Scope scope, EventStream.Timeouts timeouts, Function<Event, StreamEvent> describe)
+      throws Exception {
+    return open(scope, timeouts, describe, store.local().revision());
+  }
+
+  private Socket open(
+      Scope scope, EventStream.Timeouts timeouts, Function<Event, StreamEvent> describe, long after)
       throws Exception {
     Router router = Router.router(vertx);
     router
@@ -79,7 +80,7 @@ class EventStreamTest {
                   new Call(null, Caller.at("", ""))
                       .authenticate(
                           () -> {
-                            again.run();
+                            onReauthenticate.run();
                             return Identity.ANYONE;
                           });
               new ChangeStream(
@@ -90,7 +91,7 @@ class EventStreamTest {
                   .open(ReadOptions.LOCAL, after, state -> {})
                   .plug(Workers::resumeHere)
                   .subscribe()
-                  .with(stream -> new EventStream(context, stream.get(), pace).begin());
+                  .with(stream -> new EventStream(context, stream.get(), timeouts).begin());
             });
     HttpServer server =
         vertx
@@ -121,10 +122,10 @@ class EventStreamTest {
   }
 
   @Test
-  void anIdleStreamTellsHowFarItHasSeen() throws Exception {
+  void idleStreamSendsBookmarks() throws Exception {
     put(PATH, "x");
     long begin = store.local().revision();
-    try (Socket socket = open(new EventStream.Pace(20, NEVER), EventStreamTest::describe)) {
+    try (Socket socket = open(new EventStream.Timeouts(20, NEVER), EventStreamTest::describe)) {
       Http.readUntil(socket, "event: bookmark\ndata: {\"revision\":" + begin + "}\n\n");
       long elsewhere = put(Path.of("/y"), "y");
       Http.readUntil(
@@ -135,15 +136,15 @@ class EventStreamTest {
   }
 
   @Test
-  void whoMayNotFollowAnyMoreIsToldSoWithoutWaiting() throws Exception {
-    try (Socket socket = open(new EventStream.Pace(NEVER, NEVER), EventStreamTest::describe)) {
+  void revocationEndsStreamImmediately() throws Exception {
+    try (Socket socket = open(new EventStream.Timeouts(NEVER, NEVER), EventStreamTest::describe)) {
       Http.readUntil(socket, "event: bookmark");
-      watchers.accessHasChanged(); // A change for another client.
-      again =
+      watchers.notifyAccessChanged(); // A change for another client.
+      onReauthenticate =
           () -> {
             throw new MusterException(ErrorCode.INVALID_TOKEN, "it was deleted");
           };
-      watchers.accessHasChanged();
+      watchers.notifyAccessChanged();
       String end = Http.readUntil(socket, "it was deleted");
       assertTrue(end.contains("event: problem"), end);
     }
@@ -151,10 +152,10 @@ class EventStreamTest {
   }
 
   @Test
-  void whatChangesBelowANodeDoesNotKeepItsStreamFromTellingHowFarItHasSeen() throws Exception {
+  void nodeStreamSendsBookmarksDespiteChildChanges() throws Exception {
     put(PATH, "x");
     try (Socket socket =
-        open(Scope.NODE, new EventStream.Pace(20, NEVER), EventStreamTest::describe)) {
+        open(Scope.NODE, new EventStream.Timeouts(20, NEVER), EventStreamTest::describe)) {
       Http.readUntil(socket, "\n\n");
       long below = put(PATH.child("below"), "y");
       Http.readUntil(socket, "event: bookmark\ndata: {\"revision\":" + below + "}\n\n");
@@ -162,26 +163,26 @@ class EventStreamTest {
   }
 
   @Test
-  void whoMissedOnlyWhatIsNotForThemIsUpToDateAtOnce() throws Exception {
+  void sendsBookmarkIfAllMissedEventsAreFiltered() throws Exception {
     long after = store.local().revision();
     long hidden = put(PATH, "x");
     try (Socket socket =
-        open(Scope.SUBTREE, new EventStream.Pace(NEVER, NEVER), event -> null, after)) {
+        open(Scope.SUBTREE, new EventStream.Timeouts(NEVER, NEVER), event -> null, after)) {
       Http.readUntil(socket, "event: bookmark\ndata: {\"revision\":" + hidden + "}\n\n");
     }
   }
 
   @Test
-  void whatIsForgottenMeanwhileResetsTheStream() throws Exception {
-    try (Socket socket = open(new EventStream.Pace(NEVER, NEVER), EventStreamTest::describe)) {
+  void compactionResetsStream() throws Exception {
+    try (Socket socket = open(new EventStream.Timeouts(NEVER, NEVER), EventStreamTest::describe)) {
       Http.readUntil(socket, "\n\n");
       store.holdBack();
-      store.submitElsewhere(
+      store.submitFromOtherNode(
           new Command.Transact(
               List.of(),
               List.of(new Change.Put(PATH, Bytes.utf8("x"), Change.attributes(Map.of())))));
       store.restoreFromSnapshot();
-      String rest = rest(socket, "event: reset");
+      String rest = readToEnd(socket, "event: reset");
       assertTrue(rest.contains("data: {\"oldest\":" + store.local().revision() + "}\n\n"), rest);
       assertFalse(rest.contains("event: put"), rest);
     }
@@ -189,48 +190,48 @@ class EventStreamTest {
   }
 
   @Test
-  void aFailureIsTold() throws Exception {
-    try (Socket socket = open(new EventStream.Pace(NEVER, NEVER), EventStreamTest::describe)) {
+  void sendsStoreFailureAsProblem() throws Exception {
+    try (Socket socket = open(new EventStream.Timeouts(NEVER, NEVER), EventStreamTest::describe)) {
       Http.readUntil(socket, "\n\n");
       store.close();
-      String rest = rest(socket, "event: problem");
+      String rest = readToEnd(socket, "event: problem");
       assertTrue(rest.contains("\"status\":503,\"code\":\"unavailable\""), rest);
     }
     assertEquals(0, watchers.count());
   }
 
   @Test
-  void aFaultOfOursIsToldToo() throws Exception {
+  void sendsInternalErrorWithoutDetails() throws Exception {
     try (Socket socket =
         open(
-            new EventStream.Pace(NEVER, NEVER),
+            new EventStream.Timeouts(NEVER, NEVER),
             event -> {
               throw new IllegalStateException("a fault");
             })) {
       Http.readUntil(socket, "\n\n");
       put(PATH, "x");
-      String rest = rest(socket, "event: problem");
+      String rest = readToEnd(socket, "event: problem");
       assertTrue(rest.contains("\"code\":\"internal-error\""), rest);
       assertFalse(rest.contains("a fault"), rest);
     }
   }
 
   @Test
-  void aNodeThatStopsEndsTheStreamWithABookmark() throws Exception {
-    try (Socket socket = open(new EventStream.Pace(NEVER, NEVER), EventStreamTest::describe)) {
+  void shutdownEndsStreamWithBookmark() throws Exception {
+    try (Socket socket = open(new EventStream.Timeouts(NEVER, NEVER), EventStreamTest::describe)) {
       Http.readUntil(socket, "\n\n");
       long revision = put(PATH, "x");
       Http.readUntil(socket, "event: put");
       watchers.drain(true);
-      String rest = rest(socket, "event: bookmark");
+      String rest = readToEnd(socket, "event: bookmark");
       assertTrue(rest.contains("data: {\"revision\":" + revision + "}\n\n"), rest);
       assertTrue(rest.endsWith("0\r\n\r\n"), rest);
     }
   }
 
   @Test
-  void aClientThatReadsNothingIsDisconnected() throws Exception {
-    try (Socket socket = open(new EventStream.Pace(20, 200), EventStreamTest::describe)) {
+  void disconnectsStalledClient() throws Exception {
+    try (Socket socket = open(new EventStream.Timeouts(20, 200), EventStreamTest::describe)) {
       Http.readUntil(socket, "\n\n");
       assertEquals(1, watchers.count());
       // Overflows the socket buffers on both sides.
@@ -242,7 +243,7 @@ class EventStreamTest {
   }
 
   /** Reads up to the expected text, and then to the end of the chunked response. */
-  private static String rest(Socket socket, String awaited) throws IOException {
-    return Http.readUntil(socket, awaited) + Http.readUntil(socket, "0\r\n\r\n");
+  private static String readToEnd(Socket socket, String expected) throws IOException {
+    return Http.readUntil(socket, expected) + Http.readUntil(socket, "0\r\n\r\n");
   }
 }

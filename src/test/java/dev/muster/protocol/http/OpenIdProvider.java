@@ -30,19 +30,19 @@ public class OpenIdProvider implements QuarkusTestResourceLifecycleManager {
 
   private final HttpServer server;
   private final RsaJsonWebKey key;
-  private final RsaJsonWebKey othersKey;
+  private final RsaJsonWebKey untrustedKey;
   private final Map<String, String> issued = new ConcurrentHashMap<>();
 
   /** Called by Quarkus once per run. */
   public OpenIdProvider() throws IOException, JoseException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     key = key();
-    othersKey = key();
-    answer("/.well-known/openid-configuration", exchange -> configuration());
-    answer("/keys", exchange -> "{\"keys\":[" + key.toJson() + "]}");
-    answer("/sign", exchange -> sign(key, body(exchange)));
-    answer("/forge", exchange -> sign(othersKey, body(exchange)));
-    answer("/token", this::exchange);
+    untrustedKey = key();
+    addRoute("/.well-known/openid-configuration", exchange -> configuration());
+    addRoute("/keys", exchange -> "{\"keys\":[" + key.toJson() + "]}");
+    addRoute("/sign", exchange -> sign(key, body(exchange)));
+    addRoute("/forge", exchange -> sign(untrustedKey, body(exchange)));
+    addRoute("/token", this::exchange);
   }
 
   private static RsaJsonWebKey key() throws JoseException {
@@ -53,21 +53,21 @@ public class OpenIdProvider implements QuarkusTestResourceLifecycleManager {
     return key;
   }
 
-  private interface Page {
-    String of(HttpExchange exchange) throws IOException, JoseException;
+  private interface RouteHandler {
+    String handle(HttpExchange exchange) throws IOException, JoseException;
   }
 
-  private void answer(String path, Page page) {
+  private void addRoute(String path, RouteHandler handler) {
     server.createContext(
         path,
         exchange -> {
           try (exchange) {
-            byte[] body = page.of(exchange).getBytes(StandardCharsets.UTF_8);
+            byte[] body = handler.handle(exchange).getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
-          } catch (JoseException failed) {
-            throw new IOException(failed);
+          } catch (JoseException failure) {
+            throw new IOException(failure);
           }
         });
   }

@@ -26,12 +26,12 @@ class OriginsTest {
     "evil.example.org.,     false",
     "localhost.example.org, false",
   })
-  void anAddressOrANameThatNobodyOutsideCanGive(String host, boolean ofThisMachine) {
-    assertEquals(ofThisMachine, Origins.isOfThisMachine(host));
+  void recognizesHostsOutsidePublicDns(String host, boolean isLocal) {
+    assertEquals(isLocal, Origins.isLocalHostName(host));
   }
 
   @Test
-  void aNodeWithoutTokensIsNotReadByAPageThatGivesItsNameToIt() {
+  void unauthenticatedNodeRejectsDnsRebinding() {
     given()
         .header("Host", "evil.example.org")
         .get("/api/v1/namespaces")
@@ -47,7 +47,7 @@ class OriginsTest {
     "X-Real-IP, 192.0.2.1",
     "Via, 1.1 proxy"
   })
-  void aNodeWithoutTokensRejectsForwardedRequests(String header, String value) {
+  void unauthenticatedNodeRejectsForwardedRequests(String header, String value) {
     given()
         .header(header, value)
         .get("/api/v1/namespaces")
@@ -57,7 +57,7 @@ class OriginsTest {
   }
 
   @Test
-  void norIsItWrittenByAnyPageFromElsewhere() {
+  void rejectsCrossOriginWrite() {
     given()
         .header("Origin", "http://evil.example.org")
         .contentType("text/plain")

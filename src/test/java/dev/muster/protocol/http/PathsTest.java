@@ -21,9 +21,9 @@ class PathsTest {
     return Http.raw("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
   }
 
-  private static String code(String answer) {
-    Matcher matcher = CODE.matcher(answer);
-    return matcher.find() ? matcher.group(1) : "none in: " + answer;
+  private static String code(String response) {
+    Matcher matcher = CODE.matcher(response);
+    return matcher.find() ? matcher.group(1) : "none in: " + response;
   }
 
   @ParameterizedTest
@@ -77,14 +77,14 @@ class PathsTest {
     "/q/%zz, invalid-percent-encoding",
     "/api/v1/nothing, not-found",
   })
-  void malformedPathsAreRefusedEachWithItsCode(String path, String code) throws IOException {
-    String answer = get(path);
-    assertEquals(code, code(answer), path);
-    assertTrue(answer.contains("application/problem+json"), answer);
+  void rejectsMalformedPathWithSpecificCode(String path, String code) throws IOException {
+    String response = get(path);
+    assertEquals(code, code(response), path);
+    assertTrue(response.contains("application/problem+json"), response);
   }
 
   @Test
-  void namesAreDecodedOnceAndKeptApart() throws IOException {
+  void decodesNamesExactlyOnce() throws IOException {
     String namespace = Http.namespace();
     for (String name : new String[] {"a%20b", "a+b", "a%2Bb+", "100%2525", "%C3%A9/%3B", "a:b@c"}) {
       String path = Http.item(namespace, name);
@@ -132,7 +132,7 @@ class PathsTest {
   }
 
   @Test
-  void tooLongAndTooDeepNameTheLimit() throws IOException {
+  void reportsLimitOfLongOrDeepPath() throws IOException {
     String namespace = Http.namespace();
     String deep = get(Http.item(namespace, "a/".repeat(40) + "a"));
     assertEquals("limit-exceeded", code(deep));

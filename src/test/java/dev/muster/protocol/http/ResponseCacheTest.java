@@ -18,13 +18,13 @@ class ResponseCacheTest {
     assertSame(first, cache.bytes("a", source, () -> new byte[2]));
     assertEquals(3, cache.bytes("b", source, () -> new byte[3]).length);
     assertEquals(4, cache.bytes("a", new Object(), () -> new byte[4]).length);
-    assertFalse(cache.knows("a", source));
+    assertFalse(cache.contains("a", source));
   }
 
   @Test
   void skipsOversizedResponses() {
     cache.bytes("a", source, () -> new byte[RequestLimits.ENCODED_RESPONSE_BYTES_MAX + 1]);
-    assertFalse(cache.knows("a", source));
+    assertFalse(cache.contains("a", source));
   }
 
   @Test
@@ -33,6 +33,6 @@ class ResponseCacheTest {
     IntStream.range(0, 50).forEach(i -> cache.bytes("key" + i, source, () -> response));
     assertEquals(
         RequestLimits.ENCODED_BYTES_MAX / response.length,
-        IntStream.range(0, 50).filter(i -> cache.knows("key" + i, source)).count());
+        IntStream.range(0, 50).filter(i -> cache.contains("key" + i, source)).count());
   }
 }

@@ -77,19 +77,19 @@ class SingleSignOnTest {
     Http.await("the admin token exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
     Http.await("the admin token is valid", () -> as(admin).get(ACCESS + "/me").statusCode() == 200);
-    role("group:shop-devs");
+    bindRole("group:shop-devs");
   }
 
-  private void role(String holder) {
+  private void bindRole(String principal) {
     as(admin)
         .contentType(ContentType.JSON)
         .body(
             "{\"grants\":[{\"verbs\":[\"read\",\"publish\"],\"on\":\"/namespaces\"}],\"holders\":[\""
-                + holder
+                + principal
                 + "\"]}")
         .put(ACCESS + "/roles/shop")
         .then()
-        .body("holders", contains(holder));
+        .body("holders", contains(principal));
   }
 
   private static RequestSpecification as(String token) {
@@ -102,8 +102,8 @@ class SingleSignOnTest {
         .formatted(issuer, audience, now, now + seconds, more);
   }
 
-  private String token(String page, String claims) {
-    return given().body(claims).post(provider + page).asString();
+  private String token(String endpoint, String claims) {
+    return given().body(claims).post(provider + endpoint).asString();
   }
 
   private String token(long seconds, String groups) {
@@ -114,7 +114,7 @@ class SingleSignOnTest {
   // Bearer tokens
 
   @Test
-  void whomTheProviderVouchesForHasTheRolesOfTheirGroups() {
+  void providerTokenGetsRolesOfItsGroups() {
     String jane = token(300, GROUPS);
     as(jane)
         .get(ACCESS + "/me")
@@ -139,19 +139,20 @@ class SingleSignOnTest {
     "/sign,  http://elsewhere.test,  muster-test, 300, (iss)",
     "/forge, PROVIDER,               muster-test, 300, signed",
   })
-  void othersAreNobody(String page, String issuer, String audience, long seconds, String why) {
+  void rejectsInvalidProviderToken(
+      String endpoint, String issuer, String audience, long seconds, String reason) {
     String claims = claims(issuer.replace("PROVIDER", provider), audience, seconds, "");
-    as(token(page, claims))
+    as(token(endpoint, claims))
         .get(ACCESS + "/me")
         .then()
         .statusCode(401)
         .contentType("application/problem+json")
         .body("code", equalTo("invalid-token"))
-        .body("detail", containsString(why));
+        .body("detail", containsString(reason));
   }
 
   @Test
-  void whoIsInNoGroupThatARoleNamesIsToldSo() {
+  void denialListsUserAndGroups() {
     String joe = token(300, "[\"sales\"]");
     as(joe).get(ACCESS + "/me").then().statusCode(200).body("roles", empty());
     as(joe)
@@ -160,27 +161,27 @@ class SingleSignOnTest {
         .statusCode(403)
         .body("code", equalTo("not-allowed"))
         .body("detail", allOf(containsString("sso:jane"), containsString("group:sales")));
-    role("sso:jane");
+    bindRole("sso:jane");
     as(joe).get("/api/v1/namespaces").then().statusCode(200);
   }
 
   @Test
-  void whoWaitsIsToldNothingOnceTheRoleNamesOthers() throws Exception {
-    var waiting = waitAs(300, "renamed");
+  void longPollFailsAfterRoleIsRebound() throws Exception {
+    var waiting = startLongPoll(300, "renamed");
     assertFalse(waiting.isDone());
-    role("group:others");
+    bindRole("group:others");
     change("renamed");
     assertEquals(403, waiting.get().statusCode());
   }
 
   @Test
-  void whoWaitsIsToldNothingOnceTheSignOnIsOver() throws Exception {
+  void longPollFailsAfterTokenExpires() throws Exception {
     int seconds = 2;
-    var waiting = waitAs(seconds, "ended");
+    var waiting = startLongPoll(seconds, "ended");
     while (waiting.isDone()) { // On a slow machine, the token expires first.
       seconds *= 2;
       assertTrue(seconds < 100, waiting.get().toString());
-      waiting = waitAs(seconds, "ended");
+      waiting = startLongPoll(seconds, "ended");
     }
     long end = System.currentTimeMillis() + seconds * 1_000L;
     Http.await("the token has expired", () -> System.currentTimeMillis() > end);
@@ -189,7 +190,7 @@ class SingleSignOnTest {
   }
 
   /** Starts a long poll, and returns once it is waiting or has completed. */
-  private CompletableFuture<HttpResponse<String>> waitAs(int seconds, String namespace) {
+  private CompletableFuture<HttpResponse<String>> startLongPoll(int seconds, String namespace) {
     as(admin).put("/api/v1/namespaces/" + namespace);
     change(namespace);
     String item = Http.item(namespace, "a");
@@ -212,38 +213,40 @@ class SingleSignOnTest {
   // The browser flow
 
   @Test
-  void aBrowserSignsOnAtTheProvider() {
+  void browserCompletesAuthorizationCodeFlow() {
     given().get(ACCESS + "/me").then().statusCode(401).body("singleSignOn", equalTo(true));
-    Response away = given().redirects().follow(false).get(SingleSignOn.PATH);
-    assertEquals(302, away.statusCode());
-    assertTrue(away.getHeader("Location").startsWith(provider + "/authorize?"));
-    Map<String, String> asked = query(away.getHeader("Location"));
-    assertEquals("S256", asked.get("code_challenge_method"));
-    assertTrue(asked.get("redirect_uri").endsWith(SingleSignOn.PATH));
+    Response redirect = given().redirects().follow(false).get(SingleSignOn.PATH);
+    assertEquals(302, redirect.statusCode());
+    assertTrue(redirect.getHeader("Location").startsWith(provider + "/authorize?"));
+    Map<String, String> parameters = query(redirect.getHeader("Location"));
+    assertEquals("S256", parameters.get("code_challenge_method"));
+    assertTrue(parameters.get("redirect_uri").endsWith(SingleSignOn.PATH));
 
     String claims =
         claims(
             provider,
             OpenIdProvider.CLIENT,
             300,
-            ",\"groups\":" + GROUPS + ",\"nonce\":\"" + asked.get("nonce") + "\"");
-    Response back = comeBack(away.getCookies(), asked.get("state"), claims);
-    assertEquals(303, back.statusCode(), back.asString());
-    assertEquals("../../../", back.getHeader("Location"));
-    assertEquals("", back.getCookie(Authenticator.COOKIE));
-    String kept =
-        back.getHeaders().getValues("Set-Cookie").stream()
+            ",\"groups\":" + GROUPS + ",\"nonce\":\"" + parameters.get("nonce") + "\"");
+    Response callback = sendCallback(redirect.getCookies(), parameters.get("state"), claims);
+    assertEquals(303, callback.statusCode(), callback.asString());
+    assertEquals("../../../", callback.getHeader("Location"));
+    assertEquals("", callback.getCookie(Authenticator.COOKIE));
+    String sessionCookie =
+        callback.getHeaders().getValues("Set-Cookie").stream()
             .filter(cookie -> cookie.startsWith("q_session="))
             .collect(Collectors.joining("\n"));
-    assertTrue(kept.matches("q_session=e.*"), kept); // Exactly one cookie.
-    assertTrue(kept.contains("HTTPOnly") && kept.contains("SameSite=Strict"), kept);
+    assertTrue(sessionCookie.matches("q_session=e.*"), sessionCookie); // Exactly one cookie.
+    assertTrue(
+        sessionCookie.contains("HTTPOnly") && sessionCookie.contains("SameSite=Strict"),
+        sessionCookie);
     as(admin)
         .get("/api/v1/audit?action=sign-in&kind=single-sign-on")
         .then()
         .body("records[0].who", equalTo("sso:jane"))
         .body("records[0].outcome", equalTo("done"));
 
-    Map<String, String> session = Map.of("q_session", back.getCookie("q_session"));
+    Map<String, String> session = Map.of("q_session", callback.getCookie("q_session"));
     given().cookies(session).get(ACCESS + "/me").then().body("name", equalTo("sso:jane"));
     given()
         .cookies(session)
@@ -262,11 +265,12 @@ class SingleSignOnTest {
   }
 
   @Test
-  void aBrowserWhoseSignOnIsOverSignsInOtherwiseOrOut() {
+  void expiredSessionAllowsSignInAndSignOut() {
     String session = ACCESS + "/session";
-    RequestSpecification over = given().cookie("q_session", "over");
-    over.get(ACCESS + "/me").then().statusCode(401);
-    over.contentType(ContentType.JSON)
+    RequestSpecification expired = given().cookie("q_session", "over");
+    expired.get(ACCESS + "/me").then().statusCode(401);
+    expired
+        .contentType(ContentType.JSON)
         .body(Map.of("token", admin))
         .post(session)
         .then()
@@ -280,18 +284,18 @@ class SingleSignOnTest {
   }
 
   @Test
-  void aSignOnThatTheBrowserHasNotBegunIsNone() {
+  void rejectsCallbackWithWrongStateOrNonce() {
     String claims = claims(provider, OpenIdProvider.CLIENT, 300, "");
-    Response away = given().redirects().follow(false).get(SingleSignOn.PATH);
-    Response of = comeBack(away.getCookies(), "another", claims);
-    assertTrue(of.getCookie("q_session") == null, of.asString());
-    String state = query(away.getHeader("Location")).get("state");
-    Response replayed = comeBack(away.getCookies(), state, claims); // Lacks the nonce.
+    Response redirect = given().redirects().follow(false).get(SingleSignOn.PATH);
+    Response wrongState = sendCallback(redirect.getCookies(), "another", claims);
+    assertTrue(wrongState.getCookie("q_session") == null, wrongState.asString());
+    String state = query(redirect.getHeader("Location")).get("state");
+    Response replayed = sendCallback(redirect.getCookies(), state, claims); // Lacks the nonce.
     assertEquals(401, replayed.statusCode());
     assertTrue(replayed.getCookie("q_session") == null);
   }
 
-  private static Response comeBack(Map<String, String> cookies, String state, String claims) {
+  private static Response sendCallback(Map<String, String> cookies, String state, String claims) {
     return given()
         .redirects()
         .follow(false)

@@ -46,7 +46,7 @@ class TrustedProxiesTest {
     "X-Forwarded-Prefix, //a",
     "X-Forwarded-Prefix, /a;b"
   })
-  void aMalformedHeaderIsNamed(String name, String value) {
+  void errorNamesMalformedHeader(String name, String value) {
     headers.add(name, value);
     var error = assertThrows(MusterException.class, () -> proxies.resolve("10.0.0.1", headers));
     assertEquals(name, error.members().get("header"));

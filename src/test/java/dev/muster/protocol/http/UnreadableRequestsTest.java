@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.access.Admittance;
-import dev.muster.access.Identity;
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.identity.Identity;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.Errors;
@@ -60,7 +60,7 @@ public class UnreadableRequestsTest {
     RequestGate gate =
         new RequestGate(
             List.of(new OpenProtocol("/ping"), new OpenProtocol("/body"), new OpenProtocol("/x")),
-            Admittance.THIS_MACHINE,
+            AuthenticationMode.THIS_MACHINE,
             null,
             new TrustedProxies(List.of()));
     gate.register(filters);
@@ -82,7 +82,7 @@ public class UnreadableRequestsTest {
     router.delete("/x").handler(context -> context.response().end("" + reached.incrementAndGet()));
     HttpServerOptions options =
         new HttpServerOptions().setMaxHeaderSize(16_384).setMaxInitialLineLength(16_384);
-    new StrictRequests.Limits().customizeHttpServer(options);
+    new StrictRequests.OptionsCustomizer().customizeHttpServer(options);
     HttpServer server =
         vertx
             .createHttpServer(options)
@@ -108,10 +108,10 @@ public class UnreadableRequestsTest {
 
   private static final String POST = "POST /api/v1/sessions HTTP/1.1\r\nHost: x\r\n";
 
-  public static void assertProblem(String answer, int status, String code) {
-    assertTrue(answer.startsWith("HTTP/1.1 " + status + " "), answer);
-    assertTrue(answer.contains("content-type: application/problem+json"), answer);
-    assertTrue(answer.contains("\"status\":" + status + ",\"code\":\"" + code + "\""), answer);
+  public static void assertProblem(String response, int status, String code) {
+    assertTrue(response.startsWith("HTTP/1.1 " + status + " "), response);
+    assertTrue(response.contains("content-type: application/problem+json"), response);
+    assertTrue(response.contains("\"status\":" + status + ",\"code\":\"" + code + "\""), response);
   }
 
   @ParameterizedTest
@@ -120,8 +120,7 @@ public class UnreadableRequestsTest {
     "/q/../unclaimed, 404, not-found",
     "/ping/../unclaimed, 400, dot-segment"
   })
-  void aRouteOutsideAllProtocolsIsNotReached(String path, int status, String code)
-      throws IOException {
+  void blocksRouteOutsideAllProtocols(String path, int status, String code) throws IOException {
     assertProblem(
         raw("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"), status, code);
   }
@@ -143,26 +142,26 @@ public class UnreadableRequestsTest {
     "'1\r\nContent-Length: 2', invalid-content-length",
     "99999999999999999999, invalid-content-length",
   })
-  void lengthsThatAreNone(String length, String code) throws IOException {
+  void rejectsInvalidContentLength(String length, String code) throws IOException {
     assertProblem(raw(POST + "Content-Length: " + length + "\r\n\r\n{}"), 400, code);
   }
 
   @Test
-  void aLengthToldBothWaysIsRefusedAndWhatFollowsIsNotRead() throws IOException {
-    String answer =
+  void rejectsBothLengthHeadersAndIgnoresNextRequest() throws IOException {
+    String response =
         raw(
             POST
                 + "Content-Length: 4\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n"
                 + "DELETE /x HTTP/1.1\r\nHost: x\r\n\r\n");
-    assertProblem(answer, 400, "ambiguous-length");
-    assertEquals(answer.indexOf("HTTP/1.1"), answer.lastIndexOf("HTTP/1.1"), answer);
+    assertProblem(response, 400, "ambiguous-length");
+    assertEquals(response.indexOf("HTTP/1.1"), response.lastIndexOf("HTTP/1.1"), response);
     assertEquals(0, reached.get());
   }
 
   private static final String NEXT = "DELETE /x HTTP/1.1\r\nHost: x\r\n\r\n";
 
-  private static void assertLast(String answer) {
-    assertEquals(answer.indexOf("HTTP/1.1"), answer.lastIndexOf("HTTP/1.1"), answer);
+  private static void assertNoFurtherRequestServed(String response) {
+    assertEquals(response.indexOf("HTTP/1.1"), response.lastIndexOf("HTTP/1.1"), response);
     assertEquals(0, reached.get());
   }
 
@@ -176,58 +175,58 @@ public class UnreadableRequestsTest {
     "1.1, 'chunked\r\nTransfer-Encoding: identity'",
     "1.0, chunked",
   })
-  void aCodingThatIsNotPlainChunksIsRefusedAndWhatFollowsIsNotRead(String version, String coding)
+  void rejectsOtherTransferCodingsAndIgnoresNextRequest(String version, String coding)
       throws IOException {
     String head = "PUT /body HTTP/" + version + "\r\nHost: x\r\nConnection: keep-alive\r\n";
-    String answer = raw(head + "Transfer-Encoding: " + coding + "\r\n\r\n" + NEXT);
-    assertProblem(answer, 400, "ambiguous-length");
-    assertLast(answer);
-    answer = raw(head + "Transfer-Encoding: " + coding + "\r\n\r\n0\r\n\r\n" + NEXT);
-    assertProblem(answer, 400, "ambiguous-length");
-    assertLast(answer);
+    String response = raw(head + "Transfer-Encoding: " + coding + "\r\n\r\n" + NEXT);
+    assertProblem(response, 400, "ambiguous-length");
+    assertNoFurtherRequestServed(response);
+    response = raw(head + "Transfer-Encoding: " + coding + "\r\n\r\n0\r\n\r\n" + NEXT);
+    assertProblem(response, 400, "ambiguous-length");
+    assertNoFurtherRequestServed(response);
   }
 
   @Test
-  void twoHostsAreRefused() throws IOException {
-    String answer = raw("GET /ping HTTP/1.1\r\nHost: x\r\nHost: y\r\n\r\n" + NEXT);
-    assertProblem(answer, 400, "invalid-header");
-    assertTrue(answer.contains("\"header\":\"Host\""), answer);
-    assertLast(answer);
+  void rejectsTwoHostHeaders() throws IOException {
+    String response = raw("GET /ping HTTP/1.1\r\nHost: x\r\nHost: y\r\n\r\n" + NEXT);
+    assertProblem(response, 400, "invalid-header");
+    assertTrue(response.contains("\"header\":\"Host\""), response);
+    assertNoFurtherRequestServed(response);
   }
 
   @Test
-  void nothingIsDoneBehindABodyThatIsTooLarge() throws IOException {
+  void ignoresRequestAfterOversizedBody() throws IOException {
     String head = "PUT /body HTTP/1.1\r\nHost: x\r\n";
     String chunked = head + "Transfer-Encoding: chunked\r\n\r\na\r\n0123456789\r\n0\r\n\r\n";
     String sized = head + "Content-Length: 1048577\r\n\r\n" + "x".repeat(1_048_577);
     for (String tooLarge : new String[] {chunked, sized}) {
-      String answer = raw(tooLarge + NEXT);
-      assertProblem(answer, 413, "body-too-large");
-      assertLast(answer);
+      String response = raw(tooLarge + NEXT);
+      assertProblem(response, 413, "body-too-large");
+      assertNoFurtherRequestServed(response);
     }
   }
 
   @Test
-  void nothingIsDoneBehindABodyThatCameTooLate() throws IOException {
+  void ignoresRequestAfterBodyTimeout() throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(30_000);
       Http.write(socket, "PUT /body?slow=1 HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\n1");
-      String answer = Http.readUntil(socket, "\r\n\r\n");
-      assertTrue(answer.startsWith("HTTP/1.1 408"), answer);
-      assertLast(answer + Http.raw(socket, "2" + NEXT));
+      String response = Http.readUntil(socket, "\r\n\r\n");
+      assertTrue(response.startsWith("HTTP/1.1 408"), response);
+      assertNoFurtherRequestServed(response + Http.raw(socket, "2" + NEXT));
     }
   }
 
   @Test
-  void noClientCanSendWhatTellsOfAnUnreadableRequest() throws IOException {
+  void clientCannotForgePlaceholderHeader() throws IOException {
     String head = "GET /ping HTTP/1.1\r\nHost: x\r\nConnection: close\r\n";
     String header = "Muster-Unreadable-Request: URI_TOO_LONG\r\n";
-    String answer = raw(head + header + "\r\n");
-    assertTrue(answer.startsWith("HTTP/1.1 200"), answer);
+    String response = raw(head + header + "\r\n");
+    assertTrue(response.startsWith("HTTP/1.1 200"), response);
   }
 
   @Test
-  void whatIsTooLongTellsTheLimit() throws IOException {
+  void reportsLimitOfOversizedHead() throws IOException {
     String headers = raw("GET /ping HTTP/1.1\r\nHost: x\r\nX: " + "a".repeat(40_000) + "\r\n\r\n");
     assertProblem(headers, 431, "headers-too-large");
     assertTrue(headers.contains("\"max\":16384"), headers);
@@ -238,21 +237,21 @@ public class UnreadableRequestsTest {
 
   @ParameterizedTest
   @CsvSource({"hello", "GET", "'GET / HTTP/1.1\r\nbad name: x'"})
-  void whatIsNotHttp(String request) throws IOException {
+  void rejectsNonHttpInput(String request) throws IOException {
     assertProblem(raw(request + "\r\nHost: x\r\n\r\n"), 400, "malformed-request");
   }
 
   @Test
-  void anAnswerUnderWayComesFirst() throws IOException {
-    String answers = raw("GET /ping HTTP/1.1\r\nHost: x\r\n\r\nhello\r\n\r\n");
-    assertTrue(answers.startsWith("HTTP/1.1 200"), answers);
-    assertProblem(answers.substring(answers.indexOf("HTTP/1.1 400")), 400, "malformed-request");
+  void sendsEarlierPipelinedResponseFirst() throws IOException {
+    String responses = raw("GET /ping HTTP/1.1\r\nHost: x\r\n\r\nhello\r\n\r\n");
+    assertTrue(responses.startsWith("HTTP/1.1 200"), responses);
+    assertProblem(responses.substring(responses.indexOf("HTTP/1.1 400")), 400, "malformed-request");
   }
 
   @Test
-  void aHeadHasNoBody() throws IOException {
-    String answer = raw("HEAD / HTTP/1.1\r\nHost: x\r\nX: " + "a".repeat(40_000) + "\r\n\r\n");
-    assertTrue(answer.startsWith("HTTP/1.1 431 "), answer);
-    assertFalse(answer.contains("{"), answer);
+  void errorForHeadRequestHasNoBody() throws IOException {
+    String response = raw("HEAD / HTTP/1.1\r\nHost: x\r\nX: " + "a".repeat(40_000) + "\r\n\r\n");
+    assertTrue(response.startsWith("HTTP/1.1 431 "), response);
+    assertFalse(response.contains("{"), response);
   }
 }

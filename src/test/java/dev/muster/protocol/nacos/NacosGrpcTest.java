@@ -74,9 +74,9 @@ class NacosGrpcTest {
   }
 
   @Test
-  void aSilentClientLosesItsInstances() {
+  void removesInstancesOfIdleClient() {
     register(client, 80);
-    elapse(Connection.SILENCE_MILLIS_MAX, true);
+    elapse(NacosConnection.IDLE_MILLIS_MAX, true);
     assertEquals(Optional.empty(), client.nextPush());
     Http.await("the instance is gone", () -> ids().isEmpty());
   }
@@ -85,7 +85,7 @@ class NacosGrpcTest {
   void anInstanceStaysRegisteredAndDrainedWhileItsClientLeavesAnUnreadyNode() {
     register(client, 80);
     given().urlEncodingEnabled(false).put(instance() + "/drain").then().statusCode(200);
-    elapse(Connection.UNREADY_MILLIS_MAX, false);
+    elapse(NacosConnection.UNREADY_MILLIS_MAX, false);
     assertEquals(Optional.empty(), client.nextPush());
     try (var moved = newClient()) {
       register(moved, 80);
@@ -230,7 +230,7 @@ class NacosGrpcTest {
   private void elapse(long millis, boolean nodeReady) {
     server.forEachConnection(
         connection -> {
-          for (long elapsed = 0; elapsed <= millis; elapsed += Connection.TICK_MILLIS) {
+          for (long elapsed = 0; elapsed <= millis; elapsed += NacosConnection.TICK_MILLIS) {
             connection.tick(nodeReady);
           }
         });

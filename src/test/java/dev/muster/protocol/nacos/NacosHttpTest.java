@@ -212,7 +212,7 @@ class NacosHttpTest {
   }
 
   @Test
-  void admitsWhatNacosAdmits() {
+  void acceptsUnusualNamesAndLargeMetadata() {
     String service = "_providers:a.B:*:x/y," + "z".repeat(400);
     String methods = "method,".repeat(2_000);
     ok(
@@ -287,7 +287,7 @@ class NacosHttpTest {
   }
 
   @Test
-  void answersProbes() {
+  void respondsToHealthProbes() {
     assertEquals("OK", ok("GET", "v1/console/health/readiness", ""));
     assertEquals("ok", get("v2/console/health/liveness").getString("data"));
   }

@@ -60,7 +60,7 @@ public final class NacosTestClient implements AutoCloseable {
             new StreamObserver<>() {
               @Override
               public void onNext(byte[] message) {
-                pushes.add(Optional.of(Payload.decode(Buffer.buffer(message)).body()));
+                pushes.add(Optional.of(NacosPayload.decode(Buffer.buffer(message)).body()));
               }
 
               @Override
@@ -85,7 +85,7 @@ public final class NacosTestClient implements AutoCloseable {
   }
 
   JsonNode send(byte[] message) {
-    return Payload.decode(
+    return NacosPayload.decode(
             Buffer.buffer(
                 ClientCalls.blockingUnaryCall(
                     channel,
@@ -121,14 +121,15 @@ public final class NacosTestClient implements AutoCloseable {
     Map<String, Object> body = new HashMap<>(fields);
     body.put("namespace", namespace);
     ByteString metadata =
-        text(3, type).concat(Payload.message(7, text(1, "accessToken").concat(text(2, token))));
-    return Payload.message(2, metadata)
-        .concat(Payload.message(3, text(2, io.vertx.core.json.Json.encode(body))))
+        text(3, type)
+            .concat(NacosPayload.message(7, text(1, "accessToken").concat(text(2, token))));
+    return NacosPayload.message(2, metadata)
+        .concat(NacosPayload.message(3, text(2, io.vertx.core.json.Json.encode(body))))
         .toByteArray();
   }
 
   private static ByteString text(int field, String value) {
-    return Payload.message(field, ByteString.copyFromUtf8(value));
+    return NacosPayload.message(field, ByteString.copyFromUtf8(value));
   }
 
   private static MethodDescriptor<byte[], byte[]> method(String name) {

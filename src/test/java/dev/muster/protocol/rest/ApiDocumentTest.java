@@ -42,17 +42,17 @@ class ApiDocumentTest {
         assertNotNull(operation.get("operationId"), name + " has no operationId");
         assertNotNull(operation.get("summary"), name + " has no summary");
         assertFalse(((List<?>) operation.get("tags")).isEmpty(), name + " has no tag");
-        Map<?, ?> answers = (Map<?, ?>) operation.get("responses");
-        assertTrue(answers.keySet().containsAll(Set.of("400", "500", "503")), name + answers);
+        Map<?, ?> byStatus = (Map<?, ?>) operation.get("responses");
+        assertTrue(byStatus.keySet().containsAll(Set.of("400", "500", "503")), name + byStatus);
         assertTrue(
-            answers.keySet().stream().anyMatch(status -> status.toString().matches("[23].*")),
+            byStatus.keySet().stream().anyMatch(status -> status.toString().matches("[23].*")),
             name);
         if (path.getKey().contains("{")) {
           assertTrue(
-              answers.containsKey("404") || method.getKey().equals("put"), name + " lacks 404");
+              byStatus.containsKey("404") || method.getKey().equals("put"), name + " lacks 404");
         }
-        for (Object answer : answers.values()) {
-          resolve(name, (Map<?, ?>) answer, "#/components/responses/", responses);
+        for (Object response : byStatus.values()) {
+          resolve(name, (Map<?, ?>) response, "#/components/responses/", responses);
         }
         Object declared = operation.get("parameters");
         List<?> all = declared == null ? List.of() : (List<?>) declared;
@@ -79,7 +79,7 @@ class ApiDocumentTest {
   }
 
   @Test
-  void bodiesAreDescribedWhereTheyAreRead() {
+  void documentsRequestBodies() {
     Set<String> bodiless =
         Set.of(
             "keepSession",
@@ -96,12 +96,12 @@ class ApiDocumentTest {
     for (Map<String, ?> operation : operations("put", "post", "patch")) {
       String id = (String) operation.get("operationId");
       assertEquals(!bodiless.contains(id), operation.containsKey("requestBody"), id);
-      assertEquals(!bodiless.contains(id), answers(operation).contains("413"), id);
+      assertEquals(!bodiless.contains(id), statuses(operation).contains("413"), id);
     }
   }
 
   @Test
-  void bodiesThatMayBeLeftOutAreNotRequired() {
+  void marksOptionalBodies() {
     Set<String> optional = new TreeSet<>();
     for (Map<String, ?> operation : operations("put", "post", "patch")) {
       if (operation.get("requestBody") instanceof Map<?, ?> body
@@ -121,7 +121,7 @@ class ApiDocumentTest {
   }
 
   @Test
-  void operationsThatCreateSaySo() {
+  void creatingOperationsDocument201() {
     Set<String> creating =
         Set.of(
             "openSession",
@@ -143,11 +143,11 @@ class ApiDocumentTest {
             "createChangeRequest");
     for (Map<String, ?> operation : operations("get", "head", "put", "post", "patch", "delete")) {
       String id = (String) operation.get("operationId");
-      assertEquals(creating.contains(id), answers(operation).contains("201"), id);
+      assertEquals(creating.contains(id), statuses(operation).contains("201"), id);
       assertEquals(
           !Set.of("openSession", "addItem", "createToken", "createChangeRequest", "signOn")
               .contains(id),
-          answers(operation).contains("200"),
+          statuses(operation).contains("200"),
           id);
     }
   }
@@ -181,8 +181,8 @@ class ApiDocumentTest {
           "liftBarrier");
 
   @Test
-  void headersAreParametersOfTheOperationsThatTakeThem() {
-    Map<String, Set<String>> takers =
+  void documentsAcceptedHeaders() {
+    Map<String, Set<String>> operationsByHeader =
         Map.of(
             "SESSION_SECRET",
                 Set.of(
@@ -263,16 +263,17 @@ class ApiDocumentTest {
     for (Map<String, ?> operation : operations("get", "head", "put", "post", "patch", "delete")) {
       String id = (String) operation.get("operationId");
       Set<String> refs = refs(operation);
-      takers.forEach((name, of) -> assertEquals(of.contains(id), refs.contains(name), id + name));
-      Set<String> answers = answers(operation);
+      operationsByHeader.forEach(
+          (name, ids) -> assertEquals(ids.contains(id), refs.contains(name), id + name));
+      Set<String> statuses = statuses(operation);
       boolean conditional =
           refs.contains("IF_MATCH")
               || refs.contains("FENCE")
               || RELEASES.contains(id)
               || Set.of("acknowledgeItem", "proclaim").contains(id);
-      assertEquals(conditional, answers.contains("412"), id);
-      assertEquals(refs.contains("LAST_EVENT_ID"), answers.contains("410"), id);
-      assertEquals(refs.contains("IF_NONE_MATCH"), answers.contains("304"), id);
+      assertEquals(conditional, statuses.contains("412"), id);
+      assertEquals(refs.contains("LAST_EVENT_ID"), statuses.contains("410"), id);
+      assertEquals(refs.contains("IF_NONE_MATCH"), statuses.contains("304"), id);
       boolean waits =
           refs.contains("IF_NONE_MATCH")
               || Set.of(
@@ -286,7 +287,7 @@ class ApiDocumentTest {
                       "leaveDoubleBarrier")
                   .contains(id);
       assertEquals(waits, refs.contains("PREFER"), id);
-      assertTrue(answers.containsAll(Set.of("401", "403", "429")), id);
+      assertTrue(statuses.containsAll(Set.of("401", "403", "429")), id);
       if (id.startsWith("cluster")) {
         assertFalse(refs.contains("IF_NONE_MATCH"), id);
       }
@@ -301,13 +302,13 @@ class ApiDocumentTest {
   }
 
   @Test
-  void openingASessionMayMeetItsQuota() {
+  void openSessionDocuments429() {
     Map<String, ?> open =
         operations("post").stream()
             .filter(operation -> operation.get("operationId").equals("openSession"))
             .findFirst()
             .orElseThrow();
-    assertTrue(answers(open).contains("429"));
+    assertTrue(statuses(open).contains("429"));
   }
 
   /** Returns the API's operations that have one of the HTTP methods. */
@@ -327,7 +328,7 @@ class ApiDocumentTest {
     return operations;
   }
 
-  private static Set<String> answers(Map<String, ?> operation) {
+  private static Set<String> statuses(Map<String, ?> operation) {
     return ((Map<?, ?>) operation.get("responses"))
         .keySet().stream().map(Object::toString).collect(toSet());
   }
@@ -343,11 +344,11 @@ class ApiDocumentTest {
   }
 
   private static void resolve(
-      String name, Map<?, ?> part, String where, Map<String, ?> components) {
+      String name, Map<?, ?> part, String prefix, Map<String, ?> components) {
     Object ref = part.get("$ref");
     if (ref != null) {
-      assertTrue(ref.toString().startsWith(where), name + " has " + ref);
-      assertNotNull(components.get(ref.toString().substring(where.length())), name + ": " + ref);
+      assertTrue(ref.toString().startsWith(prefix), name + " has " + ref);
+      assertNotNull(components.get(ref.toString().substring(prefix.length())), name + ": " + ref);
     }
   }
 }

@@ -230,11 +230,11 @@ class DocumentedResponsesTest extends WaitingRequests {
         two,
         "{}");
     String candidate = ns + "/elections/x/candidates/" + one.id();
-    one.with().put(candidate).then().statusCode(200);
+    one.request().put(candidate).then().statusCode(200);
     assertDocumented(
         "put",
         NS + "/elections/{election}/candidates/{session}/proclamation",
-        one.with("{\"address\":\"a\",\"data\":[1]}").put(candidate + "/proclamation"));
+        one.request("{\"address\":\"a\",\"data\":[1]}").put(candidate + "/proclamation"));
     assertDocumented("get", NS + "/elections/{election}", given().get(ns + "/elections/x"));
     assertDocumented("get", "/api/v1/audit/acts", given().get("/api/v1/audit/acts?limit=1"));
     assertDocumented("get", "/api/v1/audit", given().get("/api/v1/audit?limit=9"));
@@ -253,14 +253,14 @@ class DocumentedResponsesTest extends WaitingRequests {
     String x = base + "x";
     String claims = x + claim.substring(claim.indexOf('}') + 1).replace("{session}", "");
     assertDocumented("put", NS + "/" + path, json(settings).put(x));
-    assertDocumented("put", NS + "/" + claim, one.with().put(claims + one.id()));
-    assertDocumented("put", NS + "/" + claim, two.with().put(claims + two.id() + "?stay=true"));
+    assertDocumented("put", NS + "/" + claim, one.request().put(claims + one.id()));
+    assertDocumented("put", NS + "/" + claim, two.request().put(claims + two.id() + "?stay=true"));
     assertDocumented("get", NS + "/" + claim, given().get(claims + two.id()));
     assertDocumented("get", NS + "/" + path, given().get(x));
     String all = path.substring(0, path.indexOf('/'));
     assertDocumented("get", NS + "/" + all, given().get(base.substring(0, base.length() - 1)));
     assertDocumented("delete", NS + "/" + claim, given().delete(claims + one.id() + "?force=true"));
-    two.with().delete(claims + two.id()).then().statusCode(200);
+    two.request().delete(claims + two.id()).then().statusCode(200);
     assertDocumented("delete", NS + "/" + path, given().delete(x));
   }
 

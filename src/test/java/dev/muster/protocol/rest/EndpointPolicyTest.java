@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import dev.muster.access.Address;
+import dev.muster.access.permission.Address;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.rest.binding.Endpoints;
 import dev.muster.protocol.rest.binding.Performs;
@@ -200,7 +200,7 @@ class EndpointPolicyTest {
                 each ->
                     (each.verb() == null ? "anything" : each.verb().text())
                         + " on `"
-                        + each.on()
+                        + each.resource()
                         + "`")
             .collect(joining(", "))
             .replaceAll("some-(\\w+)", "{$1}");

@@ -25,7 +25,7 @@ class EndpointsTest {
         "PATCH    | /api/v1/tree                                  | DELETE, GET, HEAD, OPTIONS, PUT",
         "PUT      | /api/v1/namespaces/x/services/y/instances/i/lease | GET, HEAD, OPTIONS, PUT",
       })
-  void aWrongMethodIsToldTheRightOnes(String method, String path, String allowed) {
+  void wrongMethodListsAllowedMethods(String method, String path, String allowed) {
     if (!allowed.contains(method)) {
       given()
           .request(method, path)
@@ -39,7 +39,7 @@ class EndpointsTest {
   }
 
   @Test
-  void whatIsNotThereHasNoMethods() {
+  void unknownPathReturns404() {
     for (String path : new String[] {"/api/v1/nothing", "/api/v1/namespaces/x/nothing", "/api"}) {
       given().get(path).then().statusCode(404).body("code", equalTo("not-found"));
       given().options(path).then().statusCode(404).body("code", equalTo("not-found"));

@@ -60,22 +60,22 @@ class EventStreamsTest extends WaitingRequests {
 
   /** A HEAD request must not open a stream, which would never release its slot. */
   @Test
-  void headIsThatOfThePage() throws IOException {
+  void headReturnsHeadersOfPlainResponse() throws IOException {
     String namespace = Http.namespace();
     try (Socket socket = Http.connect()) {
       String head = "HEAD %s HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n";
       Http.write(socket, head.formatted(list(namespace)).repeat(2));
       for (int i = 0; i < 2; i++) {
-        String answer = Http.readUntil(socket, "\r\n\r\n");
-        assertTrue(answer.startsWith("HTTP/1.1 200"), answer);
-        assertTrue(answer.toLowerCase(Locale.ROOT).contains("application/json"), answer);
+        String response = Http.readUntil(socket, "\r\n\r\n");
+        assertTrue(response.startsWith("HTTP/1.1 200"), response);
+        assertTrue(response.toLowerCase(Locale.ROOT).contains("application/json"), response);
       }
       assertEquals(0, watchers.count());
     }
   }
 
   @Test
-  void aStreamResumesWhereItWasBroken() throws IOException {
+  void resumesAfterLastEventId() throws IOException {
     String namespace = Http.namespace();
     long first = Http.put(namespace, "x", "one");
     long second = Http.put(namespace, "x", "two");
@@ -93,7 +93,7 @@ class EventStreamsTest extends WaitingRequests {
   }
 
   @Test
-  void aResumedStreamOfANodeBeginsThoughOnlyWhatIsBelowItChanged() throws IOException {
+  void resumedNodeStreamStartsIfOnlyChildrenChanged() throws IOException {
     String node = Http.API + "/tree/" + Http.namespace();
     long revision = putNode(node, "x");
     putNode(node + "/b", "x");
@@ -107,7 +107,7 @@ class EventStreamsTest extends WaitingRequests {
   }
 
   @Test
-  void aResumedStreamOfAnItemBeginsThoughOnlyWhatIsBelowItChanged() throws IOException {
+  void resumedItemStreamStartsIfOnlyChildrenChanged() throws IOException {
     String namespace = Http.namespace();
     long revision = Http.put(namespace, "x", "one");
     Http.put(namespace, "x/sub", "two");
@@ -121,7 +121,7 @@ class EventStreamsTest extends WaitingRequests {
   }
 
   @Test
-  void aResumedStreamBeginsThoughNothingThatItShowsChanged() throws IOException {
+  void resumedStreamStartsIfAllChangesAreFiltered() throws IOException {
     String namespace = Http.namespace();
     long revision = Http.put(namespace, "a", "one");
     Http.put(namespace, "b", "two");
@@ -164,7 +164,7 @@ class EventStreamsTest extends WaitingRequests {
   }
 
   @Test
-  void aForgottenRevisionIsGone() throws IOException {
+  void compactedRevisionReturns410() throws IOException {
     String namespace = Http.namespace();
     long first = Http.put(namespace, "x", "one");
     Http.put(namespace, "x", "two");
@@ -187,7 +187,7 @@ class EventStreamsTest extends WaitingRequests {
   }
 
   @Test
-  void aReaderThatIsSlowMissesNothing() throws Exception {
+  void slowReaderMissesNoEvents() throws Exception {
     String namespace = Http.namespace();
     try (Socket socket = open(list(namespace))) {
       Http.readUntil(socket, "event: bookmark\n");

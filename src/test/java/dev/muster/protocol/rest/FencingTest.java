@@ -20,13 +20,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class FencingTest {
-  private CoordinationRequests world;
+  private CoordinationRequests requests;
   private Client one;
   private Client two;
 
   @BeforeEach
   void open() {
-    world = new CoordinationRequests();
+    requests = new CoordinationRequests();
     one = Client.open();
     two = Client.open();
   }
@@ -94,13 +94,13 @@ class FencingTest {
   }
 
   private void prepare() {
-    Http.put(world.namespace, "app.properties", "a=1");
-    Http.put(world.namespace, "app.properties", "a=2");
+    Http.put(requests.namespace, "app.properties", "a=1");
+    Http.put(requests.namespace, "app.properties", "a=2");
     given()
         .config(Http.AS_IS)
         .contentType("application/json")
         .body("{\"a\":1}")
-        .put(Http.item(world.namespace, "app.json"))
+        .put(Http.item(requests.namespace, "app.json"))
         .then()
         .statusCode(201);
   }
@@ -112,16 +112,16 @@ class FencingTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("writes")
-  void aWriteBehindAStaleTokenNeverHappens(String name, Write write) {
+  void rejectsWriteWithStaleToken(String name, Write write) {
     prepare();
-    long stale = world.acquire("orders", one);
-    one.with().delete(world.claim("orders", one)).then().statusCode(200);
-    long token = world.acquire("orders", two);
+    long stale = requests.acquire("orders", one);
+    one.request().delete(requests.claim("orders", one)).then().statusCode(200);
+    long token = requests.acquire("orders", two);
     long before = revision();
 
-    problem(write.send(fenced("orders=" + stale), world.namespace), 412, "stale-token");
+    problem(write.send(fenced("orders=" + stale), requests.namespace), 412, "stale-token");
     assertEquals(before, revision());
-    Response done = write.send(fenced("orders=" + token), world.namespace);
+    Response done = write.send(fenced("orders=" + token), requests.namespace);
     assertEquals(2, done.statusCode() / 100, done.asString());
   }
 
@@ -130,38 +130,38 @@ class FencingTest {
   }
 
   @Test
-  void whatIsAsWishedAlreadyIsRefusedToo() {
+  void rejectsNoOpWriteWithStaleToken() {
     prepare();
-    long stale = world.acquire("orders", one);
-    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+    long stale = requests.acquire("orders", one);
+    one.request().delete(requests.claim("orders", one)).then().statusCode(200);
     problem(
-        fenced("orders=" + stale).body("a=2").put(Http.item(world.namespace, "app.properties")),
+        fenced("orders=" + stale).body("a=2").put(Http.item(requests.namespace, "app.properties")),
         412,
         "stale-token");
   }
 
   @Test
-  void theTreeIsFencedByFullNames() {
-    String path = Http.API + "/tree/fenced-" + world.namespace;
-    long token = world.acquire("orders", one);
-    String fence = world.namespace + "/locks/orders=" + token;
+  void treeWritesRequireQualifiedLockName() {
+    String path = Http.API + "/tree/fenced-" + requests.namespace;
+    long token = requests.acquire("orders", one);
+    String fence = requests.namespace + "/locks/orders=" + token;
     fenced(fence).body("x").put(path).then().statusCode(201);
     problem(fenced("orders=" + token).body("y").put(path), 400, "invalid-fence");
-    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+    one.request().delete(requests.claim("orders", one)).then().statusCode(200);
     problem(fenced(fence).body("y").put(path), 412, "stale-token");
     problem(fenced(fence).delete(path), 412, "stale-token");
     given().delete(path).then().statusCode(200);
   }
 
   @Test
-  void aTermIsAFenceAndSeveralAllHaveToHold() {
-    long token = world.acquire("orders", one);
+  void checksEveryFenceIncludingElectionTerms() {
+    long token = requests.acquire("orders", one);
     long term =
-        one.with().put(world.candidate("e", one)).then().extract().jsonPath().getLong("term");
-    String item = Http.item(world.namespace, "app");
+        one.request().put(requests.candidate("e", one)).then().extract().jsonPath().getLong("term");
+    String item = Http.item(requests.namespace, "app");
     String both = "orders=" + token + ", elections/e=" + term;
     fenced(both).body("1").put(item).then().statusCode(201);
-    one.with().delete(world.candidate("e", one)).then().statusCode(200);
+    one.request().delete(requests.candidate("e", one)).then().statusCode(200);
     fenced(both)
         .body("2")
         .put(item)
@@ -188,21 +188,24 @@ class FencingTest {
         "-/locks/orders=1",
         "orders=99999999999999999999"
       })
-  void fencesAreChecked(String fence) {
-    problem(fenced(fence).body("1").put(Http.item(world.namespace, "app")), 400, "invalid-fence");
+  void rejectsMalformedFence(String fence) {
+    problem(
+        fenced(fence).body("1").put(Http.item(requests.namespace, "app")), 400, "invalid-fence");
   }
 
   @Test
-  void aFenceThatNobodyWouldLookAtIsRefused() {
+  void rejectsFenceOnUnsupportedEndpoint() {
     RequestSpecification read = fenced("orders=1");
-    problem(read.get(Http.item(world.namespace, "app")), 400, "fence-not-supported");
-    problem(fenced("orders=1").delete(world.base), 400, "fence-not-supported");
+    problem(read.get(Http.item(requests.namespace, "app")), 400, "fence-not-supported");
+    problem(fenced("orders=1").delete(requests.base), 400, "fence-not-supported");
     problem(fenced("orders=1").get(Http.API + "/namespaces"), 400, "fence-not-supported");
   }
 
   @Test
-  void aTokenOfALockThatDoesNotExistIsStale() {
+  void tokenOfUnknownLockIsStale() {
     problem(
-        fenced("nothing=1").body("1").put(Http.item(world.namespace, "app")), 412, "stale-token");
+        fenced("nothing=1").body("1").put(Http.item(requests.namespace, "app")),
+        412,
+        "stale-token");
   }
 }

@@ -17,7 +17,7 @@ class FrameworkProblemsTest {
 
   @ParameterizedTest
   @CsvSource({"GET *", "OPTIONS *", "CONNECT a:1", "CONNECT /a"})
-  void targetsThatAreNoPaths(String line) throws IOException {
+  void rejectsNonPathTargets(String line) throws IOException {
     UnreadableRequestsTest.assertProblem(
         Http.raw(line + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"),
         400,
@@ -25,14 +25,14 @@ class FrameworkProblemsTest {
   }
 
   @Test
-  void aHostIsNeeded() throws IOException {
+  void requiresHostHeader() throws IOException {
     UnreadableRequestsTest.assertProblem(
         Http.raw("GET /api/v1/ping HTTP/1.1\r\nConnection: close\r\n\r\n"), 400, "invalid-header");
   }
 
   @ParameterizedTest
   @CsvSource({"zz", "-1", "fffffffffffffffff", "''"})
-  void malformedChunkSizes(String size) throws IOException {
+  void rejectsMalformedChunkSize(String size) throws IOException {
     UnreadableRequestsTest.assertProblem(
         Http.raw(POST + "Transfer-Encoding: chunked\r\n\r\n" + size + "\r\n{}\r\n0\r\n\r\n"),
         400,
@@ -40,7 +40,7 @@ class FrameworkProblemsTest {
   }
 
   @Test
-  void aMalformedChunkSizeLater() throws IOException {
+  void rejectsMalformedSecondChunk() throws IOException {
     try (Socket socket = Http.connect()) {
       Http.write(socket, POST + "Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n");
       Http.write(socket, "zz\r\n");
@@ -59,7 +59,7 @@ class FrameworkProblemsTest {
     "GET /%zz, 400, invalid-percent-encoding",
     "GET /q/a%4, 400, invalid-percent-encoding",
   })
-  void outsideTheApi(String line, int status, String code) throws IOException {
+  void rejectsRequestsOutsideTheApi(String line, int status, String code) throws IOException {
     UnreadableRequestsTest.assertProblem(
         Http.raw(line + " HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"),
         status,
@@ -67,9 +67,9 @@ class FrameworkProblemsTest {
   }
 
   @Test
-  void aBodyTooLargeForTheFramework() throws IOException {
-    String answer =
+  void rejectsBodyOverFrameworkLimit() throws IOException {
+    String response =
         Http.raw("POST /q/health HTTP/1.1\r\nHost: x\r\nContent-Length: 9999999\r\n\r\n");
-    UnreadableRequestsTest.assertProblem(answer, 413, "body-too-large");
+    UnreadableRequestsTest.assertProblem(response, 413, "body-too-large");
   }
 }

@@ -26,7 +26,7 @@ public final class Http {
   public static final String API = "/api/v1";
 
   /** Generous, because the machine may be busy. Conditions normally hold immediately. */
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -144,7 +144,7 @@ public final class Http {
     byte[] end = text.getBytes(StandardCharsets.UTF_8);
     ByteArrayOutputStream read = new ByteArrayOutputStream();
     int matched = 0;
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (matched < end.length) {
       if (System.nanoTime() > deadline) { // Stream comments reset the socket timeout.
         throw new AssertionError("'" + text + "' did not arrive in time; read: " + read);
@@ -159,11 +159,11 @@ public final class Http {
     return read.toString(StandardCharsets.UTF_8);
   }
 
-  public static void await(String what, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+  public static void await(String description, BooleanSupplier condition) {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
-        throw new AssertionError("timed out waiting until " + what);
+        throw new AssertionError("timed out waiting until " + description);
       }
       Thread.onSpinWait();
       try {

@@ -32,13 +32,13 @@ class LongPollsTest extends WaitingRequests {
         path, "If-None-Match", "\"" + revision + "\"", "Prefer", "wait=" + seconds);
   }
 
-  private static HttpResponse<String> answer(CompletableFuture<HttpResponse<String>> poll)
+  private static HttpResponse<String> await(CompletableFuture<HttpResponse<String>> poll)
       throws Exception {
     return poll.get(40, TimeUnit.SECONDS);
   }
 
   @Test
-  void aPollIsToldOfAChangeAndOfNothingElse() throws Exception {
+  void wakesOnlyWhenItsItemChanges() throws Exception {
     String namespace = Http.namespace();
     long revision = Http.put(namespace, "x", "one");
     List<CompletableFuture<HttpResponse<String>>> polls = new ArrayList<>();
@@ -51,52 +51,52 @@ class LongPollsTest extends WaitingRequests {
     assertEquals(50, watchers.count());
     long changed = Http.put(namespace, "x", "two");
     for (CompletableFuture<HttpResponse<String>> poll : polls) {
-      HttpResponse<String> answer = answer(poll);
-      assertEquals(200, answer.statusCode());
-      assertEquals("two", answer.body());
-      assertEquals("\"" + changed + "\"", answer.headers().firstValue("ETag").orElseThrow());
-      assertEquals("wait=50", answer.headers().firstValue("Preference-Applied").orElseThrow());
+      HttpResponse<String> response = await(poll);
+      assertEquals(200, response.statusCode());
+      assertEquals("two", response.body());
+      assertEquals("\"" + changed + "\"", response.headers().firstValue("ETag").orElseThrow());
+      assertEquals("wait=50", response.headers().firstValue("Preference-Applied").orElseThrow());
     }
   }
 
   @Test
-  void withoutAChangeItEndsWith304() throws Exception {
+  void timesOutWith304() throws Exception {
     String namespace = Http.namespace();
     long revision = Http.put(namespace, "x", "one");
-    HttpResponse<String> answer = answer(poll(Http.item(namespace, "x"), revision, 1));
-    assertEquals(304, answer.statusCode());
-    assertEquals("\"" + revision + "\"", answer.headers().firstValue("ETag").orElseThrow());
-    assertEquals("wait=1", answer.headers().firstValue("Preference-Applied").orElseThrow());
-    assertTrue(answer.headers().firstValue("Muster-Revision").isPresent());
+    HttpResponse<String> response = await(poll(Http.item(namespace, "x"), revision, 1));
+    assertEquals(304, response.statusCode());
+    assertEquals("\"" + revision + "\"", response.headers().firstValue("ETag").orElseThrow());
+    assertEquals("wait=1", response.headers().firstValue("Preference-Applied").orElseThrow());
+    assertTrue(response.headers().firstValue("Muster-Revision").isPresent());
   }
 
   @Test
-  void whatChangedMeanwhileIsAnsweredAtOnce() throws Exception {
+  void returnsMissedChangeImmediately() throws Exception {
     String namespace = Http.namespace();
     long revision = Http.put(namespace, "x", "one");
     Http.put(namespace, "x", "two");
-    assertEquals("two", answer(poll(Http.item(namespace, "x"), revision, 50)).body());
+    assertEquals("two", await(poll(Http.item(namespace, "x"), revision, 50)).body());
   }
 
   @Test
-  void deletionAndCreationAreChanges() throws Exception {
+  void wakesOnDeletionAndCreation() throws Exception {
     String namespace = Http.namespace();
     String path = Http.item(namespace, "a/x");
     long revision = Http.put(namespace, "a/x", "one");
     CompletableFuture<HttpResponse<String>> poll = poll(path, revision, 50);
     awaitParked(1);
     given().delete(path).then().statusCode(200);
-    HttpResponse<String> gone = answer(poll);
+    HttpResponse<String> gone = await(poll);
     assertEquals(404, gone.statusCode());
     assertEquals("\"0\"", gone.headers().firstValue("ETag").orElseThrow());
     CompletableFuture<HttpResponse<String>> again = poll(path, 0, 50);
     awaitParked(1);
     Http.put(namespace, "a/x", "two");
-    assertEquals("two", answer(again).body());
+    assertEquals("two", await(again).body());
   }
 
   @Test
-  void aCollectionIsPolledToo() throws Exception {
+  void pollsCollection() throws Exception {
     String namespace = Http.namespace();
     String list = "/api/v1/namespaces/" + namespace + "/configs?prefix=a/";
     Http.put(namespace, "a/x", "one");
@@ -106,11 +106,11 @@ class LongPollsTest extends WaitingRequests {
     awaitParked(1);
     Http.put(namespace, "b", "one");
     Http.put(namespace, "a/y", "one");
-    assertTrue(answer(poll).body().contains("\"a/y\""));
+    assertTrue(await(poll).body().contains("\"a/y\""));
   }
 
   @Test
-  void aNamespaceThatGoesEndsThePoll() throws Exception {
+  void namespaceDeletionEndsPoll() throws Exception {
     String namespace = Http.namespace();
     CompletableFuture<HttpResponse<String>> poll = poll(Http.item(namespace, "x"), 0, 50);
     awaitParked(1);
@@ -119,15 +119,15 @@ class LongPollsTest extends WaitingRequests {
     Http.put(namespace, "a/other", "other");
     given().delete("/api/v1/namespaces/" + namespace + "?force=true").then().statusCode(200);
     for (CompletableFuture<HttpResponse<String>> each : List.of(poll, deep)) {
-      HttpResponse<String> answer = answer(each);
-      assertEquals(404, answer.statusCode());
-      assertTrue(answer.body().contains("\"code\":\"unknown-namespace\""), answer.body());
+      HttpResponse<String> response = await(each);
+      assertEquals(404, response.statusCode());
+      assertTrue(response.body().contains("\"code\":\"unknown-namespace\""), response.body());
     }
-    assertEquals(0, store.parked());
+    assertEquals(0, store.waitingWatches());
   }
 
   @Test
-  void aNodeThatStopsAnswersThoseWhoWait() throws Exception {
+  void shutdownCompletesWaitingRequests() throws Exception {
     String namespace = Http.namespace();
     long revision = Http.put(namespace, "x", "one");
     CompletableFuture<HttpResponse<String>> poll = poll(Http.item(namespace, "x"), revision, 50);
@@ -137,35 +137,36 @@ class LongPollsTest extends WaitingRequests {
     Http.await("both requests are waiting", () -> watchers.count() == (read.isDone() ? 1 : 2));
     try {
       watchers.drain(true);
-      assertEquals(304, answer(poll).statusCode());
-      assertEquals(503, answer(read).statusCode());
-      assertEquals(304, answer(poll(Http.item(namespace, "x"), revision, 50)).statusCode());
+      assertEquals(304, await(poll).statusCode());
+      assertEquals(503, await(read).statusCode());
+      assertEquals(304, await(poll(Http.item(namespace, "x"), revision, 50)).statusCode());
     } finally {
       watchers.drain(false);
     }
   }
 
   @Test
-  void aTagOfTheFutureIsNotWaitedForLongerThanANodeNeedsToCatchUp() throws Exception {
-    HttpResponse<String> answer =
-        answer(poll(Http.item(Http.namespace(), "x"), Long.MAX_VALUE, 50));
-    assertEquals(503, answer.statusCode());
-    assertTrue(answer.body().contains("\"code\":\"revision-not-reached\""), answer.body());
+  void futureEtagReturns503() throws Exception {
+    HttpResponse<String> response =
+        await(poll(Http.item(Http.namespace(), "x"), Long.MAX_VALUE, 50));
+    assertEquals(503, response.statusCode());
+    assertTrue(response.body().contains("\"code\":\"revision-not-reached\""), response.body());
   }
 
   @Test
-  void jsonEndsWithALineEnd() throws Exception {
+  void jsonEndsWithNewline() throws Exception {
     String list = "/api/v1/namespaces/" + Http.namespace() + "/configs";
     for (String path : new String[] {list, list, "/api/v1/cluster", "/api/v1/none", list + "/x"}) {
-      HttpResponse<String> answer = answer(Http.getLater(path));
-      assertTrue(answer.body().endsWith("}\n"), answer.body());
+      HttpResponse<String> response = await(Http.getLater(path));
+      assertTrue(response.body().endsWith("}\n"), response.body());
       assertEquals(
-          answer.body().length(), answer.headers().firstValueAsLong("Content-Length").orElse(-1));
+          response.body().length(),
+          response.headers().firstValueAsLong("Content-Length").orElse(-1));
     }
   }
 
   @Test
-  void aClientThatGoesIsForgotten() throws IOException {
+  void disconnectReleasesPoll() throws IOException {
     String namespace = Http.namespace();
     long revision = Http.put(namespace, "x", "one");
     try (Socket socket = Http.connect()) {
@@ -182,17 +183,17 @@ class LongPollsTest extends WaitingRequests {
   }
 
   @Test
-  void aNodeThatIsBehindCatchesUpFirst() throws Exception {
-    whileSomeWaitForARevision(this::catchUpWithTwo);
+  void laggingNodeCatchesUpBeforeResponding() throws Exception {
+    retryIfPaused(this::catchUpWhileReadAndPollWait);
   }
 
-  private void catchUpWithTwo() throws Exception {
+  private void catchUpWhileReadAndPollWait() throws Exception {
     String namespace = Http.namespace();
     Http.put(namespace, "x", "old");
     store.holdBack();
     Reply.Done done =
         (Reply.Done)
-            store.submitElsewhere(
+            store.submitFromOtherNode(
                 new Command.Transact(
                     List.of(),
                     List.of(
@@ -208,12 +209,12 @@ class LongPollsTest extends WaitingRequests {
         "both requests are waiting", () -> watchers.count() == 2 || read.isDone() || poll.isDone());
     assertFalse(read.isDone());
     store.catchUp();
-    assertEquals("new", answer(read).body());
-    assertEquals(304, answer(poll).statusCode());
+    assertEquals("new", await(read).body());
+    assertEquals(304, await(poll).statusCode());
   }
 
   @Test
-  void aRevisionThatDoesNotComeIs503() {
+  void unreachedMinRevisionReturns503() {
     given()
         .header("Muster-Min-Revision", "9223372036854775807")
         .get("/api/v1/namespaces")
@@ -225,7 +226,7 @@ class LongPollsTest extends WaitingRequests {
 
   @ParameterizedTest
   @ValueSource(strings = {"-1", "x", "9223372036854775808", "", "1.0", "+1"})
-  void malformedRevisionsAreRefused(String revision) {
+  void rejectsMalformedMinRevision(String revision) {
     given()
         .header("Muster-Min-Revision", revision)
         .get("/api/v1/namespaces")
@@ -236,7 +237,7 @@ class LongPollsTest extends WaitingRequests {
 
   @ParameterizedTest
   @ValueSource(strings = {"wait=-1", "wait=x", "wait", "wait="})
-  void malformedWaitsAreRefused(String prefer) {
+  void rejectsMalformedWait(String prefer) {
     given()
         .header("Prefer", prefer)
         .get("/api/v1/namespaces")

@@ -1,7 +1,7 @@
 package dev.muster.protocol.rest;
 
 import dev.muster.cluster.Ports;
-import dev.muster.config.secret.Keys;
+import dev.muster.config.secret.TestMasterKeys;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import java.util.Map;
 
@@ -25,6 +25,6 @@ public class TokensOnly implements QuarkusTestProfile {
         "muster.data.dir",
         "target/test-data/${test.fork:0}/tokens-only",
         "muster.secrets.keys",
-        Keys.text("test"));
+        TestMasterKeys.text("test"));
   }
 }

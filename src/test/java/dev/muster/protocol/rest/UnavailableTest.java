@@ -26,17 +26,17 @@ class UnavailableTest {
   @Inject LocalStore store;
 
   @AfterEach
-  void quorumIsBack() {
+  void restoreQuorum() {
     store.resume();
   }
 
   /** Fails stalled commands until the request completes. Earlier tests may have left others. */
-  private HttpResponse<String> givenUp(
+  private HttpResponse<String> failStalled(
       CompletableFuture<HttpResponse<String>> request, Outcome outcome) {
     Http.await(
         "the request has failed",
         () -> {
-          store.giveUp(outcome);
+          store.failStalled(outcome);
           return request.isDone();
         });
     return request.join();
@@ -44,7 +44,7 @@ class UnavailableTest {
 
   @ParameterizedTest
   @CsvSource({"NOT_DONE, not-done", "UNKNOWN, unknown"})
-  void aWriteTellsWhetherItMayHaveHappened(Outcome outcome, String text) {
+  void failedWriteReportsOutcome(Outcome outcome, String text) {
     String namespace = Http.namespace();
     store.stall();
     CompletableFuture<HttpResponse<String>> write =
@@ -56,28 +56,28 @@ class UnavailableTest {
                     .PUT(HttpRequest.BodyPublishers.ofString("x"))
                     .build(),
                 HttpResponse.BodyHandlers.ofString());
-    HttpResponse<String> answer = givenUp(write, outcome);
-    assertEquals(503, answer.statusCode());
-    assertEquals("1", answer.headers().firstValue("Retry-After").orElseThrow());
-    assertTrue(answer.body().contains("\"code\":\"unavailable\""), answer.body());
-    assertTrue(answer.body().contains("\"outcome\":\"" + text + "\""), answer.body());
+    HttpResponse<String> response = failStalled(write, outcome);
+    assertEquals(503, response.statusCode());
+    assertEquals("1", response.headers().firstValue("Retry-After").orElseThrow());
+    assertTrue(response.body().contains("\"code\":\"unavailable\""), response.body());
+    assertTrue(response.body().contains("\"outcome\":\"" + text + "\""), response.body());
   }
 
   @Test
-  void aReadHasNoOutcomeToTell() {
+  void failedReadHasNoOutcome() {
     String namespace = Http.namespace();
     store.stall();
     CompletableFuture<HttpResponse<String>> read =
         Http.getLater(Http.API + "/namespaces/" + namespace + "?consistency=linearizable");
-    HttpResponse<String> answer = givenUp(read, Outcome.UNKNOWN);
-    assertEquals(503, answer.statusCode());
-    assertEquals("1", answer.headers().firstValue("Retry-After").orElseThrow());
-    assertTrue(answer.body().contains("\"code\":\"unavailable\""), answer.body());
-    assertFalse(answer.body().contains("outcome"), answer.body());
+    HttpResponse<String> response = failStalled(read, Outcome.UNKNOWN);
+    assertEquals(503, response.statusCode());
+    assertEquals("1", response.headers().firstValue("Retry-After").orElseThrow());
+    assertTrue(response.body().contains("\"code\":\"unavailable\""), response.body());
+    assertFalse(response.body().contains("outcome"), response.body());
   }
 
   @Test
-  void localReadsGoOnAndReadinessDoesNot() {
+  void withoutQuorumLocalReadsWorkButReadinessFails() {
     String namespace = Http.namespace();
     Http.await("the node is ready", () -> given().get("/q/health/ready").statusCode() == 200);
     given()
@@ -92,17 +92,17 @@ class UnavailableTest {
   }
 
   @Test
-  void metersAreThere() {
+  void exportsMetrics() {
     Http.await(
         "a request was counted",
         () -> given().get("/q/metrics").asString().contains("\nhttp_server_requests"));
-    String meters = given().get("/q/metrics").asString();
-    for (String meter :
+    String metrics = given().get("/q/metrics").asString();
+    for (String metric :
         new String[] {
           "muster_revision", "muster_tree_nodes", "muster_tree_bytes", "muster_sessions",
           "muster_watchers_parked", "muster_ready", "muster_leader", "http_server_requests"
         }) {
-      assertTrue(meters.contains("\n" + meter), meter + " in " + meters);
+      assertTrue(metrics.contains("\n" + metric), metric + " in " + metrics);
     }
   }
 }

@@ -18,43 +18,43 @@ public abstract class WaitingRequests {
   /** Also runs first, because the server may not have noticed an earlier test's disconnect yet. */
   @BeforeEach
   @AfterEach
-  void nothingIsLeft() {
+  void awaitNoWaiters() {
     store.catchUp();
     awaitParked(0);
-    Http.await("no watcher is parked", () -> store.parked() == 0);
+    Http.await("no watcher is parked", () -> store.waitingWatches() == 0);
   }
 
   /** Deliveries are written asynchronously, and would disturb a later test that counts writes. */
   @AfterAll
-  public static void everyDeliveryIsNoted() {
-    DeliveryRecorder notes = CDI.current().select(DeliveryRecorder.class).get();
-    Http.await("all deliveries are recorded", () -> notes.waiting() == 0);
+  public static void awaitDeliveriesRecorded() {
+    DeliveryRecorder recorder = CDI.current().select(DeliveryRecorder.class).get();
+    Http.await("all deliveries are recorded", () -> recorder.pendingCount() == 0);
   }
 
   public final void awaitParked(int count) {
     Http.await(count + " parked", () -> watchers.count() == count);
   }
 
-  public interface Attempt {
-    void make() throws Exception;
+  public interface RetriableScenario {
+    void run() throws Exception;
   }
 
   /**
    * Runs a scenario whose requests wait for a future revision. Retries it if the machine paused for
    * longer than those requests wait.
    */
-  public final void whileSomeWaitForARevision(Attempt attempt) throws Exception {
-    for (int left = 5; ; left--) {
-      long begun = System.nanoTime();
+  public final void retryIfPaused(RetriableScenario scenario) throws Exception {
+    for (int retriesLeft = 5; ; retriesLeft--) {
+      long startNanos = System.nanoTime();
       try {
-        attempt.make();
+        scenario.run();
         return;
-      } catch (AssertionError failed) {
-        long millis = (System.nanoTime() - begun) / 1_000_000;
-        if (left == 0 || millis < RequestLimits.MIN_REVISION_WAIT_MILLIS) {
-          throw failed;
+      } catch (AssertionError failure) {
+        long millis = (System.nanoTime() - startNanos) / 1_000_000;
+        if (retriesLeft == 0 || millis < RequestLimits.MIN_REVISION_WAIT_MILLIS) {
+          throw failure;
         }
-        nothingIsLeft();
+        awaitNoWaiters();
       }
     }
   }

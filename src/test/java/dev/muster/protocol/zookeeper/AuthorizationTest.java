@@ -7,22 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.access.Address;
-import dev.muster.access.Grant;
-import dev.muster.access.Holder;
-import dev.muster.access.Role;
-import dev.muster.access.Roles;
-import dev.muster.access.Tokens;
-import dev.muster.access.Verb;
-import dev.muster.audit.Act;
+import dev.muster.access.identity.Principal;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Grant;
+import dev.muster.access.permission.Verb;
+import dev.muster.access.role.Role;
+import dev.muster.access.role.Roles;
+import dev.muster.access.token.Tokens;
+import dev.muster.audit.AuditedOperation;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -46,45 +46,48 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests roles, tokens and ACLs on a server that requires authentication. */
 class AuthorizationTest {
-  private static final Act ACT = new Act("test", "access", "jane", "", "", Map.of());
+  private static final AuditedOperation OPERATION =
+      new AuditedOperation("test", "access", "jane", "", "", Map.of());
   private static final Precondition ANY = new Precondition.None();
   private static final String SHOP = "/config/shop/web.yaml";
   private static final String BANK = "/config/bank/web.yaml";
 
-  private LocalServer door;
+  private LocalZooKeeperAdapter server;
   private Roles roles;
 
   @BeforeEach
   void open() throws Exception {
-    door = new LocalServer(new TestSettings().words("dump").build(), false);
-    roles = new Roles(door.steps);
+    server = new LocalZooKeeperAdapter(new ZooKeeperSettingsBuilder().words("dump").build(), false);
+    roles = new Roles(server.writer);
     publish(SHOP, "1");
     publish(BANK, "1");
   }
 
   @AfterEach
   void close() {
-    door.close();
+    server.close();
   }
 
   private void publish(String item, String content) throws Exception {
     Path path = Path.of(item);
     Reply reply =
-        door.store
+        server
+            .store
             .submit(
                 new Command.Transact(
                     List.of(),
                     List.of(
-                        new Change.Ensure(NamespaceNodes.path(path.segment(1)), Life.persistent()),
-                        new Change.Ensure(path.parent(), Life.persistent()),
+                        new Change.Ensure(
+                            NamespaceNodes.path(path.segment(1)), NodeLifetime.persistent()),
+                        new Change.Ensure(path.parent(), NodeLifetime.persistent()),
                         new Change.Put(path, Bytes.utf8(content), Change.attributes(Map.of())))))
             .get(60, TimeUnit.SECONDS);
     assertTrue(reply instanceof Reply.Done, reply::toString);
   }
 
-  private void role(String name, List<Holder> holders, Grant... grants) throws Exception {
+  private void putRole(String name, List<Principal> holders, Grant... grants) throws Exception {
     roles
-        .put(new Role(name, "", Arrays.asList(grants), holders), ANY, ACT)
+        .put(new Role(name, "", Arrays.asList(grants), holders), ANY, OPERATION)
         .get(60, TimeUnit.SECONDS);
   }
 
@@ -93,15 +96,16 @@ class AuthorizationTest {
   }
 
   /** Creates a role and a token with the same name, and returns the token's secret. */
-  private String token(String name, Grant... grants) throws Exception {
-    role(name, List.of(), grants);
-    return door.tokens
-        .create(new Tokens.Wish(name, List.of(name), 3_600L), ACT)
+  private String createToken(String name, Grant... grants) throws Exception {
+    putRole(name, List.of(), grants);
+    return server
+        .tokens
+        .create(new Tokens.Spec(name, List.of(name), 3_600L), OPERATION)
         .get(60, TimeUnit.SECONDS)
         .text();
   }
 
-  private static void show(ZooKeeper client, String token) {
+  private static void authenticate(ZooKeeper client, String token) {
     client.addAuthInfo("muster", token.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -110,8 +114,8 @@ class AuthorizationTest {
   }
 
   @Test
-  void whoShowsNothingMayDoNothing() throws Exception {
-    ZooKeeper client = door.connect();
+  void deniesAnonymousClient() throws Exception {
+    ZooKeeper client = server.connect();
     for (String path : List.of("/", "/config", SHOP, "/config/none", "/muster", "/free")) {
       assertThrows(KeeperException.NoAuthException.class, () -> client.exists(path, true), path);
       assertThrows(KeeperException.NoAuthException.class, () -> client.getChildren(path, false));
@@ -130,52 +134,56 @@ class AuthorizationTest {
     assertThrows(
         KeeperException.NoAuthException.class, () -> client.multi(List.of(Op.check(SHOP, -1))));
     assertNotNull(client.getConfig(false, null), "clients read the ensemble config on connect");
-    assertTrue(door.auditedDenial(Map.of("action", "node.put")));
-    assertFalse(door.auditedDenial(Map.of("action", "read")));
+    assertTrue(server.hasAuditedDenial(Map.of("action", "node.put")));
+    assertFalse(server.hasAuditedDenial(Map.of("action", "read")));
   }
 
   /** Otherwise clients without permissions could fill the Raft log. */
   @Test
-  void whatNoRoleGivesTakesNoEntryOfTheLog() throws Exception {
-    ZooKeeper client = door.connect();
-    long applied = door.store.local().applied();
+  void deniedWritesDoNotEnterLog() throws Exception {
+    ZooKeeper client = server.connect();
+    long applied = server.store.local().applied();
     for (int i = 0; i < 10; i++) {
       assertThrows(KeeperException.NoAuthException.class, () -> client.setData("/free", null, -1));
     }
     assertThrows(
         KeeperException.NoAuthException.class,
         () -> client.multi(List.of(Op.delete("/free", -1), Op.delete("/other", -1))));
-    assertEquals(applied, door.store.local().applied());
+    assertEquals(applied, server.store.local().applied());
   }
 
   @Test
-  void instancesAreRegisteredNotWritten() throws Exception {
+  void instancesRequireRegisterPermission() throws Exception {
     String instance = "/services/shop/payment/p1";
     byte[] json = "{\"address\":\"10.0.0.1\",\"port\":1}".getBytes(StandardCharsets.UTF_8);
-    door.store
+    server
+        .store
         .submit(
             new Command.Transact(
                 List.of(),
                 List.of(
-                    new Change.Ensure(NamespaceNodes.path("shop"), Life.persistent()),
-                    new Change.Ensure(Path.of("/services/shop/payment"), Life.persistent()))))
+                    new Change.Ensure(NamespaceNodes.path("shop"), NodeLifetime.persistent()),
+                    new Change.Ensure(
+                        Path.of("/services/shop/payment"), NodeLifetime.persistent()))))
         .get(60, TimeUnit.SECONDS);
-    ZooKeeper writer = door.connect();
-    show(writer, token("writer", grant("/namespaces/shop/services", Verb.READ, Verb.WRITE)));
+    ZooKeeper writer = server.connect();
+    authenticate(
+        writer, createToken("writer", grant("/namespaces/shop/services", Verb.READ, Verb.WRITE)));
     assertThrows(
         KeeperException.NoAuthException.class,
         () -> writer.create(instance, json, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL));
-    ZooKeeper service = door.connect();
-    show(service, token("service", grant("/namespaces/shop/services", Verb.REGISTER)));
+    ZooKeeper service = server.connect();
+    authenticate(
+        service, createToken("service", grant("/namespaces/shop/services", Verb.REGISTER)));
     service.create(instance, json, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
     assertThrows(KeeperException.NoAuthException.class, () -> writer.delete(instance, -1));
   }
 
   /** Authorization checks the final name, including the sequence number. */
   @Test
-  void aNumberedNodeIsNotBesideWhatIsGiven() throws Exception {
-    ZooKeeper client = door.connect();
-    show(client, token("kafka", grant("/tree/kafka", Verb.WRITE)));
+  void deniesSequentialSiblingOfGrantedPath() throws Exception {
+    ZooKeeper client = server.connect();
+    authenticate(client, createToken("kafka", grant("/tree/kafka", Verb.WRITE)));
     client.create("/kafka", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     client.create("/kafka/", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
     assertThrows(
@@ -184,9 +192,9 @@ class AuthorizationTest {
   }
 
   @Test
-  void aTokenShowsWhatItsRolesLetItRead() throws Exception {
-    ZooKeeper client = door.connect();
-    show(client, token("web", grant("/namespaces/shop", Verb.READ)));
+  void tokenSeesOnlyReadableNodes() throws Exception {
+    ZooKeeper client = server.connect();
+    authenticate(client, createToken("web", grant("/namespaces/shop", Verb.READ)));
     assertEquals("1", read(client, SHOP));
     assertThrows(KeeperException.NoAuthException.class, () -> read(client, BANK));
     // The client can list the ancestors of its namespace, but sees no other namespaces.
@@ -197,39 +205,41 @@ class AuthorizationTest {
         KeeperException.NoAuthException.class, () -> client.setData(SHOP, new byte[0], -1));
     assertTrue(
         client.whoAmI().stream()
-            .anyMatch(who -> who.getAuthScheme().equals("muster") && who.getUser().equals("web")));
-    assertTrue(door.auditedDenial(Map.of("who", "web", "kind", "token", "subject", "tree" + BANK)));
+            .anyMatch(id -> id.getAuthScheme().equals("muster") && id.getUser().equals("web")));
+    assertTrue(
+        server.hasAuditedDenial(Map.of("who", "web", "kind", "token", "subject", "tree" + BANK)));
   }
 
   @Test
   void auditsDenialsOfRequestsThatTheRolesAllow() throws Exception {
-    ZooKeeper client = door.connect();
-    show(client, token("ops", grant("/", Verb.READ, Verb.WRITE, Verb.PUBLISH)));
+    ZooKeeper client = server.connect();
+    authenticate(client, createToken("ops", grant("/", Verb.READ, Verb.WRITE, Verb.PUBLISH)));
     var denied = KeeperException.NoAuthException.class;
 
     assertThrows(denied, () -> client.setData(SHOP, new byte[0], -1));
     assertTrue(
-        door.auditedDenial(Map.of("who", "ops", "action", "node.put", "subject", "tree" + SHOP)));
+        server.hasAuditedDenial(
+            Map.of("who", "ops", "action", "node.put", "subject", "tree" + SHOP)));
     assertThrows(denied, () -> client.multi(List.of(Op.check(SHOP, -1), Op.delete(BANK, -1))));
-    assertTrue(door.auditedDenial(Map.of("action", "node.delete", "subject", "tree" + BANK)));
+    assertTrue(server.hasAuditedDenial(Map.of("action", "node.delete", "subject", "tree" + BANK)));
 
     client.create("/locked", null, Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
-    assertFalse(door.auditedDenial(Map.of("subject", "tree/locked")));
+    assertFalse(server.hasAuditedDenial(Map.of("subject", "tree/locked")));
     assertThrows(denied, () -> client.setData("/locked", null, -1));
-    assertTrue(door.auditedDenial(Map.of("action", "node.put", "subject", "tree/locked")));
+    assertTrue(server.hasAuditedDenial(Map.of("action", "node.put", "subject", "tree/locked")));
   }
 
   @Test
-  void rolesAreForTheWholeTreeAndListsHoldBesides() throws Exception {
-    ZooKeeper client = door.connect();
-    show(client, token("kafka", grant("/tree/kafka", Verb.READ, Verb.WRITE)));
+  void enforcesBothRolesAndAcls() throws Exception {
+    ZooKeeper client = server.connect();
+    authenticate(client, createToken("kafka", grant("/tree/kafka", Verb.READ, Verb.WRITE)));
     client.create("/kafka", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     client.create("/kafka/own", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
     assertThrows(
         KeeperException.NoAuthException.class,
         () -> client.create("/other", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
-    ZooKeeper other = door.connect();
-    show(other, token("other", grant("/tree", Verb.READ, Verb.WRITE)));
+    ZooKeeper other = server.connect();
+    authenticate(other, createToken("other", grant("/tree", Verb.READ, Verb.WRITE)));
     assertNull(other.getData("/kafka", false, null));
     assertThrows(KeeperException.NoAuthException.class, () -> read(other, "/kafka/own"));
     assertThrows(
@@ -237,92 +247,93 @@ class AuthorizationTest {
   }
 
   @Test
-  void aRoleCanLetAnybodyIn() throws Exception {
-    ZooKeeper client = door.connect();
+  void roleCanGrantAccessToAllClients() throws Exception {
+    ZooKeeper client = server.connect();
     assertThrows(KeeperException.NoAuthException.class, () -> client.exists("/kafka", false));
-    role(
+    putRole(
         "old-programs",
-        List.of(Holder.parse("zookeeper:anyone")),
+        List.of(Principal.parse("zookeeper:anyone")),
         grant("/tree/kafka", Verb.READ, Verb.WRITE));
     client.create("/kafka", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     assertEquals(List.of("kafka", "zookeeper"), client.getChildren("/", false));
-    role("old-programs", List.of());
+    putRole("old-programs", List.of());
     assertThrows(KeeperException.NoAuthException.class, () -> client.exists("/kafka", false));
   }
 
   /** Dubbo can only be configured with a user name and a password. */
   @Test
-  void aTokenCanBeAPassword() throws Exception {
-    ZooKeeper client = door.connect();
-    String token = token("web", grant("/namespaces/shop", Verb.READ));
+  void acceptsTokenAsDigestPassword() throws Exception {
+    ZooKeeper client = server.connect();
+    String token = createToken("web", grant("/namespaces/shop", Verb.READ));
     client.addAuthInfo("digest", ("any:" + token).getBytes(StandardCharsets.UTF_8));
     assertEquals("1", read(client, SHOP));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "muster_web", "muster_web_0123456789012345678901234567890123456789"})
-  void aWrongTokenIsRefused(String token) throws Exception {
+  void rejectsInvalidToken(String token) throws Exception {
     BlockingQueue<KeeperState> states = new LinkedBlockingQueue<>();
-    ZooKeeper client = door.connect(event -> states.add(event.getState()));
-    show(client, token);
+    ZooKeeper client = server.connect(event -> states.add(event.getState()));
+    authenticate(client, token);
     await(states, KeeperState.AuthFailed);
-    assertTrue(door.auditedDenial(Map.of("action", "sign-in")));
+    assertTrue(server.hasAuditedDenial(Map.of("action", "sign-in")));
   }
 
-  private static void await(BlockingQueue<KeeperState> states, KeeperState wanted)
+  private static void await(BlockingQueue<KeeperState> states, KeeperState expected)
       throws InterruptedException {
     KeeperState state = states.poll(20, TimeUnit.SECONDS);
-    while (state != null && state != wanted) {
+    while (state != null && state != expected) {
       state = states.poll(20, TimeUnit.SECONDS);
     }
-    assertEquals(wanted, state);
+    assertEquals(expected, state);
   }
 
   /** The client reconnects, and its token is then rejected. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aTokenThatIsOverEndsItsConnections(boolean expires) throws Exception {
-    String token = token("web", grant("/namespaces/shop", Verb.READ));
+  void disconnectsWhenTokenExpiresOrIsRevoked(boolean expires) throws Exception {
+    String token = createToken("web", grant("/namespaces/shop", Verb.READ));
     BlockingQueue<KeeperState> states = new LinkedBlockingQueue<>();
-    ZooKeeper client = door.connect(event -> states.add(event.getState()));
-    show(client, token);
+    ZooKeeper client = server.connect(event -> states.add(event.getState()));
+    authenticate(client, token);
     assertEquals("1", read(client, SHOP));
     if (expires) {
-      door.now.addAndGet(TimeUnit.HOURS.toMillis(1));
+      server.now.addAndGet(TimeUnit.HOURS.toMillis(1));
     } else {
-      door.tokens.delete("web", ACT).get(60, TimeUnit.SECONDS);
+      server.tokens.delete("web", OPERATION).get(60, TimeUnit.SECONDS);
     }
     await(states, KeeperState.AuthFailed);
   }
 
   @Test
-  void watchesTellOnlyOfWhatMayBeRead() throws Exception {
+  void watchesFireOnlyForReadableNodes() throws Exception {
     BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
-    ZooKeeper client = door.connect();
-    show(client, token("web", grant("/namespaces/shop", Verb.READ)));
+    ZooKeeper client = server.connect();
+    authenticate(client, createToken("web", grant("/namespaces/shop", Verb.READ)));
     client.addWatch("/config", events::add, AddWatchMode.PERSISTENT_RECURSIVE);
     publish(BANK, "2");
     publish(SHOP, "2");
-    assertEquals(SHOP, path(events));
-    role("web", List.of(), grant("/namespaces/bank", Verb.READ));
+    assertEquals(SHOP, nextEventPath(events));
+    putRole("web", List.of(), grant("/namespaces/bank", Verb.READ));
     publish(SHOP, "3");
     publish(BANK, "3");
-    assertEquals(BANK, path(events));
+    assertEquals(BANK, nextEventPath(events));
   }
 
-  private static String path(BlockingQueue<WatchedEvent> events) throws InterruptedException {
+  private static String nextEventPath(BlockingQueue<WatchedEvent> events)
+      throws InterruptedException {
     WatchedEvent event = events.poll(20, TimeUnit.SECONDS);
     return event == null ? "none" : event.getPath();
   }
 
   @Test
   void clientHistoryNeedsATreeGrant() throws Exception {
-    ZooKeeper owner = door.connect();
-    show(owner, token("jobs", grant("/tree/history", Verb.READ, Verb.WRITE)));
+    ZooKeeper owner = server.connect();
+    authenticate(owner, createToken("jobs", grant("/tree/history", Verb.READ, Verb.WRITE)));
     owner.create("/history", new byte[] {'x'}, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     assertEquals("x", read(owner, "/history"));
-    ZooKeeper other = door.connect();
-    show(other, token("configs", grant("/namespaces", Verb.READ)));
+    ZooKeeper other = server.connect();
+    authenticate(other, createToken("configs", grant("/namespaces", Verb.READ)));
     assertThrows(KeeperException.NoAuthException.class, () -> read(other, "/history"));
   }
 }

@@ -24,7 +24,7 @@ final class ClientSession implements Closeable {
   private @Nullable WireClient connection;
   private long id;
   private byte[] password = new byte[16];
-  private long lastSeen;
+  private long lastZxidSeen;
   private int lastXid;
 
   /** A response or a watch event. */
@@ -50,7 +50,7 @@ final class ClientSession implements Closeable {
     }
 
     /** Returns the body that follows the header. */
-    InputArchive rest() throws IOException {
+    InputArchive body() throws IOException {
       InputArchive archive = WireClient.archive(payload);
       new ReplyHeader().deserialize(archive, "");
       return archive;
@@ -66,7 +66,7 @@ final class ClientSession implements Closeable {
     return id;
   }
 
-  boolean connected() {
+  boolean isConnected() {
     return connection != null;
   }
 
@@ -79,7 +79,7 @@ final class ClientSession implements Closeable {
     WireClient client = new WireClient(address);
     connection = client;
     client.send(
-        WireClient.frame(new ConnectRequest(0, lastSeen, timeoutMillis, id, password, false)));
+        WireClient.frame(new ConnectRequest(0, lastZxidSeen, timeoutMillis, id, password, false)));
     byte[] payload = client.receive();
     if (payload == null)
       throw new IOException("The server closed the connection during the handshake");
@@ -99,17 +99,17 @@ final class ClientSession implements Closeable {
   List<Frame> exchange(List<RawRequest> requests) throws IOException {
     WireClient client = connection;
     if (client == null) throw new IllegalStateException("not connected");
-    RawRequest.Situation situation = new RawRequest.Situation(root, lastSeen);
+    RawRequest.RunContext context = new RawRequest.RunContext(root, lastZxidSeen);
     List<Integer> xids = requests.stream().map(this::xid).toList();
     for (int i = 0; i < requests.size(); i++) {
       RawRequest request = requests.get(i);
       RequestHeader header = new RequestHeader(xids.get(i), request.opcode());
-      Record body = request.body().in(situation);
+      Record body = request.body().build(context);
       if (!client.send(body == null ? WireClient.frame(header) : WireClient.frame(header, body)))
         break;
     }
     List<Frame> frames = new ArrayList<>();
-    for (int answers = 0; answers < requests.size(); ) {
+    for (int responses = 0; responses < requests.size(); ) {
       byte[] payload = client.receive();
       if (payload == null) {
         close();
@@ -118,7 +118,7 @@ final class ClientSession implements Closeable {
       Frame frame = new Frame(payload);
       frames.add(frame);
       if (frame.isEvent()) continue;
-      int expected = xids.get(answers++);
+      int expected = xids.get(responses++);
       if (frame.header().getXid() != expected)
         throw new IOException(
             "Received the response to xid %d instead of xid %d"
@@ -126,7 +126,7 @@ final class ClientSession implements Closeable {
       // Errors and responses to ping, auth and setWatches expose no state, so they do not advance
       // the zxid.
       if (frame.header().getErr() == 0 && expected > 0)
-        lastSeen = Math.max(lastSeen, frame.header().getZxid());
+        lastZxidSeen = Math.max(lastZxidSeen, frame.header().getZxid());
     }
     return frames;
   }
@@ -136,7 +136,7 @@ final class ClientSession implements Closeable {
    *
    * @return whether the server closed the old connection
    */
-  boolean changeConnection() throws IOException {
+  boolean resumeOnNewConnection() throws IOException {
     try (WireClient old = connection) {
       connect();
       return old != null && old.receive() == null;
@@ -144,8 +144,8 @@ final class ClientSession implements Closeable {
   }
 
   /** Drops the connection, and waits until the server has closed its side. */
-  void hangUp() throws IOException {
-    if (connection != null) connection.hangUp();
+  void disconnect() throws IOException {
+    if (connection != null) connection.disconnect();
     connection = null;
   }
 

@@ -8,24 +8,24 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.discovery.Discovery;
-import dev.muster.discovery.Health;
-import dev.muster.discovery.Hosts;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.InstanceStatus;
-import dev.muster.discovery.Presence;
-import dev.muster.discovery.Registration;
-import dev.muster.discovery.ServiceSettings;
-import dev.muster.discovery.Services;
-import dev.muster.discovery.StoredInstance;
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.ServiceSettingsStore;
 import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.discovery.registration.HostMaintenance;
+import dev.muster.discovery.registration.InstanceRegistry;
+import dev.muster.discovery.registration.Presence;
+import dev.muster.discovery.registration.Registration;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -73,25 +73,25 @@ class CuratorDiscoveryTest {
   /** An application's custom instance data. */
   record Payload(String owner, int cores) {}
 
-  private LocalServer door;
+  private LocalZooKeeperAdapter server;
   private CuratorFramework client;
-  private ServiceDiscovery<Payload> curators;
+  private ServiceDiscovery<Payload> curatorDiscovery;
 
   @BeforeEach
   void start() throws Exception {
-    door = new LocalServer();
+    server = new LocalZooKeeperAdapter();
     submit(
-        new Change.Ensure(NamespaceNodes.path("shop"), Life.persistent()),
-        new Change.Ensure(NamespaceNodes.services("shop"), Life.persistent()));
+        new Change.Ensure(NamespaceNodes.path("shop"), NodeLifetime.persistent()),
+        new Change.Ensure(NamespaceNodes.services("shop"), NodeLifetime.persistent()));
     client = client();
-    curators = discovery(client, "/services/shop");
+    curatorDiscovery = discovery(client, "/services/shop");
   }
 
   @AfterEach
   void stop() throws Exception {
-    curators.close();
+    curatorDiscovery.close();
     client.close();
-    door.close();
+    server.close();
   }
 
   /**
@@ -100,15 +100,15 @@ class CuratorDiscoveryTest {
    * briefly disappear.
    */
   private CuratorFramework client() throws InterruptedException {
-    CountDownLatch told = new CountDownLatch(1);
+    CountDownLatch notified = new CountDownLatch(1);
     CuratorFramework started =
         CuratorFrameworkFactory.builder()
-            .connectString("127.0.0.1:" + door.port())
+            .connectString("127.0.0.1:" + server.port())
             .retryPolicy(new RetryOneTime(100))
-            .connectionStateListenerManagerFactory(client -> new CountedListeners(told))
+            .connectionStateListenerManagerFactory(client -> new CountedListeners(notified))
             .build();
     started.start();
-    assertTrue(told.await(20, TimeUnit.SECONDS), "connected");
+    assertTrue(notified.await(20, TimeUnit.SECONDS), "connected");
     return started;
   }
 
@@ -162,18 +162,19 @@ class CuratorDiscoveryTest {
 
   private void submit(Change... changes) throws Exception {
     Reply reply =
-        door.store
+        server
+            .store
             .submit(new Command.Transact(List.of(), List.of(changes)))
             .get(60, TimeUnit.SECONDS);
     assertTrue(reply instanceof Reply.Done, reply::toString);
   }
 
-  private Node found() {
-    return door.store.local().tree().find(KEY.path());
+  private Node instanceNode() {
+    return server.store.local().tree().find(KEY.path());
   }
 
-  private Instance catalogued() {
-    Node node = found();
+  private Instance storedInstance() {
+    Node node = instanceNode();
     assertNotNull(node);
     return StoredInstance.decode(node.data());
   }
@@ -190,42 +191,44 @@ class CuratorDiscoveryTest {
   }
 
   @Test
-  void whatCuratorRegistersIsInTheCatalogUntilItsSessionEnds() throws Exception {
+  void curatorInstanceStaysInCatalogUntilSessionEnds() throws Exception {
     ServiceInstance<Payload> instance = instance(8080);
-    curators.registerService(instance);
-    assertEquals("10.0.0.1", catalogued().address());
-    assertEquals(8080, catalogued().port());
-    assertEquals(8443, catalogued().port("https"));
-    assertEquals(Map.of("owner", "pay \"team\"", "cores", "4"), catalogued().metadata());
-    assertTrue(StoredInstance.asListed(found().data()).utf8().endsWith("\"}}"));
-    assertEquals(instance, curators.queryForInstance("payment", "p1"));
-    assertEquals(instance.getPayload(), curators.queryForInstance("payment", "p1").getPayload());
+    curatorDiscovery.registerService(instance);
+    assertEquals("10.0.0.1", storedInstance().address());
+    assertEquals(8080, storedInstance().port());
+    assertEquals(8443, storedInstance().port("https"));
+    assertEquals(Map.of("owner", "pay \"team\"", "cores", "4"), storedInstance().metadata());
+    assertTrue(StoredInstance.asListed(instanceNode().data()).utf8().endsWith("\"}}"));
+    assertEquals(instance, curatorDiscovery.queryForInstance("payment", "p1"));
+    assertEquals(
+        instance.getPayload(), curatorDiscovery.queryForInstance("payment", "p1").getPayload());
 
-    curators.updateService(instance(8081));
-    assertEquals(8081, catalogued().port());
-    curators.unregisterService(instance);
-    assertNull(found());
+    curatorDiscovery.updateService(instance(8081));
+    assertEquals(8081, storedInstance().port());
+    curatorDiscovery.unregisterService(instance);
+    assertNull(instanceNode());
 
     try (CuratorFramework other = client()) {
       other.create().withMode(CreateMode.EPHEMERAL).forPath(KEY.path().toString(), JSON);
-      assertNotNull(found());
+      assertNotNull(instanceNode());
     }
-    Await.until("the instance is removed with its session", () -> found() == null);
+    Await.until("the instance is removed with its session", () -> instanceNode() == null);
   }
 
   @Test
-  void whatOthersRegisterIsSeenByCurator() throws Exception {
+  void curatorSeesNativeInstances() throws Exception {
     MemoryHeartbeats heartbeats = new MemoryHeartbeats();
-    Discovery discovery =
-        new Discovery(
-            door.store,
-            new Sessions(door.store, heartbeats),
+    InstanceRegistry discovery =
+        new InstanceRegistry(
+            server.store,
+            new Sessions(server.store, heartbeats),
             heartbeats,
             AddressPolicy.NONE,
             System::currentTimeMillis);
-    try (ServiceCache<Payload> cache = curators.serviceCacheBuilder().name("payment").build();
+    try (ServiceCache<Payload> cache =
+            curatorDiscovery.serviceCacheBuilder().name("payment").build();
         ServiceProvider<Payload> provider =
-            curators.serviceProviderBuilder().serviceName("payment").build()) {
+            curatorDiscovery.serviceProviderBuilder().serviceName("payment").build()) {
       cache.start();
       provider.start();
       Registration registration = Registration.of("10.0.0.2", 9090).with(new Presence.Persistent());
@@ -240,7 +243,8 @@ class CuratorDiscoveryTest {
       // A draining instance gets no new traffic.
       submit(
           new Change.SetAttributes(
-              KEY.path(), InstanceStatus.none().withDraining(1L).in(found().attributes())));
+              KEY.path(),
+              InstanceStatus.none().withDraining(1L).writeTo(instanceNode().attributes())));
       Await.until("the provider omits the instance", () -> provider.getInstance() == null);
       Await.until(
           "the instance is disabled",
@@ -253,39 +257,39 @@ class CuratorDiscoveryTest {
 
   /** Host maintenance applies to the instances on that host, whichever protocol registered them. */
   @Test
-  void anInstanceThatMovesLeavesAMaintenanceBehind() throws Exception {
+  void movingToAnotherHostEndsMaintenance() throws Exception {
     submit(
-        new Change.Ensure(Hosts.ALL, Life.persistent()),
-        Change.Create.persistent(Hosts.ALL.child("10.0.0.1"), Bytes.utf8("new disk")));
+        new Change.Ensure(HostMaintenance.ALL, NodeLifetime.persistent()),
+        Change.Create.persistent(HostMaintenance.ALL.child("10.0.0.1"), Bytes.utf8("new disk")));
     ZooKeeper raw = client.getZookeeperClient().getZooKeeper();
     raw.create("/services/shop/payment", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
     String path = KEY.path().toString();
     raw.create(path, JSON, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-    assertFalse(InstanceStatus.isServed(found(), Health.WARNING));
-    byte[] elsewhere = new String(JSON, UTF_8).replace("10.0.0.1", "10.0.0.2").getBytes(UTF_8);
-    Stat moved = raw.setData(path, elsewhere, 0);
-    assertTrue(InstanceStatus.isServed(found(), Health.WARNING));
+    assertFalse(InstanceStatus.receivesTraffic(instanceNode(), Health.WARNING));
+    byte[] movedJson = new String(JSON, UTF_8).replace("10.0.0.1", "10.0.0.2").getBytes(UTF_8);
+    Stat moved = raw.setData(path, movedJson, 0);
+    assertTrue(InstanceStatus.receivesTraffic(instanceNode(), Health.WARNING));
     // The version reported to the client is valid for exactly one conditional write.
     assertEquals(moved.getVersion(), raw.exists(path, false).getVersion());
-    raw.setData(path, elsewhere, moved.getVersion());
+    raw.setData(path, movedJson, moved.getVersion());
     assertThrows(
         KeeperException.BadVersionException.class,
-        () -> raw.setData(path, elsewhere, moved.getVersion()));
+        () -> raw.setData(path, movedJson, moved.getVersion()));
   }
 
   /** Dubbo, for example, registers its applications directly under {@code /services}. */
   @Test
-  void whatIsNoNamespaceIsFree() throws Exception {
+  void allowsWritesOutsideNamespaces() throws Exception {
     ServiceInstance<Payload> instance = instance(8080);
-    try (ServiceDiscovery<Payload> free = discovery(client, "/services")) {
-      free.registerService(instance);
-      assertEquals(Set.of("payment", "shop"), Set.copyOf(free.queryForNames()));
+    try (ServiceDiscovery<Payload> rootDiscovery = discovery(client, "/services")) {
+      rootDiscovery.registerService(instance);
+      assertEquals(Set.of("payment", "shop"), Set.copyOf(rootDiscovery.queryForNames()));
       // Curator deletes and recreates its registrations when it is notified of the connection.
       Await.until(
           "the instance is registered",
-          () -> instance.equals(free.queryForInstance("payment", "p1")));
-      free.unregisterService(instance);
-      assertNull(free.queryForInstance("payment", "p1"));
+          () -> instance.equals(rootDiscovery.queryForInstance("payment", "p1")));
+      rootDiscovery.unregisterService(instance);
+      assertNull(rootDiscovery.queryForInstance("payment", "p1"));
       assertThrows(
           KeeperException.NoAuthException.class,
           () -> client.create().forPath("/services/shop/10.0.0.1:80", JSON));
@@ -293,8 +297,8 @@ class CuratorDiscoveryTest {
   }
 
   @Test
-  void theFirstMayBeAClientOfZooKeeper() throws Exception {
-    try (LocalServer empty = new LocalServer()) {
+  void clientCanCreateServicesRootUnlessEphemeral() throws Exception {
+    try (LocalZooKeeperAdapter empty = new LocalZooKeeperAdapter()) {
       ZooKeeper raw = empty.connect();
       assertThrows(
           KeeperException.NoAuthException.class,
@@ -306,12 +310,12 @@ class CuratorDiscoveryTest {
 
   @Test
   void registrationsOutsideNamespacesStayOutOfTheCatalog() throws Exception {
-    try (ServiceDiscovery<Payload> own = discovery(client, "/services/own")) {
+    try (ServiceDiscovery<Payload> customDiscovery = discovery(client, "/services/own")) {
       ServiceInstance<Payload> instance = instance(8080);
-      own.registerService(instance);
-      assertEquals(List.of(instance), List.copyOf(own.queryForInstances("payment")));
+      customDiscovery.registerService(instance);
+      assertEquals(List.of(instance), List.copyOf(customDiscovery.queryForInstances("payment")));
       client.create().forPath("/services/own/payment/.service", new byte[1]);
-      Node service = door.store.local().tree().find(InstanceKey.servicePath("own", "payment"));
+      Node service = server.store.local().tree().find(InstanceKey.servicePath("own", "payment"));
       assertEquals(0, InstanceKey.count(service));
       assertEquals(ServiceSettings.DEFAULT, ServiceSettings.of(service));
     }
@@ -319,7 +323,7 @@ class CuratorDiscoveryTest {
 
   @Test
   void namespacesStayUsableUnderAProtectedRoot() throws Exception {
-    ZooKeeper owner = door.connect();
+    ZooKeeper owner = server.connect();
     owner.addAuthInfo("digest", "owner:secret".getBytes(UTF_8));
     owner.setACL("/services", Ids.CREATOR_ALL_ACL, -1);
     assertNotNull(client.checkExists().forPath("/services"));
@@ -327,19 +331,19 @@ class CuratorDiscoveryTest {
         KeeperException.NoAuthException.class, () -> client.getData().forPath("/services"));
     assertThrows(KeeperException.NoAuthException.class, () -> owner.delete("/services/shop", -1));
     assertThrows(KeeperException.NotEmptyException.class, () -> owner.delete("/services", -1));
-    curators.registerService(instance(8080));
-    assertEquals(8080, catalogued().port());
-    assertEquals(1, curators.queryForInstances("payment").size());
+    curatorDiscovery.registerService(instance(8080));
+    assertEquals(8080, storedInstance().port());
+    assertEquals(1, curatorDiscovery.queryForInstances("payment").size());
   }
 
   @Test
-  void aNamespaceTakesNoMoreInstancesThanItMay() throws Exception {
+  void enforcesNamespaceInstanceQuota() throws Exception {
     submit(
         new Change.SetAttributes(
             NamespaceNodes.path("shop"), Change.attributes(Map.of("instances-max", "0"))));
     assertThrows(
         KeeperException.QuotaExceededException.class,
-        () -> curators.registerService(instance(8080)));
+        () -> curatorDiscovery.registerService(instance(8080)));
   }
 
   @ParameterizedTest
@@ -352,8 +356,8 @@ class CuratorDiscoveryTest {
         "{\"address\":\"no host\",\"port\":1}",
         "{\"address\":\"10.0.0.1\",\"port\":70000}"
       })
-  void whatIsNoInstanceIsRefused(String data) throws Exception {
-    ZooKeeper raw = door.connect();
+  void rejectsInvalidInstanceJson(String data) throws Exception {
+    ZooKeeper raw = server.connect();
     raw.create("/services/shop/payment", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
     assertThrows(
         KeeperException.BadArgumentsException.class,
@@ -366,9 +370,9 @@ class CuratorDiscoveryTest {
   }
 
   @Test
-  void nothingElseIsWrittenAmongTheServices() throws Exception {
-    curators.registerService(instance(8080));
-    ZooKeeper raw = door.connect();
+  void rejectsOtherWritesInNamespace() throws Exception {
+    curatorDiscovery.registerService(instance(8080));
+    ZooKeeper raw = server.connect();
     for (String path :
         List.of(
             "/services/shop/payment/.service",
@@ -389,9 +393,9 @@ class CuratorDiscoveryTest {
   }
 
   @Test
-  void whoDoesNotSeeServicesRegistersNone() throws Exception {
-    ZooKeeperSettings hidden = new TestSettings().build();
-    try (LocalServer other = new LocalServer(hidden, false)) {
+  void anonymousClientCannotRegister() throws Exception {
+    ZooKeeperSettings settings = new ZooKeeperSettingsBuilder().build();
+    try (LocalZooKeeperAdapter other = new LocalZooKeeperAdapter(settings, false)) {
       ZooKeeper raw = other.connect();
       for (CreateMode mode : List.of(CreateMode.CONTAINER, CreateMode.EPHEMERAL)) {
         String path = mode.isEphemeral() ? KEY.path().toString() : KEY.servicePath().toString();
@@ -412,37 +416,38 @@ class CuratorDiscoveryTest {
             .address("my_app_1")
             .port(20880)
             .build();
-    curators.registerService(instance);
-    assertEquals(instance, curators.queryForInstance(key.service(), key.id()));
+    curatorDiscovery.registerService(instance);
+    assertEquals(instance, curatorDiscovery.queryForInstance(key.service(), key.id()));
     assertEquals(
         "my_app_1",
-        StoredInstance.decode(door.store.local().tree().find(key.path()).data()).address());
+        StoredInstance.decode(server.store.local().tree().find(key.path()).data()).address());
   }
 
-  private Services setWeightRule(int weight) throws Exception {
+  private ServiceSettingsStore setWeightRule(int weight) throws Exception {
     var rule = new ServiceSettings.WeightRule(Selector.parse("id=p1"), weight);
-    Services services = new Services(door.store);
+    ServiceSettingsStore services = new ServiceSettingsStore(server.store);
     services
-        .change("shop", "payment", null, settings -> settings.withWeights(List.of(rule)))
+        .update("shop", "payment", null, settings -> settings.withWeights(List.of(rule)))
         .get(20, TimeUnit.SECONDS);
     return services;
   }
 
   @Test
-  void providersFollowWeightRules() throws Exception {
-    curators.registerService(instance(8080));
+  void providersApplyWeightRules() throws Exception {
+    curatorDiscovery.registerService(instance(8080));
     try (ServiceProvider<Payload> provider =
-        curators.serviceProviderBuilder().serviceName("payment").build()) {
+        curatorDiscovery.serviceProviderBuilder().serviceName("payment").build()) {
       provider.start();
       assertNotNull(provider.getInstance());
       setWeightRule(0);
       // The write came from outside this session, so a read may not show it yet.
       Await.until(
-          "queries see the rule", () -> !curators.queryForInstance("payment", "p1").isEnabled());
+          "queries see the rule",
+          () -> !curatorDiscovery.queryForInstance("payment", "p1").isEnabled());
       Await.until("a new rule disables it", () -> provider.getInstance() == null);
       setWeightRule(5);
       Await.until("a changed rule enables it", () -> provider.getInstance() != null);
-      Services services = setWeightRule(0);
+      ServiceSettingsStore services = setWeightRule(0);
       Await.until("a changed rule disables it", () -> provider.getInstance() == null);
 
       String path = KEY.path().toString();
@@ -458,12 +463,12 @@ class CuratorDiscoveryTest {
 
   @Test
   void ruleChangesAreReportedAfterReconnecting() throws Exception {
-    curators.registerService(instance(8080));
-    Services services = setWeightRule(0);
-    try (ClientSession session = new ClientSession(door.address(), "/services/shop/payment")) {
+    curatorDiscovery.registerService(instance(8080));
+    ServiceSettingsStore services = setWeightRule(0);
+    try (ClientSession session = new ClientSession(server.address(), "/services/shop/payment")) {
       session.connect();
       session.exchange(List.of(RawRequest.getData("/p1", true)));
-      session.hangUp();
+      session.disconnect();
       services.reset("shop", "payment", null).get(20, TimeUnit.SECONDS);
       session.connect();
       RawRequest restore = RawRequest.setWatches(List.of("/p1"), List.of(), List.of());

@@ -36,20 +36,20 @@ import org.junit.jupiter.api.Test;
 
 /** Runs Curator's recipes with two clients. */
 class CuratorTest {
-  private LocalServer door;
-  private CuratorFramework one;
-  private CuratorFramework other;
+  private LocalZooKeeperAdapter server;
+  private CuratorFramework first;
+  private CuratorFramework second;
 
   @BeforeEach
   void start() throws Exception {
-    door = new LocalServer();
-    one = client();
-    other = client();
+    server = new LocalZooKeeperAdapter();
+    first = client();
+    second = client();
   }
 
   private CuratorFramework client() throws InterruptedException {
     CuratorFramework client =
-        CuratorFrameworkFactory.newClient("127.0.0.1:" + door.port(), new RetryOneTime(10));
+        CuratorFrameworkFactory.newClient("127.0.0.1:" + server.port(), new RetryOneTime(10));
     client.start();
     assertTrue(client.blockUntilConnected(60, SECONDS));
     return client;
@@ -57,63 +57,63 @@ class CuratorTest {
 
   @AfterEach
   void stop() {
-    one.close();
-    other.close();
-    door.close();
+    first.close();
+    second.close();
+    server.close();
   }
 
   @Test
-  void asynchronousRequestsAndTheirWatches() throws Exception {
-    AsyncCuratorFramework async = AsyncCuratorFramework.wrap(one);
+  void supportsAsyncRequestsAndWatches() throws Exception {
+    AsyncCuratorFramework async = AsyncCuratorFramework.wrap(first);
     assertEquals(
         "/a/b/c",
-        done(
+        await(
             async
                 .create()
                 .withOptions(Set.of(CreateOption.createParentsIfNeeded))
                 .forPath("/a/b/c", "1".getBytes(UTF_8))));
     AsyncStage<byte[]> read = async.watched().getData().forPath("/a/b/c");
-    assertArrayEquals("1".getBytes(UTF_8), done(read));
+    assertArrayEquals("1".getBytes(UTF_8), await(read));
     CompletionStage<WatchedEvent> event = read.event();
-    done(
-        AsyncCuratorFramework.wrap(other)
+    await(
+        AsyncCuratorFramework.wrap(second)
             .transaction()
             .forOperations(
                 List.of(
                     async.transactionOp().check().withVersion(0).forPath("/a/b/c"),
                     async.transactionOp().setData().forPath("/a/b/c", "2".getBytes(UTF_8)),
                     async.transactionOp().create().forPath("/a/b/d"))));
-    assertEquals(EventType.NodeDataChanged, done(event).getType());
-    Stat stat = done(async.checkExists().forPath("/a/b"));
+    assertEquals(EventType.NodeDataChanged, await(event).getType());
+    Stat stat = await(async.checkExists().forPath("/a/b"));
     assertEquals(2, stat.getNumChildren());
   }
 
-  private static <T> T done(CompletionStage<T> stage) throws Exception {
+  private static <T> T await(CompletionStage<T> stage) throws Exception {
     return stage.toCompletableFuture().get(60, SECONDS);
   }
 
   @Test
-  void semaphoresAndLocksHaveRoomForSoMany() throws Exception {
-    InterProcessSemaphoreV2 ones = new InterProcessSemaphoreV2(one, "/semaphore", 1);
-    InterProcessSemaphoreV2 others = new InterProcessSemaphoreV2(other, "/semaphore", 1);
-    Lease lease = ones.acquire(60, SECONDS);
-    CompletableFuture<Lease> next = CompletableFuture.supplyAsync(() -> acquire(others));
+  void supportsSemaphoresAndReadWriteLocks() throws Exception {
+    InterProcessSemaphoreV2 firstRecipe = new InterProcessSemaphoreV2(first, "/semaphore", 1);
+    InterProcessSemaphoreV2 secondRecipe = new InterProcessSemaphoreV2(second, "/semaphore", 1);
+    Lease lease = firstRecipe.acquire(60, SECONDS);
+    CompletableFuture<Lease> next = CompletableFuture.supplyAsync(() -> acquire(secondRecipe));
     Await.until(
         "the second client waits",
-        () -> one.getChildren().forPath("/semaphore/leases").size() == 2);
+        () -> first.getChildren().forPath("/semaphore/leases").size() == 2);
     assertFalse(next.isDone());
-    ones.returnLease(lease);
-    others.returnLease(next.get(60, SECONDS));
+    firstRecipe.returnLease(lease);
+    secondRecipe.returnLease(next.get(60, SECONDS));
 
-    InterProcessReadWriteLock onesLock = new InterProcessReadWriteLock(one, "/lock");
-    InterProcessReadWriteLock othersLock = new InterProcessReadWriteLock(other, "/lock");
-    assertTrue(onesLock.readLock().acquire(60, SECONDS));
-    assertTrue(othersLock.readLock().acquire(60, SECONDS));
-    assertFalse(othersLock.writeLock().acquire(1, java.util.concurrent.TimeUnit.MILLISECONDS));
-    othersLock.readLock().release();
-    onesLock.readLock().release();
-    assertTrue(othersLock.writeLock().acquire(60, SECONDS));
-    othersLock.writeLock().release();
+    InterProcessReadWriteLock firstLock = new InterProcessReadWriteLock(first, "/lock");
+    InterProcessReadWriteLock secondLock = new InterProcessReadWriteLock(second, "/lock");
+    assertTrue(firstLock.readLock().acquire(60, SECONDS));
+    assertTrue(secondLock.readLock().acquire(60, SECONDS));
+    assertFalse(secondLock.writeLock().acquire(1, java.util.concurrent.TimeUnit.MILLISECONDS));
+    secondLock.readLock().release();
+    firstLock.readLock().release();
+    assertTrue(secondLock.writeLock().acquire(60, SECONDS));
+    secondLock.writeLock().release();
   }
 
   private static Lease acquire(InterProcessSemaphoreV2 semaphore) {
@@ -125,52 +125,55 @@ class CuratorTest {
   }
 
   @Test
-  void numbersAreShared() throws Exception {
-    DistributedAtomicLong ones = new DistributedAtomicLong(one, "/number", new RetryOneTime(10));
-    DistributedAtomicLong others =
-        new DistributedAtomicLong(other, "/number", new RetryOneTime(10));
-    assertTrue(ones.add(40L).succeeded());
-    assertEquals(42, others.add(2L).postValue());
-    try (SharedCount count = new SharedCount(one, "/count", 1);
-        SharedCount same = new SharedCount(other, "/count", 1)) {
+  void supportsSharedCounters() throws Exception {
+    DistributedAtomicLong firstRecipe =
+        new DistributedAtomicLong(first, "/number", new RetryOneTime(10));
+    DistributedAtomicLong secondRecipe =
+        new DistributedAtomicLong(second, "/number", new RetryOneTime(10));
+    assertTrue(firstRecipe.add(40L).succeeded());
+    assertEquals(42, secondRecipe.add(2L).postValue());
+    try (SharedCount count = new SharedCount(first, "/count", 1);
+        SharedCount secondView = new SharedCount(second, "/count", 1)) {
       count.start();
-      same.start();
+      secondView.start();
       count.setCount(7);
-      Await.until("the second client sees the count", () -> same.getCount() == 7);
+      Await.until("the second client sees the count", () -> secondView.getCount() == 7);
     }
   }
 
   @Test
-  void membersMeetAndQueuesKeepTheirOrder() throws Exception {
-    DistributedDoubleBarrier ones = new DistributedDoubleBarrier(one, "/barrier", 2);
+  void supportsBarriersQueuesAndGroups() throws Exception {
+    DistributedDoubleBarrier firstRecipe = new DistributedDoubleBarrier(first, "/barrier", 2);
     CompletableFuture<Boolean> entered =
         CompletableFuture.supplyAsync(
             () -> {
               try {
-                return ones.enter(60, SECONDS);
+                return firstRecipe.enter(60, SECONDS);
               } catch (Exception e) {
                 throw new AssertionError(e);
               }
             });
-    assertTrue(new DistributedDoubleBarrier(other, "/barrier", 2).enter(60, SECONDS));
+    assertTrue(new DistributedDoubleBarrier(second, "/barrier", 2).enter(60, SECONDS));
     assertTrue(entered.get(60, SECONDS));
 
-    SimpleDistributedQueue queue = new SimpleDistributedQueue(one, "/queue");
+    SimpleDistributedQueue queue = new SimpleDistributedQueue(first, "/queue");
     for (String each : List.of("a", "b")) {
       assertTrue(queue.offer(each.getBytes(UTF_8)));
     }
-    SimpleDistributedQueue same = new SimpleDistributedQueue(other, "/queue");
-    assertArrayEquals("a".getBytes(UTF_8), same.take());
-    assertArrayEquals("b".getBytes(UTF_8), same.take());
-    assertNull(same.poll());
+    SimpleDistributedQueue secondView = new SimpleDistributedQueue(second, "/queue");
+    assertArrayEquals("a".getBytes(UTF_8), secondView.take());
+    assertArrayEquals("b".getBytes(UTF_8), secondView.take());
+    assertNull(secondView.poll());
 
-    try (GroupMember member = new GroupMember(one, "/group", "one");
-        GroupMember another = new GroupMember(other, "/group", "other")) {
+    try (GroupMember member = new GroupMember(first, "/group", "one");
+        GroupMember secondMember = new GroupMember(second, "/group", "other")) {
       member.start();
-      another.start();
+      secondMember.start();
       Await.until(
           "both members see each other",
-          () -> member.getCurrentMembers().size() == 2 && another.getCurrentMembers().size() == 2);
+          () ->
+              member.getCurrentMembers().size() == 2
+                  && secondMember.getCurrentMembers().size() == 2);
     }
   }
 }

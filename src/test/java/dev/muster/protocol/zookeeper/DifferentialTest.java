@@ -60,26 +60,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DifferentialTest {
   private static final int STEPS = 60;
 
-  private static final Set<Generator.Group> GROUPS = EnumSet.allOf(Generator.Group.class);
+  private static final Set<StepGenerator.FeatureGroup> GROUPS =
+      EnumSet.allOf(StepGenerator.FeatureGroup.class);
 
-  private static Contestant zookeeper;
-  private static Contestant judged;
+  private static ProtocolServer zookeeper;
+  private static ProtocolServer underTest;
 
   /** Starts or locates the server to compare with ZooKeeper. */
-  private static Contestant judged() throws Exception {
+  private static ProtocolServer underTest() throws Exception {
     String running = System.getProperty("muster.differential.address");
-    return running == null ? new LocalServer() : Contestant.at(running);
+    return running == null ? new LocalZooKeeperAdapter() : ProtocolServer.external(running);
   }
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     zookeeper = RealZooKeeper.start(folder);
-    judged = judged();
+    underTest = underTest();
   }
 
   @AfterAll
   static void stop() {
-    if (judged != null) judged.close();
+    if (underTest != null) underTest.close();
     if (zookeeper != null) zookeeper.close();
   }
 
@@ -92,29 +93,31 @@ class DifferentialTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void answersAsZooKeeperDoes(long seed) {
-    new Comparison(zookeeper, judged)
-        .of(new Generator(seed, GROUPS).steps(STEPS))
+  void respondsLikeZooKeeper(long seed) {
+    new DifferentialCheck(zookeeper, underTest)
+        .findDifference(new StepGenerator(seed, GROUPS).steps(STEPS))
         .ifPresent(difference -> fail("seed " + seed + "\n" + difference));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"/config", "/services", "/history"})
   void matchesUnderPathsThatMusterAlsoUses(String parent) throws IOException {
-    for (Contestant server : List.of(zookeeper, judged)) {
+    for (ProtocolServer server : List.of(zookeeper, underTest)) {
       try (ClientSession session = new ClientSession(server.address(), parent)) {
         session.connect();
         for (String path : List.of("/", RawRequest.QUOTA + "/")) {
-          RawRequest create = RawRequest.create(path, null, AccessLists.OPEN, 0, false);
+          RawRequest create = RawRequest.create(path, null, TestAcls.OPEN, 0, false);
           int error = session.exchange(List.of(create)).get(0).header().getErr();
           assertTrue(error == KeeperCode.OK || error == KeeperCode.NODE_EXISTS, "error " + error);
         }
         session.exchange(List.of(RawRequest.closeSession()));
       }
     }
-    Comparison comparison = new Comparison(zookeeper, judged, parent);
+    DifferentialCheck comparison = new DifferentialCheck(zookeeper, underTest, parent);
     for (long seed = 1; seed <= Long.getLong("muster.differential.seeds", 8); seed++) {
-      assertEquals(Optional.empty(), comparison.of(new Generator(seed, GROUPS).steps(STEPS)));
+      assertEquals(
+          Optional.empty(),
+          comparison.findDifference(new StepGenerator(seed, GROUPS).steps(STEPS)));
     }
   }
 
@@ -122,26 +125,26 @@ class DifferentialTest {
   @ValueSource(strings = {"/config", "/services", "/history"})
   @Order(1) // Other tests leave nodes there.
   void enforcesTheAclOfPathsThatMusterAlsoUses(String root) throws Exception {
-    for (Contestant server : List.of(zookeeper, judged)) {
+    for (ProtocolServer server : List.of(zookeeper, underTest)) {
       ZooKeeper owner = connect(server);
       ZooKeeper anonymous = connect(server);
       try {
         owner.addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
         owner.create(root, null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
         for (String path : List.of("/a", "/a/b", "/a/b/c", "/leaf")) {
-          owner.create(root + path, null, AccessLists.OPEN, CreateMode.PERSISTENT);
+          owner.create(root + path, null, TestAcls.OPEN, CreateMode.PERSISTENT);
         }
         for (Op denied :
             List.of(
                 Op.delete(root + "/leaf", -1),
                 Op.setData(root, null, -1),
-                create(root + "/new", AccessLists.OPEN))) {
+                create(root + "/new", TestAcls.OPEN))) {
           assertThrows(
               KeeperException.NoAuthException.class, () -> anonymous.multi(List.of(denied)));
         }
         for (String path : List.of(root, root + "/a/b/c")) {
           assertEquals(1, owner.setData(path, new byte[1], 0).getVersion());
-          assertEquals(1, owner.setACL(path, AccessLists.OPEN, 0).getAversion());
+          assertEquals(1, owner.setACL(path, TestAcls.OPEN, 0).getAversion());
         }
         ZKUtil.deleteRecursive(anonymous, root);
         assertNull(owner.exists(root, false));
@@ -154,7 +157,7 @@ class DifferentialTest {
 
   @Test
   void mntrUsesZooKeepersKeysAndNumberFormats() throws IOException {
-    Set<String> lines = mntrFormats(judged);
+    Set<String> lines = mntrFormats(underTest);
     assertTrue(
         lines.containsAll(Set.of("zk_p99_readlatency\tN", "zk_avg_fsynctime\tN.N")),
         lines::toString);
@@ -162,8 +165,8 @@ class DifferentialTest {
     assertEquals(Set.of(), lines);
   }
 
-  private static Set<String> mntrFormats(Contestant server) throws IOException {
-    return WireClient.fourLetters(server.address(), "mntr")
+  private static Set<String> mntrFormats(ProtocolServer server) throws IOException {
+    return WireClient.fourLetterCommand(server.address(), "mntr")
         .lines()
         .filter(line -> !line.startsWith("zk_version"))
         .map(line -> line.replaceAll("\\b\\d+(E-\\d+)?", "N"))
@@ -171,8 +174,8 @@ class DifferentialTest {
   }
 
   @Test
-  void greetsAsZooKeeperDoes() throws IOException {
-    assertEquals(Greetings.heardFrom(zookeeper), Greetings.heardFrom(judged));
+  void handshakesLikeZooKeeper() throws IOException {
+    assertEquals(HandshakeCases.run(zookeeper), HandshakeCases.run(underTest));
   }
 
   private interface Scenario {
@@ -181,7 +184,7 @@ class DifferentialTest {
 
   /** Runs the scenario with ZooKeeper's own client against each server. */
   private static void assertBoth(Object expected, Scenario scenario) throws Exception {
-    for (Contestant server : List.of(zookeeper, judged)) {
+    for (ProtocolServer server : List.of(zookeeper, underTest)) {
       ZooKeeper client = connect(server);
       try {
         assertEquals(expected, scenario.run(client), server.getClass().getSimpleName());
@@ -191,14 +194,14 @@ class DifferentialTest {
     }
   }
 
-  private static ZooKeeper connect(Contestant server) throws IOException {
+  private static ZooKeeper connect(ProtocolServer server) throws IOException {
     String address =
         server.address().getAddress().getHostAddress() + ":" + server.address().getPort();
     return new ZooKeeper(address, 30_000, event -> {});
   }
 
   private static String createParent(ZooKeeper client) throws Exception {
-    return client.create("/", null, AccessLists.OPEN, CreateMode.PERSISTENT_SEQUENTIAL);
+    return client.create("/", null, TestAcls.OPEN, CreateMode.PERSISTENT_SEQUENTIAL);
   }
 
   private static Op create(String path, List<ACL> acl) {
@@ -212,7 +215,7 @@ class DifferentialTest {
         client -> {
           client.addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
           String path = createParent(client);
-          client.setACL(path, new ArrayList<>(AccessLists.NULL_ID_CREATOR), -1);
+          client.setACL(path, new ArrayList<>(TestAcls.NULL_ID_CREATOR), -1);
           return client.getACL(path, null).get(0).getId().getScheme();
         });
   }
@@ -226,7 +229,7 @@ class DifferentialTest {
           client.create(
               parent + "/ttl",
               null,
-              AccessLists.OPEN,
+              TestAcls.OPEN,
               CreateMode.PERSISTENT_WITH_TTL,
               null,
               EphemeralType.TTL.maxValue());
@@ -239,9 +242,9 @@ class DifferentialTest {
     assertBoth(
         17_000,
         client -> {
-          client.create("/m", null, AccessLists.OPEN, CreateMode.PERSISTENT);
+          client.create("/m", null, TestAcls.OPEN, CreateMode.PERSISTENT);
           List<String> paths = IntStream.range(0, 17_000).mapToObj(i -> "/m/" + i).toList();
-          client.multi(paths.stream().map(path -> create(path, AccessLists.OPEN)).toList());
+          client.multi(paths.stream().map(path -> create(path, TestAcls.OPEN)).toList());
           int created = client.getAllChildrenNumber("/m");
           client.multi(paths.stream().map(path -> Op.delete(path, -1)).toList());
           client.delete("/m", -1);
@@ -273,7 +276,7 @@ class DifferentialTest {
 
   @Test
   void disconnectsAfterAnUnknownOpcode() throws IOException {
-    for (Contestant server : List.of(zookeeper, judged)) {
+    for (ProtocolServer server : List.of(zookeeper, underTest)) {
       try (WireClient client = new WireClient(server.address())) {
         client.send(WireClient.frame(new ConnectRequest(0, 0, 40_000, 0, new byte[16], false)));
         assertNotNull(client.receive());
@@ -288,11 +291,11 @@ class DifferentialTest {
 
   @Test
   void statListsClientsWithoutSessions() throws IOException {
-    for (Contestant server : List.of(zookeeper, judged)) {
+    for (ProtocolServer server : List.of(zookeeper, underTest)) {
       try (ClientSession session = new ClientSession(server.address(), "/")) {
         session.connect();
         Set<String> formats =
-            WireClient.fourLetters(server.address(), "stat")
+            WireClient.fourLetterCommand(server.address(), "stat")
                 .lines()
                 .filter(line -> line.startsWith(" /"))
                 .map(line -> line.replaceAll("\\d+", "N"))
@@ -304,12 +307,13 @@ class DifferentialTest {
 
   /** A control for the checker: it must detect a ZooKeeper that rejects TTL nodes. */
   @Test
-  void aDifferentServerIsNoticed(@TempDir Path folder) throws IOException {
-    try (Contestant other = RealZooKeeper.start(folder, "extendedTypesEnabled=false")) {
-      Comparison comparison = new Comparison(zookeeper, other);
-      Comparison.Difference difference =
+  void detectsDifferentServer(@TempDir Path folder) throws IOException {
+    try (ProtocolServer other = RealZooKeeper.start(folder, "extendedTypesEnabled=false")) {
+      DifferentialCheck comparison = new DifferentialCheck(zookeeper, other);
+      DifferentialCheck.Difference difference =
           LongStream.range(1, 10)
-              .mapToObj(seed -> comparison.of(new Generator(seed, GROUPS).steps(STEPS)))
+              .mapToObj(
+                  seed -> comparison.findDifference(new StepGenerator(seed, GROUPS).steps(STEPS)))
               .flatMap(Optional::stream)
               .findFirst()
               .orElseThrow();
@@ -323,8 +327,8 @@ class DifferentialTest {
    * untested.
    */
   @Test
-  void seedsMeetWhatTheyAreFor() {
-    Set<String> unmet =
+  void seedsCoverAllErrorsAndEvents() {
+    Set<String> uncovered =
         Stream.of(
                 Code.NONODE,
                 Code.NODEEXISTS,
@@ -346,11 +350,12 @@ class DifferentialTest {
                 EventType.NodeChildrenChanged)
             .map(Object::toString)
             .collect(Collectors.toCollection(TreeSet::new));
-    for (long seed = 1; seed < 100 && !unmet.isEmpty(); seed++) {
-      List<Step> steps = new Generator(seed, GROUPS).steps(STEPS);
-      String heard = String.join("\n", Run.of(steps, zookeeper, "/met-" + seed + "/top"));
-      unmet.removeIf(heard::contains);
+    for (long seed = 1; seed < 100 && !uncovered.isEmpty(); seed++) {
+      List<ClientStep> steps = new StepGenerator(seed, GROUPS).steps(STEPS);
+      String transcript =
+          String.join("\n", ScriptRun.execute(steps, zookeeper, "/met-" + seed + "/top"));
+      uncovered.removeIf(transcript::contains);
     }
-    assertEquals(Set.of(), unmet);
+    assertEquals(Set.of(), uncovered);
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.service.znode.EnsembleConfig;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.raft.Await;
@@ -30,7 +30,7 @@ class EnsembleConfigTest {
   private static final Member B = member("[::1]:7802", Role.VOTER);
   private static final Member C = member("::1:7803", Role.REPLICA);
 
-  private LocalServer server;
+  private LocalZooKeeperAdapter server;
   private ZooKeeper client;
   private EnsembleConfig task;
   private List<Member> members;
@@ -42,11 +42,11 @@ class EnsembleConfigTest {
 
   @BeforeEach
   void start() throws Exception {
-    server = new LocalServer();
+    server = new LocalZooKeeperAdapter();
     client = server.connect();
     var claim =
         new Command.Transact(
-            List.of(), List.of(new Change.Ensure(LeaderTerm.PATH, Life.persistent())));
+            List.of(), List.of(new Change.Ensure(LeaderTerm.PATH, NodeLifetime.persistent())));
     task = new EnsembleConfig(server.store, () -> members);
     task.begin(new LeaderTerm(((Reply.Done) server.store.submit(claim).join()).revision()));
   }
@@ -74,7 +74,7 @@ class EnsembleConfigTest {
   }
 
   @Test
-  void followsTheMembershipWithStableIds() throws Exception {
+  void tracksMembershipWithStableIds() throws Exception {
     QuorumMaj first = change(A, B);
     assertEquals(Set.of(1L, 2L), first.getVotingMembers().keySet());
 

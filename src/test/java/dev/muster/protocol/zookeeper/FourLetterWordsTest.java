@@ -21,14 +21,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the lines that monitoring tools parse in the output of four-letter commands. */
 class FourLetterWordsTest {
-  private LocalServer door;
+  private LocalZooKeeperAdapter server;
   private ZooKeeper client;
   private String session;
 
   @BeforeEach
   void start() throws Exception {
-    door = new LocalServer();
-    client = door.connect();
+    server = new LocalZooKeeperAdapter();
+    client = server.connect();
     client.create("/here", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
     client.exists("/watched", true);
     session = "0x" + Long.toHexString(client.getSessionId());
@@ -36,11 +36,11 @@ class FourLetterWordsTest {
 
   @AfterEach
   void stop() {
-    door.close();
+    server.close();
   }
 
-  private String say(String word) throws IOException {
-    return WireClient.fourLetters(door.address(), word);
+  private String execute(String word) throws IOException {
+    return WireClient.fourLetterCommand(server.address(), word);
   }
 
   @ParameterizedTest
@@ -63,16 +63,16 @@ class FourLetterWordsTest {
     "wchc, 'SESSION\n\t/watched\n'",
     "wchp, '/watched\n\tSESSION\n'"
   })
-  void theyAreAnswered(String word, String part) throws Exception {
-    String answer = say(word);
-    assertTrue(answer.contains(part.replace("SESSION", session)), answer);
+  void outputContainsExpectedText(String word, String expected) throws Exception {
+    String response = execute(word);
+    assertTrue(response.contains(expected.replace("SESSION", session)), response);
   }
 
   @Test
   void mntrReportsTimersInMilliseconds() throws IOException {
-    door.fsync.record(Duration.ofMillis(2));
-    door.fsync.record(Duration.ofMillis(5));
-    List<String> lines = say("mntr").lines().toList();
+    server.fsync.record(Duration.ofMillis(2));
+    server.fsync.record(Duration.ofMillis(5));
+    List<String> lines = execute("mntr").lines().toList();
     assertTrue(
         lines.containsAll(
             List.of(
@@ -100,12 +100,13 @@ class FourLetterWordsTest {
   }
 
   @Test
-  void whatIsNotAllowedIsRefused() throws Exception {
-    try (LocalServer strict = new LocalServer(new TestSettings().words("ruok").build(), true)) {
-      assertEquals("imok", WireClient.fourLetters(strict.address(), "ruok"));
+  void rejectsCommandsOutsideAllowlist() throws Exception {
+    try (LocalZooKeeperAdapter strict =
+        new LocalZooKeeperAdapter(new ZooKeeperSettingsBuilder().words("ruok").build(), true)) {
+      assertEquals("imok", WireClient.fourLetterCommand(strict.address(), "ruok"));
       assertEquals(
           "dump is not executed because it is not in the whitelist.\n",
-          WireClient.fourLetters(strict.address(), "dump"));
+          WireClient.fourLetterCommand(strict.address(), "dump"));
     }
   }
 

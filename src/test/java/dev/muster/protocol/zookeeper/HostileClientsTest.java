@@ -45,41 +45,42 @@ import org.junit.jupiter.api.Test;
 /** Checks that clients that send malformed frames or stop reading do not affect other clients. */
 @Tag("extended")
 class HostileClientsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int ROUNDS = Integer.getInteger("muster.hostile.rounds", 600);
   private static final int HALF_OPEN_MAX = 1_000;
   private static final byte[] LARGE = new byte[1 << 19];
 
-  private LocalServer door;
-  private ZooKeeper other;
+  private LocalZooKeeperAdapter server;
+  private ZooKeeper healthyClient;
 
   @BeforeEach
   void open() throws Exception {
     // With this tick, an idle session expires after two seconds.
-    door = new LocalServer(new TestSettings().tickMillis(200).build(), true);
-    other = door.connect();
-    other.create("/large", LARGE, ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
+    server =
+        new LocalZooKeeperAdapter(new ZooKeeperSettingsBuilder().tickMillis(200).build(), true);
+    healthyClient = server.connect();
+    healthyClient.create("/large", LARGE, ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
   }
 
   @AfterEach
   void close() {
-    door.close();
+    server.close();
   }
 
   @Test
-  void noFrameDoesHarm() throws Exception {
+  void survivesCorruptFrames() throws Exception {
     long seed = Long.getLong("muster.seed", 1);
-    long session = other.getSessionId();
+    long session = healthyClient.getSessionId();
     try {
       Random random = new Random(seed);
       Deque<Socket> halfOpen = new ArrayDeque<>();
       for (int round = 0; round < ROUNDS; round++) {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         if (random.nextInt(4) > 0) {
-          sent.write(greeting());
+          sent.write(handshake());
         }
         for (int i = random.nextInt(8); i >= 0; i--) {
-          sent.write(spoilt(random));
+          sent.write(corruptFrame(random));
         }
         Socket socket = connect();
         sent.writeTo(socket.getOutputStream());
@@ -99,8 +100,8 @@ class HostileClientsTest {
       for (Socket socket : halfOpen) {
         socket.close();
       }
-      awaitFigure("num_alive_connections", 2); // The healthy client and the mntr connection.
-      awaitFigure("watch_count", 0);
+      awaitMetric("num_alive_connections", 2); // The healthy client and the mntr connection.
+      awaitMetric("watch_count", 0);
     } catch (Exception | AssertionError failed) {
       throw new AssertionError("-Dmuster.seed=" + seed, failed);
     }
@@ -108,12 +109,12 @@ class HostileClientsTest {
 
   /** The handshake has a single deadline, which sending one byte at a time does not extend. */
   @Test
-  void whoTricklesIsDisconnected() throws Exception {
-    byte[] greeting = greeting();
+  void disconnectsSlowHandshake() throws Exception {
+    byte[] handshake = handshake();
     try (Socket socket = connect()) {
       socket.setSoTimeout(500);
-      for (int i = 0; i < greeting.length - 1; i++) {
-        socket.getOutputStream().write(greeting[i]);
+      for (int i = 0; i < handshake.length - 1; i++) {
+        socket.getOutputStream().write(handshake[i]);
         try {
           assertEquals(-1, socket.getInputStream().read());
           return;
@@ -128,17 +129,17 @@ class HostileClientsTest {
   }
 
   /** Returns random bytes, or a valid request with some integers overwritten. */
-  private static byte[] spoilt(Random random) throws IOException {
+  private static byte[] corruptFrame(Random random) throws IOException {
     if (random.nextInt(4) == 0) {
       byte[] noise = new byte[random.nextInt(200)];
       random.nextBytes(noise);
       return noise;
     }
-    List<byte[]> sensible = requests();
-    byte[] frame = sensible.get(random.nextInt(sensible.size()));
+    List<byte[]> validRequests = requests();
+    byte[] frame = validRequests.get(random.nextInt(validRequests.size()));
     ByteBuffer bytes = ByteBuffer.wrap(frame);
     for (int i = random.nextInt(3); i >= 0; i--) {
-      int lie =
+      int corruptValue =
           switch (random.nextInt(5)) {
             case 0 -> Integer.MAX_VALUE;
             case 1 -> Integer.MIN_VALUE;
@@ -148,16 +149,16 @@ class HostileClientsTest {
           };
       // Usually keep the frame length intact, or the server would not parse the body.
       int from = random.nextInt(10) == 0 ? 0 : Integer.BYTES;
-      bytes.putInt(from + random.nextInt(frame.length - Integer.BYTES - from + 1), lie);
+      bytes.putInt(from + random.nextInt(frame.length - Integer.BYTES - from + 1), corruptValue);
     }
     return frame;
   }
 
   private static List<byte[]> requests() throws IOException {
     List<String> paths = List.of("/a", "/b");
-    List<String> absent = Arrays.asList("/a", null);
+    List<String> pathsWithNull = Arrays.asList("/a", null);
     return List.of(
-        greeting(),
+        handshake(),
         frame(
             new RequestHeader(1, OpCode.CREATE),
             new CreateRequest("/a", new byte[9], ZooDefs.Ids.OPEN_ACL_UNSAFE, 0)),
@@ -165,7 +166,7 @@ class HostileClientsTest {
         frame(new RequestHeader(3, OpCode.GET_CHILDREN), new GetChildrenRequest("/", true)),
         frame(
             new RequestHeader(4, OpCode.SET_WATCHES_2),
-            new SetWatches2(0, paths, paths, paths, absent, paths)),
+            new SetWatches2(0, paths, paths, paths, pathsWithNull, paths)),
         frame(
             new RequestHeader(5, OpCode.MULTI),
             new MultiHeader(OpCode.SET_DATA, false, -1),
@@ -174,63 +175,63 @@ class HostileClientsTest {
   }
 
   @Test
-  void whoDoesNotReadIsDisconnected() throws Exception {
-    long session = other.getSessionId();
+  void disconnectsClientThatDoesNotRead() throws Exception {
+    long session = healthyClient.getSessionId();
     byte[] read = frame(new RequestHeader(1, OpCode.GET_DATA), new GetDataRequest("/large", false));
     byte[] write =
         frame(
             new RequestHeader(1, OpCode.CREATE),
             new CreateRequest("/a", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 3));
-    ByteArrayOutputStream many = new ByteArrayOutputStream();
-    many.write(greeting());
+    ByteArrayOutputStream burst = new ByteArrayOutputStream();
+    burst.write(handshake());
     for (int i = 0; i < 4_000; i++) {
-      many.write(i % 500 == 0 ? write : read);
+      burst.write(i % 500 == 0 ? write : read);
     }
     try (Socket socket = connect()) {
-      many.writeTo(socket.getOutputStream());
+      burst.writeTo(socket.getOutputStream());
       assertServed(session);
-      awaitFigure("num_alive_connections", 2);
+      awaitMetric("num_alive_connections", 2);
     }
     assertServed(session);
   }
 
   @Test
-  void answersThatHaveToWaitForRoomArrive() throws Exception {
-    CountDownLatch answered = new CountDownLatch(200);
-    other.delete(
+  void deliversResponsesDelayedByBackpressure() throws Exception {
+    CountDownLatch completed = new CountDownLatch(200);
+    healthyClient.delete(
         "/none", -1, (code, path, context) -> {}, null); // The reads queue up behind this write.
-    for (long i = answered.getCount(); i > 0; i--) {
-      other.getData(
+    for (long i = completed.getCount(); i > 0; i--) {
+      healthyClient.getData(
           "/large",
           false,
           (code, path, context, data, stat) -> {
             if (data != null && data.length == LARGE.length) {
-              answered.countDown();
+              completed.countDown();
             }
           },
           null);
     }
-    assertTrue(answered.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    assertTrue(completed.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
   @Test
-  void oneRequestIsNotAnsweredWithAllMemory() {
+  void rejectsOversizedMultiRead() {
     List<Op> reads = Collections.nCopies(20_000, Op.getData("/large"));
-    assertThrows(KeeperException.BadArgumentsException.class, () -> other.multi(reads));
+    assertThrows(KeeperException.BadArgumentsException.class, () -> healthyClient.multi(reads));
   }
 
   private void assertServed(long session) throws Exception {
     assertTimeoutPreemptively(
-        PATIENCE, () -> assertArrayEquals(LARGE, other.getData("/large", false, null)));
-    assertEquals(session, other.getSessionId());
+        TIMEOUT, () -> assertArrayEquals(LARGE, healthyClient.getData("/large", false, null)));
+    assertEquals(session, healthyClient.getSessionId());
   }
 
-  private void awaitFigure(String name, int value) {
+  private void awaitMetric(String name, int value) {
     String line = "zk_" + name + "\t" + value + "\n";
     assertTimeoutPreemptively(
-        PATIENCE,
+        TIMEOUT,
         () -> {
-          while (!WireClient.fourLetters(door.address(), "mntr").contains(line)) {
+          while (!WireClient.fourLetterCommand(server.address(), "mntr").contains(line)) {
             Thread.sleep(20);
           }
         },
@@ -238,10 +239,10 @@ class HostileClientsTest {
   }
 
   private Socket connect() throws IOException {
-    return new Socket(InetAddress.getLoopbackAddress(), door.port());
+    return new Socket(InetAddress.getLoopbackAddress(), server.port());
   }
 
-  private static byte[] greeting() throws IOException {
+  private static byte[] handshake() throws IOException {
     return frame(new ConnectRequest(0, 0, 0, 0, new byte[16], false));
   }
 }

@@ -20,73 +20,75 @@ import org.junit.jupiter.api.Test;
  * writes.
  */
 class OvertakenReadsTest {
-  private LocalServer door;
+  private LocalZooKeeperAdapter server;
   private ZooKeeper client;
 
   @BeforeEach
   void connect() throws Exception {
-    door = new LocalServer();
-    client = door.connect();
+    server = new LocalZooKeeperAdapter();
+    client = server.connect();
     client.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     client.create("/b", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
   }
 
   @AfterEach
   void close() {
-    door.close();
+    server.close();
   }
 
   @Test
-  void eachReadSeesTheWritesBeforeItOnly() throws Exception {
-    long revision = door.store.agreed().revision();
-    door.store.holdBack();
+  void readSeesOnlyEarlierWrites() throws Exception {
+    long revision = server.store.committed().revision();
+    server.store.holdBack();
     write(client, "/a");
     CompletableFuture<Integer> first = read("/a", null);
     write(client, "/a");
     CompletableFuture<Integer> second = read("/a", null);
-    Await.until("both writes are committed", () -> door.store.agreed().revision() == revision + 2);
-    door.store.catchUp();
+    Await.until(
+        "both writes are committed", () -> server.store.committed().revision() == revision + 2);
+    server.store.catchUp();
     assertEquals(1, first.get(60, TimeUnit.SECONDS));
     assertEquals(2, second.get(60, TimeUnit.SECONDS));
   }
 
   @Test
-  void whatWasReadNeverGoesBack() throws Exception {
-    ZooKeeper other = door.connect();
-    long revision = door.store.agreed().revision();
-    door.store.holdBack();
+  void readsAreMonotonic() throws Exception {
+    ZooKeeper other = server.connect();
+    long revision = server.store.committed().revision();
+    server.store.holdBack();
     write(client, "/a");
     CompletableFuture<Integer> first =
         read("/b", event -> {}); // A read with a watch uses the latest state.
-    client.delete("/", -1, (code, of, context) -> {}, null); // This is rejected as invalid.
+    client.delete(
+        "/", -1, (code, requestPath, context) -> {}, null); // This is rejected as invalid.
     CompletableFuture<Integer> second = read("/b", null);
     write(client, "/a"); // This waits for the first read, but not for the second.
     Await.until(
-        "the first write is committed", () -> door.store.agreed().revision() == revision + 1);
+        "the first write is committed", () -> server.store.committed().revision() == revision + 1);
     write(other, "/b");
     Await.until(
         "the other client's write is committed",
-        () -> door.store.agreed().revision() == revision + 2);
+        () -> server.store.committed().revision() == revision + 2);
     Await.until(
         "all requests are outstanding",
-        () -> WireClient.fourLetters(door.address(), "srvr").contains("Outstanding: 6"));
-    door.store.catchUp();
+        () -> WireClient.fourLetterCommand(server.address(), "srvr").contains("Outstanding: 6"));
+    server.store.catchUp();
     assertEquals(1, first.get(60, TimeUnit.SECONDS));
     assertEquals(1, second.get(60, TimeUnit.SECONDS));
   }
 
   @Test
-  void aSessionEndsBehindTheAnswersBeforeIt() throws Exception {
+  void closesSessionAfterEarlierResponses() throws Exception {
     long session = client.getSessionId();
-    door.store.holdBack();
+    server.store.holdBack();
     write(client, "/a");
     CompletableFuture<Integer> read = read("/a", null);
     CompletableFuture<Void> closed = CompletableFuture.runAsync(this::closeClient);
     Await.until(
         "all requests are outstanding",
-        () -> WireClient.fourLetters(door.address(), "srvr").contains("Outstanding: 3"));
-    assertTrue(door.store.agreed().sessions().containsKey(session));
-    door.store.catchUp();
+        () -> WireClient.fourLetterCommand(server.address(), "srvr").contains("Outstanding: 3"));
+    assertTrue(server.store.committed().sessions().containsKey(session));
+    server.store.catchUp();
     assertEquals(1, read.get(60, TimeUnit.SECONDS));
     closed.get(60, TimeUnit.SECONDS);
   }
@@ -94,21 +96,22 @@ class OvertakenReadsTest {
   /** Some clients disconnect right after sending closeSession. */
   @Test
   @Tag("extended")
-  void aSessionEndsAlsoIfItsClientIsGoneBeforeTheAnswers() throws Exception {
+  void closesSessionIfClientDisconnectsFirst() throws Exception {
     long session = client.getSessionId();
-    door.store.holdBack();
+    server.store.holdBack();
     write(client, "/a");
     CompletableFuture<Void> closed = CompletableFuture.runAsync(this::closeClient);
     Await.until(
         "all requests are outstanding",
-        () -> WireClient.fourLetters(door.address(), "srvr").contains("Outstanding: 2"));
+        () -> WireClient.fourLetterCommand(server.address(), "srvr").contains("Outstanding: 2"));
     client.getTestable().closeSocket();
     Await.until(
         "the session close is committed",
-        () -> !door.store.agreed().sessions().containsKey(session));
-    door.store.catchUp();
+        () -> !server.store.committed().sessions().containsKey(session));
+    server.store.catchUp();
     Await.until(
-        "the session close is applied", () -> !door.store.local().sessions().containsKey(session));
+        "the session close is applied",
+        () -> !server.store.local().sessions().containsKey(session));
     closed.get(60, TimeUnit.SECONDS);
   }
 
@@ -121,14 +124,17 @@ class OvertakenReadsTest {
   }
 
   private static void write(ZooKeeper client, String path) {
-    client.setData(path, new byte[1], -1, (code, of, context, stat) -> {}, null);
+    client.setData(path, new byte[1], -1, (code, requestPath, context, stat) -> {}, null);
   }
 
   /** Reads a node's version asynchronously. */
   private CompletableFuture<Integer> read(String path, Watcher watcher) {
     CompletableFuture<Integer> version = new CompletableFuture<>();
     client.exists(
-        path, watcher, (code, of, context, stat) -> version.complete(stat.getVersion()), null);
+        path,
+        watcher,
+        (code, requestPath, context, stat) -> version.complete(stat.getVersion()),
+        null);
     return version;
   }
 }

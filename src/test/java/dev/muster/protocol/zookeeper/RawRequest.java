@@ -48,192 +48,202 @@ record RawRequest(String text, int opcode, Body body) {
 
   /** Builds the request body, which depends on the run's root and the session's last zxid. */
   interface Body {
-    @Nullable Record in(Situation situation);
+    @Nullable Record build(RunContext context);
   }
 
   /**
    * The values that differ between runs and sessions.
    *
    * @param root the node under which the run works
-   * @param lastSeen the highest zxid that the session has seen
+   * @param lastZxidSeen the highest zxid that the session has seen
    */
-  record Situation(String root, long lastSeen) {
+  record RunContext(String root, long lastZxidSeen) {
 
     /**
      * Resolves a path against the run's root, or against its quota node if the path starts with
      * {@code quota:}. Relative paths and paths under {@code /zookeeper} are unchanged, and {@code
      * //} stands for the real root.
      */
-    @Nullable String place(@Nullable String path) {
+    @Nullable String resolve(@Nullable String path) {
       if (path != null && path.startsWith(QUOTA))
-        return Quotas.quotaPath(place(path.substring(QUOTA.length())));
+        return Quotas.quotaPath(resolve(path.substring(QUOTA.length())));
       if (path == null || !path.startsWith("/") || path.startsWith("/zookeeper")) return path;
       if (path.equals("//")) return "/";
       return path.equals("/") ? root : root + path;
     }
 
-    List<String> places(List<String> paths) {
-      return paths.stream().map(this::place).toList();
+    List<String> resolveAll(List<String> paths) {
+      return paths.stream().map(this::resolve).toList();
     }
   }
 
   static RawRequest create(
       String path, byte @Nullable [] data, List<ACL> acl, int flags, boolean withStat) {
     return new RawRequest(
-        "create" + (withStat ? "2 " : " ") + path + " " + mode(flags) + " " + text(data) + of(acl),
+        "create"
+            + (withStat ? "2 " : " ")
+            + path
+            + " "
+            + describeMode(flags)
+            + " "
+            + text(data)
+            + describeAcl(acl),
         withStat ? OpCode.create2 : OpCode.create,
-        at -> new CreateRequest(at.place(path), data, acl, flags));
+        context -> new CreateRequest(context.resolve(path), data, acl, flags));
   }
 
   /** Creates the parent of the run's root, or with {@link #QUOTA} the parent of its quota node. */
-  static RawRequest createAbove(String prefix) {
+  static RawRequest createRootParent(String prefix) {
     return new RawRequest(
         "create the parent of " + prefix + "/",
         OpCode.create,
-        at -> {
-          String own = at.place(prefix + "/");
+        context -> {
+          String runRoot = context.resolve(prefix + "/");
           return new CreateRequest(
-              own.substring(0, own.lastIndexOf('/')), null, AccessLists.OPEN, 0);
+              runRoot.substring(0, runRoot.lastIndexOf('/')), null, TestAcls.OPEN, 0);
         });
   }
 
   static RawRequest createContainer(String path, byte @Nullable [] data, List<ACL> acl) {
     int flags = CreateMode.CONTAINER.toFlag();
     return new RawRequest(
-        "createContainer " + path + " " + text(data) + of(acl),
+        "createContainer " + path + " " + text(data) + describeAcl(acl),
         OpCode.createContainer,
-        at -> new CreateRequest(at.place(path), data, acl, flags));
+        context -> new CreateRequest(context.resolve(path), data, acl, flags));
   }
 
   static RawRequest createTtl(
       String path, byte @Nullable [] data, List<ACL> acl, int flags, long ttlMillis) {
     return new RawRequest(
-        "createTTL %s %s ttl %d %s%s".formatted(path, mode(flags), ttlMillis, text(data), of(acl)),
+        "createTTL %s %s ttl %d %s%s"
+            .formatted(path, describeMode(flags), ttlMillis, text(data), describeAcl(acl)),
         OpCode.createTTL,
-        at -> new CreateTTLRequest(at.place(path), data, acl, flags, ttlMillis));
+        context -> new CreateTTLRequest(context.resolve(path), data, acl, flags, ttlMillis));
   }
 
   static RawRequest delete(String path, int version) {
     return new RawRequest(
         "delete " + path + " version " + version,
         OpCode.delete,
-        at -> new DeleteRequest(at.place(path), version));
+        context -> new DeleteRequest(context.resolve(path), version));
   }
 
   static RawRequest setData(String path, byte @Nullable [] data, int version) {
     return new RawRequest(
         "setData " + path + " " + text(data) + " version " + version,
         OpCode.setData,
-        at -> new SetDataRequest(at.place(path), data, version));
+        context -> new SetDataRequest(context.resolve(path), data, version));
   }
 
   static RawRequest check(String path, int version) {
     return new RawRequest(
         "check " + path + " version " + version,
         OpCode.check,
-        at -> new CheckVersionRequest(at.place(path), version));
+        context -> new CheckVersionRequest(context.resolve(path), version));
   }
 
   static RawRequest exists(String path, boolean watch) {
     return new RawRequest(
-        "exists " + path + watching(watch),
+        "exists " + path + describeWatch(watch),
         OpCode.exists,
-        at -> new ExistsRequest(at.place(path), watch));
+        context -> new ExistsRequest(context.resolve(path), watch));
   }
 
   static RawRequest getData(String path, boolean watch) {
     return new RawRequest(
-        "getData " + path + watching(watch),
+        "getData " + path + describeWatch(watch),
         OpCode.getData,
-        at -> new GetDataRequest(at.place(path), watch));
+        context -> new GetDataRequest(context.resolve(path), watch));
   }
 
   static RawRequest getChildren(String path, boolean watch) {
     return new RawRequest(
-        "getChildren " + path + watching(watch),
+        "getChildren " + path + describeWatch(watch),
         OpCode.getChildren,
-        at -> new GetChildrenRequest(at.place(path), watch));
+        context -> new GetChildrenRequest(context.resolve(path), watch));
   }
 
   static RawRequest getChildren2(String path, boolean watch) {
     return new RawRequest(
-        "getChildren2 " + path + watching(watch),
+        "getChildren2 " + path + describeWatch(watch),
         OpCode.getChildren2,
-        at -> new GetChildren2Request(at.place(path), watch));
+        context -> new GetChildren2Request(context.resolve(path), watch));
   }
 
   static RawRequest getAllChildrenNumber(String path) {
     return new RawRequest(
         "getAllChildrenNumber " + path,
         OpCode.getAllChildrenNumber,
-        at -> new GetAllChildrenNumberRequest(at.place(path)));
+        context -> new GetAllChildrenNumberRequest(context.resolve(path)));
   }
 
   static RawRequest getEphemerals(String prefix) {
     return new RawRequest(
         "getEphemerals " + prefix,
         OpCode.getEphemerals,
-        at -> new GetEphemeralsRequest(at.place(prefix)));
+        context -> new GetEphemeralsRequest(context.resolve(prefix)));
   }
 
   static RawRequest sync(String path) {
-    return new RawRequest("sync " + path, OpCode.sync, at -> new SyncRequest(at.place(path)));
+    return new RawRequest(
+        "sync " + path, OpCode.sync, context -> new SyncRequest(context.resolve(path)));
   }
 
   static RawRequest getAcl(String path) {
-    return new RawRequest("getACL " + path, OpCode.getACL, at -> new GetACLRequest(at.place(path)));
+    return new RawRequest(
+        "getACL " + path, OpCode.getACL, context -> new GetACLRequest(context.resolve(path)));
   }
 
   static RawRequest setAcl(String path, List<ACL> acl, int version) {
     return new RawRequest(
-        "setACL " + path + " version " + version + of(acl),
+        "setACL " + path + " version " + version + describeAcl(acl),
         OpCode.setACL,
-        at -> new SetACLRequest(at.place(path), acl, version));
+        context -> new SetACLRequest(context.resolve(path), acl, version));
   }
 
   static RawRequest auth(String scheme, String identity) {
     return new RawRequest(
         "auth " + scheme + " " + identity,
         OpCode.auth,
-        at -> new AuthPacket(0, scheme, identity.getBytes(StandardCharsets.UTF_8)));
+        context -> new AuthPacket(0, scheme, identity.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Creates a request with an unknown opcode. */
   static RawRequest unknown(int opcode) {
-    return new RawRequest("opcode " + opcode, opcode, at -> null);
+    return new RawRequest("opcode " + opcode, opcode, context -> null);
   }
 
   static RawRequest whoAmI() {
-    return new RawRequest("whoAmI", OpCode.whoAmI, at -> null);
+    return new RawRequest("whoAmI", OpCode.whoAmI, context -> null);
   }
 
   static RawRequest ping() {
-    return new RawRequest("ping", OpCode.ping, at -> null);
+    return new RawRequest("ping", OpCode.ping, context -> null);
   }
 
   static RawRequest closeSession() {
-    return new RawRequest("closeSession", OpCode.closeSession, at -> null);
+    return new RawRequest("closeSession", OpCode.closeSession, context -> null);
   }
 
   static RawRequest addWatch(String path, AddWatchMode mode) {
     return new RawRequest(
         "addWatch " + path + " " + mode,
         OpCode.addWatch,
-        at -> new AddWatchRequest(at.place(path), mode.getMode()));
+        context -> new AddWatchRequest(context.resolve(path), mode.getMode()));
   }
 
   static RawRequest removeWatches(String path, WatcherType type) {
     return new RawRequest(
         "removeWatches " + path + " " + type,
         OpCode.removeWatches,
-        at -> new RemoveWatchesRequest(at.place(path), type.getIntValue()));
+        context -> new RemoveWatchesRequest(context.resolve(path), type.getIntValue()));
   }
 
   static RawRequest checkWatches(String path, WatcherType type) {
     return new RawRequest(
         "checkWatches " + path + " " + type,
         OpCode.checkWatches,
-        at -> new CheckWatchesRequest(at.place(path), type.getIntValue()));
+        context -> new CheckWatchesRequest(context.resolve(path), type.getIntValue()));
   }
 
   /** Restores watches after a reconnection. Watches that missed a change fire immediately. */
@@ -241,7 +251,12 @@ record RawRequest(String text, int opcode, Body body) {
     return new RawRequest(
         "setWatches data %s exist %s child %s".formatted(data, exist, child),
         OpCode.setWatches,
-        at -> new SetWatches(at.lastSeen(), at.places(data), at.places(exist), at.places(child)));
+        context ->
+            new SetWatches(
+                context.lastZxidSeen(),
+                context.resolveAll(data),
+                context.resolveAll(exist),
+                context.resolveAll(child)));
   }
 
   /** Restores watches after a reconnection, including persistent ones. */
@@ -255,38 +270,38 @@ record RawRequest(String text, int opcode, Body body) {
         "setWatches2 data %s exist %s child %s persistent %s recursive %s"
             .formatted(data, exist, child, persistent, recursive),
         OpCode.setWatches2,
-        at ->
+        context ->
             new SetWatches2(
-                at.lastSeen(),
-                at.places(data),
-                at.places(exist),
-                at.places(child),
-                at.places(persistent),
-                at.places(recursive)));
+                context.lastZxidSeen(),
+                context.resolveAll(data),
+                context.resolveAll(exist),
+                context.resolveAll(child),
+                context.resolveAll(persistent),
+                context.resolveAll(recursive)));
   }
 
   static RawRequest multi(List<RawRequest> parts) {
-    return several("multi", OpCode.multi, parts);
+    return multiOf("multi", OpCode.multi, parts);
   }
 
   static RawRequest multiRead(List<RawRequest> parts) {
-    return several("multiRead", OpCode.multiRead, parts);
+    return multiOf("multiRead", OpCode.multiRead, parts);
   }
 
-  private static RawRequest several(String name, int opcode, List<RawRequest> parts) {
+  private static RawRequest multiOf(String name, int opcode, List<RawRequest> parts) {
     return new RawRequest(
         parts.stream().map(RawRequest::text).collect(Collectors.joining("; ", name + " {", "}")),
         opcode,
-        at -> new Parts(parts, at));
+        context -> new MultiBody(parts, context));
   }
 
   /** The body of a multi. ZooKeeper's own record would accept only valid operations. */
-  private record Parts(List<RawRequest> parts, Situation situation) implements Record {
+  private record MultiBody(List<RawRequest> parts, RunContext context) implements Record {
     @Override
     public void serialize(OutputArchive archive, String tag) throws IOException {
       for (RawRequest part : parts) {
         new MultiHeader(part.opcode(), false, -1).serialize(archive, tag);
-        Record body = part.body().in(situation);
+        Record body = part.body().build(context);
         if (body != null) body.serialize(archive, tag);
       }
       new MultiHeader(-1, true, -1).serialize(archive, tag);
@@ -298,7 +313,7 @@ record RawRequest(String text, int opcode, Body body) {
     }
   }
 
-  private static String mode(int flags) {
+  private static String describeMode(int flags) {
     CreateMode known = CreateMode.fromFlag(flags, CreateMode.PERSISTENT);
     return known.toFlag() == flags ? known.toString() : "flags " + flags;
   }
@@ -307,11 +322,11 @@ record RawRequest(String text, int opcode, Body body) {
     return data == null ? "null" : '"' + new String(data, StandardCharsets.ISO_8859_1) + '"';
   }
 
-  private static String of(@Nullable List<ACL> acl) {
-    return acl == AccessLists.OPEN ? "" : " acl " + AccessLists.text(acl);
+  private static String describeAcl(@Nullable List<ACL> acl) {
+    return acl == TestAcls.OPEN ? "" : " acl " + TestAcls.format(acl);
   }
 
-  private static String watching(boolean watch) {
+  private static String describeWatch(boolean watch) {
     return watch ? " watch" : "";
   }
 }

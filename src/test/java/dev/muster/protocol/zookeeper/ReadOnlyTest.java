@@ -25,28 +25,29 @@ import org.junit.jupiter.api.Test;
 /** Tests a node without a quorum, with clients that do and do not accept read-only mode. */
 @Tag("extended")
 class ReadOnlyTest {
-  private static final long PATIENCE_SECONDS = 30;
+  private static final long TIMEOUT_SECONDS = 30;
   private static final int TIMEOUT_MILLIS = 10_000;
 
   private final BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
 
-  private static LocalServer door(boolean readOnlyMode) throws Exception {
-    return new LocalServer(new TestSettings().readOnlyMode(readOnlyMode).build(), true);
+  private static LocalZooKeeperAdapter startServer(boolean readOnlyMode) throws Exception {
+    return new LocalZooKeeperAdapter(
+        new ZooKeeperSettingsBuilder().readOnlyMode(readOnlyMode).build(), true);
   }
 
   private static void await(BlockingQueue<WatchedEvent> events, EventType type, KeeperState state)
       throws InterruptedException {
     WatchedEvent event;
     do {
-      event = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       assertTrue(event != null, () -> "no " + type + ", " + state);
     } while (event.getType() != type || event.getState() != state);
   }
 
   /** Returns whether the server responds to a handshake with these values. */
-  private static boolean isServed(LocalServer door, long session, boolean canBeReadOnly)
-      throws Exception {
-    try (WireClient client = new WireClient(door.address())) {
+  private static boolean acceptsHandshake(
+      LocalZooKeeperAdapter server, long session, boolean canBeReadOnly) throws Exception {
+    try (WireClient client = new WireClient(server.address())) {
       client.send(
           WireClient.frame(
               new ConnectRequest(0, 0, TIMEOUT_MILLIS, session, new byte[16], canBeReadOnly)));
@@ -55,48 +56,49 @@ class ReadOnlyTest {
   }
 
   @Test
-  void whoeverIsContentWithReadingReadsWithoutAMajority() throws Exception {
-    try (LocalServer door = door(true)) {
-      BlockingQueue<WatchedEvent> heard = new LinkedBlockingQueue<>();
-      ZooKeeper writer = door.connect(heard::add);
+  void servesReadOnlyClientsWithoutQuorum() throws Exception {
+    try (LocalZooKeeperAdapter server = startServer(true)) {
+      BlockingQueue<WatchedEvent> writerEvents = new LinkedBlockingQueue<>();
+      ZooKeeper writer = server.connect(writerEvents::add);
       long session = writer.getSessionId();
       writer.create("/a", new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
 
-      door.store.stall();
-      await(heard, EventType.None, KeeperState.Disconnected);
-      ZooKeeper reader = door.connectReader(events::add);
+      server.store.stall();
+      await(writerEvents, EventType.None, KeeperState.Disconnected);
+      ZooKeeper reader = server.connectReadOnly(events::add);
       await(events, EventType.None, KeeperState.ConnectedReadOnly);
       assertArrayEquals(new byte[1], reader.getData("/a", true, null));
       assertNull(reader.exists("/b", true));
       assertEquals(
           List.of("a", "zookeeper"), reader.getChildren("/", false).stream().sorted().toList());
       assertEquals(List.of(), reader.getEphemerals());
-      assertRefusesWrites(reader);
-      assertEquals("ro", WireClient.fourLetters(door.address(), "isro"));
-      String served = WireClient.fourLetters(door.address(), "srvr");
-      assertTrue(served.contains("\nREAD-ONLY mode; ") && served.contains("\nMode: read-only\n"));
+      assertRejectsWrites(reader);
+      assertEquals("ro", WireClient.fourLetterCommand(server.address(), "isro"));
+      String summary = WireClient.fourLetterCommand(server.address(), "srvr");
+      assertTrue(summary.contains("\nREAD-ONLY mode; ") && summary.contains("\nMode: read-only\n"));
       assertTrue(
-          WireClient.fourLetters(door.address(), "mntr").contains("zk_server_state\tread-only\n"));
-      assertEquals(false, isServed(door, 0, false));
-      assertEquals(false, isServed(door, session, true));
-      ZooKeeper brief = door.connectReader(event -> {});
-      brief.exists("/", false);
-      brief.close();
-      assertEquals(0, door.store.hanging(), "no request waits for a quorum");
+          WireClient.fourLetterCommand(server.address(), "mntr")
+              .contains("zk_server_state\tread-only\n"));
+      assertEquals(false, acceptsHandshake(server, 0, false));
+      assertEquals(false, acceptsHandshake(server, session, true));
+      ZooKeeper shortLived = server.connectReadOnly(event -> {});
+      shortLived.exists("/", false);
+      shortLived.close();
+      assertEquals(0, server.store.stalledCount(), "no request waits for a quorum");
 
-      door.store.resume();
-      await(heard, EventType.None, KeeperState.SyncConnected);
+      server.store.resume();
+      await(writerEvents, EventType.None, KeeperState.SyncConnected);
       assertEquals(session, writer.getSessionId());
       await(events, EventType.None, KeeperState.SyncConnected);
       reader.setData("/a", new byte[2], 0);
       await(events, EventType.NodeDataChanged, KeeperState.SyncConnected);
       reader.create("/b", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
       await(events, EventType.NodeCreated, KeeperState.SyncConnected);
-      assertEquals("rw", WireClient.fourLetters(door.address(), "isro"));
+      assertEquals("rw", WireClient.fourLetterCommand(server.address(), "isro"));
     }
   }
 
-  private static void assertRefusesWrites(ZooKeeper reader) {
+  private static void assertRejectsWrites(ZooKeeper reader) {
     assertThrows(
         KeeperException.NotReadOnlyException.class,
         () -> reader.create("/b", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
@@ -109,14 +111,14 @@ class ReadOnlyTest {
 
   /** Read-only mode is off unless an operator enables it. */
   @Test
-  void aNodeWithoutAMajorityServesNobody() throws Exception {
-    try (LocalServer door = door(false)) {
-      BlockingQueue<WatchedEvent> heard = new LinkedBlockingQueue<>();
-      door.connect(heard::add);
-      door.store.stall();
-      await(heard, EventType.None, KeeperState.Disconnected);
-      assertEquals(false, isServed(door, 0, true));
-      door.store.resume();
+  void rejectsAllClientsWithoutQuorumByDefault() throws Exception {
+    try (LocalZooKeeperAdapter server = startServer(false)) {
+      BlockingQueue<WatchedEvent> writerEvents = new LinkedBlockingQueue<>();
+      server.connect(writerEvents::add);
+      server.store.stall();
+      await(writerEvents, EventType.None, KeeperState.Disconnected);
+      assertEquals(false, acceptsHandshake(server, 0, true));
+      server.store.resume();
     }
   }
 }

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** Apache ZooKeeper in a separate process, as the reference for Muster's behavior. */
-public final class RealZooKeeper implements Contestant {
-  private static final Duration START_PATIENCE = Duration.ofSeconds(60);
+public final class RealZooKeeper implements ProtocolServer {
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
   private static final String LOGGING =
       """
@@ -130,9 +130,9 @@ public final class RealZooKeeper implements Contestant {
   }
 
   private void awaitReady(Path folder) throws IOException {
-    long end = System.nanoTime() + START_PATIENCE.toNanos();
-    while (!answers()) {
-      if (!process.isAlive() || System.nanoTime() > end) {
+    long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
+    while (!isReady()) {
+      if (!process.isAlive() || System.nanoTime() > deadlineNanos) {
         close();
         throw new IllegalStateException(
             "ZooKeeper did not start: " + Files.readString(folder.resolve("zookeeper.log")));
@@ -146,10 +146,10 @@ public final class RealZooKeeper implements Contestant {
     }
   }
 
-  private boolean answers() {
+  private boolean isReady() {
     try {
       // A starting server can accept the connection and never close it.
-      return WireClient.fourLetters(address, "isro", Duration.ofSeconds(1)).equals("rw");
+      return WireClient.fourLetterCommand(address, "isro", Duration.ofSeconds(1)).equals("rw");
     } catch (IOException e) {
       return false;
     }

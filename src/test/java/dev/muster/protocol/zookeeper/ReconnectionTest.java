@@ -23,15 +23,15 @@ class ReconnectionTest {
    * still served.
    */
   @Test
-  void aThousandComeBackAtOnce() throws Exception {
-    ExecutorService together = Executors.newFixedThreadPool(50);
+  void resumesThousandSessionsConcurrently() throws Exception {
+    ExecutorService executor = Executors.newFixedThreadPool(50);
     List<ClientSession> sessions = new ArrayList<>();
-    try (LocalServer door = new LocalServer()) {
-      ZooKeeper other = door.connect();
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      ZooKeeper other = server.connect();
       other.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-      long itself = other.getSessionId();
+      long otherSessionId = other.getSessionId();
       for (int i = 0; i < CLIENTS; i++) {
-        ClientSession session = new ClientSession(door.address(), "/");
+        ClientSession session = new ClientSession(server.address(), "/");
         sessions.add(session);
         session.connect();
         session.exchange(List.of(RawRequest.getChildren("//", false)));
@@ -39,17 +39,17 @@ class ReconnectionTest {
       }
       other.setData("/a", null, -1);
 
-      List<Future<Integer>> told = new ArrayList<>();
+      List<Future<Integer>> eventCounts = new ArrayList<>();
       for (ClientSession session : sessions) {
-        told.add(together.submit(() -> comeBack(session)));
+        eventCounts.add(executor.submit(() -> reconnect(session)));
       }
-      for (Future<Integer> each : told) {
+      for (Future<Integer> each : eventCounts) {
         other.exists("/a", false);
         assertEquals(1, each.get(60, TimeUnit.SECONDS));
       }
-      assertEquals(itself, other.getSessionId());
+      assertEquals(otherSessionId, other.getSessionId());
     } finally {
-      together.shutdownNow();
+      executor.shutdownNow();
       for (ClientSession session : sessions) {
         session.close();
       }
@@ -59,10 +59,10 @@ class ReconnectionTest {
   /**
    * Resumes the session and restores its watch. Returns the number of events that fire immediately.
    */
-  private static int comeBack(ClientSession session) throws IOException {
-    long before = session.id();
+  private static int reconnect(ClientSession session) throws IOException {
+    long sessionId = session.id();
     session.connect();
-    assertEquals(before, session.id());
+    assertEquals(sessionId, session.id());
     List<String> watched = List.of("/a");
     return (int)
         session.exchange(List.of(RawRequest.setWatches(watched, List.of(), List.of()))).stream()

@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.access.Address;
-import dev.muster.access.Grant;
-import dev.muster.access.Holder;
-import dev.muster.access.Role;
-import dev.muster.access.Roles;
-import dev.muster.access.Verb;
-import dev.muster.audit.Act;
+import dev.muster.access.identity.Principal;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Grant;
+import dev.muster.access.permission.Verb;
+import dev.muster.access.role.Role;
+import dev.muster.access.role.Roles;
+import dev.muster.audit.AuditedOperation;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.protocol.zookeeper.sasl.SaslConfigs;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("extended")
 class SaslTest {
   private static final String RULES = "RULE:[2:$1@$0](broker@EXAMPLE.TEST)s/.*/kafka/ DEFAULT";
-  private static final Map<String, Contestant> SERVERS = new LinkedHashMap<>();
+  private static final Map<String, ProtocolServer> SERVERS = new LinkedHashMap<>();
   private static SaslRealm realm;
 
   private final List<ZooKeeper> clients = new ArrayList<>();
@@ -97,12 +97,15 @@ class SaslTest {
             "remove-realm=true"));
   }
 
-  private static LocalServer muster(boolean trusted, String... settings) throws Exception {
+  private static LocalZooKeeperAdapter muster(boolean trusted, String... settings)
+      throws Exception {
     String[] all =
         Stream.concat(Stream.of("jaas-file=" + realm.jaasFile), Stream.of(settings))
             .toArray(String[]::new);
-    return new LocalServer(
-        new TestSettings().build(), trusted, SaslAuthenticator.load(SaslConfigs.of(all)));
+    return new LocalZooKeeperAdapter(
+        new ZooKeeperSettingsBuilder().build(),
+        trusted,
+        SaslAuthenticator.load(SaslConfigs.of(all)));
   }
 
   @AfterEach
@@ -114,7 +117,7 @@ class SaslTest {
 
   @AfterAll
   static void stop() throws Exception {
-    SERVERS.values().forEach(Contestant::close);
+    SERVERS.values().forEach(ProtocolServer::close);
     realm.close();
   }
 
@@ -126,7 +129,8 @@ class SaslTest {
     return connect(SERVERS.get(server), server.split(" ", 2)[0] + "-" + user, SaslRealm.SERVICE);
   }
 
-  private ZooKeeper connect(Contestant server, String section, String service) throws IOException {
+  private ZooKeeper connect(ProtocolServer server, String section, String service)
+      throws IOException {
     var config = new ZKClientConfig();
     config.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, section);
     config.setProperty(ZKClientConfig.ZOOKEEPER_SERVER_PRINCIPAL, service);
@@ -165,7 +169,7 @@ class SaslTest {
     ZooKeeper kafka = login(server, "kafka");
     String path = createPrivate(kafka, "/config");
     assertEquals(Set.of("ip:127.0.0.1", "sasl:kafka"), whoAmI(kafka));
-    assertEquals("[sasl:kafka:11111]", AccessLists.text(kafka.getACL(path, null)));
+    assertEquals("[sasl:kafka:11111]", TestAcls.format(kafka.getACL(path, null)));
 
     ZooKeeper ann = login(server, "ann");
     assertThrows(NoAuthException.class, () -> ann.getData(path, false, null));
@@ -174,7 +178,7 @@ class SaslTest {
     ZooKeeper admin = login(server, "admin");
     assertEquals(Set.of("ip:127.0.0.1", "sasl:admin", "super:"), whoAmI(admin));
     admin.setACL(path, Ids.CREATOR_ALL_ACL, 0);
-    assertEquals("[sasl:admin:11111]", AccessLists.text(admin.getACL(path, null)));
+    assertEquals("[sasl:admin:11111]", TestAcls.format(admin.getACL(path, null)));
     assertThrows(NoAuthException.class, () -> kafka.getData(path, false, null));
   }
 
@@ -265,15 +269,19 @@ class SaslTest {
   @Test
   void rolesApplyEvenToSuperUsersAndDenialsAreAudited() throws Exception {
     String id = "broker/localhost@EXAMPLE.TEST";
-    try (LocalServer server = muster(false, "login-context=KerberosServer", "super-users=" + id)) {
+    try (LocalZooKeeperAdapter server =
+        muster(false, "login-context=KerberosServer", "super-users=" + id)) {
       ZooKeeper kafka = connect(server, "kerberos-kafka", SaslRealm.SERVICE);
       assertThrows(NoAuthException.class, () -> createPrivate(kafka, "/kafka"));
-      assertTrue(server.auditedDenial(Map.of("kind", "sasl", "who", "sasl:" + id)));
+      assertTrue(server.hasAuditedDenial(Map.of("kind", "sasl", "who", "sasl:" + id)));
 
       var grant = new Grant(EnumSet.of(Verb.READ, Verb.WRITE), Address.of("tree", "kafka"));
-      var role = new Role("kafka", "", List.of(grant), List.of(Holder.parse("sasl:" + id)));
-      new Roles(server.steps)
-          .put(role, new Precondition.None(), new Act("test", "access", "", "", "", Map.of()))
+      var role = new Role("kafka", "", List.of(grant), List.of(Principal.parse("sasl:" + id)));
+      new Roles(server.writer)
+          .put(
+              role,
+              new Precondition.None(),
+              new AuditedOperation("test", "access", "", "", "", Map.of()))
           .join();
       kafka.create("/kafka", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       assertThrows(NoAuthException.class, () -> createPrivate(kafka, "/other"));
@@ -283,7 +291,7 @@ class SaslTest {
 
       connect(server, "digest-ann", SaslRealm.SERVICE);
       await(KeeperState.AuthFailed);
-      assertTrue(server.auditedDenial(Map.of("action", "sign-in")));
+      assertTrue(server.hasAuditedDenial(Map.of("action", "sign-in")));
       closeClients();
     }
   }

@@ -18,7 +18,7 @@ class SessionRenewalsTest {
   @MethodSource("requests")
   void aNodeThatCannotRenewTheSessionDisconnectsInsteadOfResponding(RawRequest request)
       throws Exception {
-    try (LocalServer server = new LocalServer();
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter();
         ClientSession client = new ClientSession(server.address(), "/")) {
       client.connect(4_000);
       long session = client.id();
@@ -26,7 +26,7 @@ class SessionRenewalsTest {
           "requests renew the session",
           () -> {
             assertEquals(1, client.exchange(List.of(request)).size());
-            return server.heartbeats.heard().contains(session);
+            return server.heartbeats.renewed().contains(session);
           });
 
       server.heartbeats.partition(true);

@@ -24,24 +24,24 @@ import org.jspecify.annotations.Nullable;
  * violate the protocol.
  */
 final class WireClient implements Closeable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Socket socket = new Socket();
   private final DataInputStream input;
 
   WireClient(InetSocketAddress address) throws IOException {
     socket.setTcpNoDelay(true);
-    socket.setSoTimeout((int) PATIENCE.toMillis());
-    socket.connect(address, (int) PATIENCE.toMillis());
+    socket.setSoTimeout((int) TIMEOUT.toMillis());
+    socket.connect(address, (int) TIMEOUT.toMillis());
     input = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
   }
 
   /** Runs a four-letter command and returns its output. */
-  static String fourLetters(InetSocketAddress address, String word) throws IOException {
-    return fourLetters(address, word, PATIENCE);
+  static String fourLetterCommand(InetSocketAddress address, String word) throws IOException {
+    return fourLetterCommand(address, word, TIMEOUT);
   }
 
-  static String fourLetters(InetSocketAddress address, String word, Duration timeout)
+  static String fourLetterCommand(InetSocketAddress address, String word, Duration timeout)
       throws IOException {
     try (WireClient client = new WireClient(address)) {
       client.socket.setSoTimeout((int) timeout.toMillis());
@@ -100,7 +100,7 @@ final class WireClient implements Closeable {
    * Closes the connection without closing the session, and waits until the server has closed its
    * side.
    */
-  void hangUp() throws IOException {
+  void disconnect() throws IOException {
     try (this) {
       socket.shutdownOutput();
       while (receive() != null) {

@@ -11,8 +11,8 @@ import dev.muster.service.znode.KeeperCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -50,29 +50,31 @@ class ZooKeeperServerTest {
   private static final Path ITEM = Path.of("/config/shop/checkout.yaml");
   private static final Path SECRET = Path.of("/muster/access/tokens/t1");
 
-  private static void publish(LocalServer door, Path path, String content) throws Exception {
+  private static void publish(LocalZooKeeperAdapter server, Path path, String content)
+      throws Exception {
     Reply reply =
-        door.store
+        server
+            .store
             .submit(
                 new Command.Transact(
                     List.of(),
                     List.of(
-                        new Change.Ensure(NamespaceNodes.path("shop"), Life.persistent()),
-                        new Change.Ensure(path.parent(), Life.persistent()),
+                        new Change.Ensure(NamespaceNodes.path("shop"), NodeLifetime.persistent()),
+                        new Change.Ensure(path.parent(), NodeLifetime.persistent()),
                         new Change.Put(path, Bytes.utf8(content), Change.attributes(Map.of())))))
             .get(60, TimeUnit.SECONDS);
     assertTrue(reply instanceof Reply.Done, reply::toString);
   }
 
   @Test
-  void configurationIsReadAndWatchedButNotWritten() throws Exception {
-    try (LocalServer door = new LocalServer()) {
-      publish(door, ITEM, "retries: 3");
-      ZooKeeper client = door.connect();
+  void configurationIsReadOnlyAndWatchable() throws Exception {
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      publish(server, ITEM, "retries: 3");
+      ZooKeeper client = server.connect();
       BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
       byte[] read = client.getData(ITEM.toString(), events::add, null);
       assertEquals("retries: 3", new String(read, StandardCharsets.UTF_8));
-      publish(door, ITEM, "retries: 5");
+      publish(server, ITEM, "retries: 5");
       WatchedEvent event = events.poll(60, TimeUnit.SECONDS);
       assertEquals(EventType.NodeDataChanged, event == null ? null : event.getType());
       assertThrows(
@@ -87,9 +89,9 @@ class ZooKeeperServerTest {
 
   /** Kafka, for example, stores its topic settings under {@code /config}. */
   @Test
-  void whatIsNoNamespaceIsFree() throws Exception {
-    try (LocalServer door = new LocalServer()) {
-      ZooKeeper client = door.connect();
+  void allowsWritesOutsideNamespaces() throws Exception {
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      ZooKeeper client = server.connect();
       client.create("/config", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       client.create("/config/topics", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       client.create("/config/topics/t", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -99,10 +101,10 @@ class ZooKeeperServerTest {
 
   @Test
   void sharedRootsEnforceTheirAcl() throws Exception {
-    try (LocalServer door = new LocalServer()) {
-      ZooKeeper owner = door.connect();
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      ZooKeeper owner = server.connect();
       owner.addAuthInfo("digest", "owner:secret".getBytes(StandardCharsets.UTF_8));
-      ZooKeeper anonymous = door.connect();
+      ZooKeeper anonymous = server.connect();
       for (String root : List.of("/config", "/services")) {
         owner.create(root, null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
         owner.create(root + "/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -128,12 +130,12 @@ class ZooKeeperServerTest {
 
   @Test
   void clientHistoryIsSeparateFromConfigHistory() throws Exception {
-    try (LocalServer door = new LocalServer()) {
-      ZooKeeper client = door.connect();
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      ZooKeeper client = server.connect();
       BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
       client.addWatch("/history", events::add, AddWatchMode.PERSISTENT_RECURSIVE);
-      publish(door, Path.of("/history/shop/a.yaml/1"), "release");
-      Node releases = door.store.local().tree().find(Path.of("/history"));
+      publish(server, Path.of("/history/shop/a.yaml/1"), "release");
+      Node releases = server.store.local().tree().find(Path.of("/history"));
       assertNull(client.exists("/history", false));
 
       for (String path : List.of("/history", "/history/job", "/history/shop")) {
@@ -145,19 +147,19 @@ class ZooKeeperServerTest {
           Set.of("history", ".zk-history", "zookeeper"),
           Set.copyOf(client.getChildren("/", false)));
       assertEquals(List.of(), client.getChildren("/history/shop", false));
-      String numbered =
+      String sequential =
           client.create("/history", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
-      assertTrue(numbered.matches("/history\\d{10}"), numbered);
+      assertTrue(sequential.matches("/history\\d{10}"), sequential);
       client.delete("/history/shop", -1);
-      assertSame(releases, door.store.local().tree().find(Path.of("/history")));
+      assertSame(releases, server.store.local().tree().find(Path.of("/history")));
     }
   }
 
   @Test
-  void whatTheServicesKeepIsNotThere() throws Exception {
-    try (LocalServer door = new LocalServer()) {
-      publish(door, SECRET, "hash");
-      ZooKeeper client = door.connect();
+  void hidesInternalNodes() throws Exception {
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      publish(server, SECRET, "hash");
+      ZooKeeper client = server.connect();
       assertNull(client.exists(SECRET.toString(), false));
       assertEquals(List.of("zookeeper"), client.getChildren("/", false));
       // The error codes do not reveal whether a hidden node exists.
@@ -169,10 +171,10 @@ class ZooKeeperServerTest {
   }
 
   @Test
-  void quotasDoNotTellWhatIsHidden() throws Exception {
-    try (LocalServer door = new LocalServer()) {
-      publish(door, SECRET, "hash");
-      ZooKeeper client = door.connect();
+  void quotaStatsDoNotRevealHiddenNodes() throws Exception {
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      publish(server, SECRET, "hash");
+      ZooKeeper client = server.connect();
       String quota = "/zookeeper/quota";
       for (String name : List.of("muster", "zookeeper_stats")) {
         quota += "/" + name;
@@ -186,10 +188,10 @@ class ZooKeeperServerTest {
 
   /** As in ZooKeeper, hard quotas are only logged unless enforcement is enabled. */
   @Test
-  void aHardQuotaIsOnlyToldWhereItIsNotEnforced() throws Exception {
-    ZooKeeperSettings settings = new TestSettings().enforcesQuotas(false).build();
-    try (LocalServer door = new LocalServer(settings, true)) {
-      ZooKeeper client = door.connect();
+  void allowsExceedingHardQuotaWhenNotEnforced() throws Exception {
+    ZooKeeperSettings settings = new ZooKeeperSettingsBuilder().enforcesQuotas(false).build();
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter(settings, true)) {
+      ZooKeeper client = server.connect();
       client.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       client.create("/zookeeper/quota/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       client.create(
@@ -202,25 +204,25 @@ class ZooKeeperServerTest {
   }
 
   @Test
-  void whereNobodyWatchesNothingWaits() throws Exception {
-    try (LocalServer door = new LocalServer()) {
-      ZooKeeper client = door.connect();
-      assertEquals(0, door.store.parked());
+  void subscribesToStoreOnlyWhileWatched() throws Exception {
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      ZooKeeper client = server.connect();
+      assertEquals(0, server.store.waitingWatches());
       client.exists("/a", true);
-      assertEquals(1, door.store.parked());
+      assertEquals(1, server.store.waitingWatches());
       client.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-      while (door.store.parked() > 0 && System.nanoTime() < end) {
+      long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+      while (server.store.waitingWatches() > 0 && System.nanoTime() < deadlineNanos) {
         Thread.onSpinWait();
       }
-      assertEquals(0, door.store.parked());
+      assertEquals(0, server.store.waitingWatches());
     }
   }
 
   @Test
-  void noDataIsNotEmptyData() throws Exception {
-    try (LocalServer door = new LocalServer()) {
-      ZooKeeper client = door.connect();
+  void distinguishesNullFromEmptyData() throws Exception {
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      ZooKeeper client = server.connect();
       client.create("/none", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       client.create("/empty", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       assertNull(client.getData("/none", false, null));
@@ -229,9 +231,9 @@ class ZooKeeperServerTest {
   }
 
   @Test
-  void aSequentialNodeNeedsNoNameBeforeItsNumber() throws Exception {
-    try (LocalServer door = new LocalServer()) {
-      ZooKeeper client = door.connect();
+  void createsSequentialNodeWithEmptyPrefix() throws Exception {
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      ZooKeeper client = server.connect();
       client.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       CreateMode sequential = CreateMode.EPHEMERAL_SEQUENTIAL;
       assertEquals("/a/0000000000", client.create("/a/", null, Ids.OPEN_ACL_UNSAFE, sequential));
@@ -246,13 +248,13 @@ class ZooKeeperServerTest {
    * no requests.
    */
   @Test
-  void anIdleClientHearsThatItsSessionHasEnded() throws Exception {
-    try (LocalServer door = new LocalServer()) {
+  void notifiesIdleClientOfSessionExpiry() throws Exception {
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
       BlockingQueue<KeeperState> states = new LinkedBlockingQueue<>();
-      ZooKeeper client = door.connect(event -> states.add(event.getState()));
+      ZooKeeper client = server.connect(event -> states.add(event.getState()));
       assertEquals(KeeperState.SyncConnected, states.poll(60, TimeUnit.SECONDS));
-      Command end = new Command.CloseSessions(List.of(), List.of(client.getSessionId()));
-      assertTrue(door.store.submit(end).get(60, TimeUnit.SECONDS) instanceof Reply.Done);
+      Command closeSession = new Command.CloseSessions(List.of(), List.of(client.getSessionId()));
+      assertTrue(server.store.submit(closeSession).get(60, TimeUnit.SECONDS) instanceof Reply.Done);
       KeeperState state = states.poll(60, TimeUnit.SECONDS);
       while (state == KeeperState.Disconnected) {
         state = states.poll(60, TimeUnit.SECONDS);
@@ -266,31 +268,31 @@ class ZooKeeperServerTest {
    * entry of megabytes.
    */
   @Test
-  void whatAClientIsKnownAsCountsAgainstTheSizeOfItsWrites() throws Exception {
-    try (LocalServer door = new LocalServer()) {
-      ZooKeeper client = door.connect();
+  void identitiesCountTowardTransactionSize() throws Exception {
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      ZooKeeper client = server.connect();
       for (int i = 0; i < 30; i++) {
         client.addAuthInfo(
             "digest", (i + "x".repeat(490) + ":secret").getBytes(StandardCharsets.UTF_8));
       }
       List<Op> checks = IntStream.range(0, 250).mapToObj(i -> Op.check("/" + i, -1)).toList();
       assertThrows(KeeperException.BadArgumentsException.class, () -> client.multi(checks));
-      List<ACL> many = new ArrayList<>();
+      List<ACL> largeAcl = new ArrayList<>();
       for (int i = 0; i < 20_000; i++) {
-        many.add(new ACL(i, Ids.AUTH_IDS));
+        largeAcl.add(new ACL(i, Ids.AUTH_IDS));
       }
       assertThrows(
           KeeperException.InvalidACLException.class,
-          () -> client.create("/a", null, many, CreateMode.PERSISTENT));
+          () -> client.create("/a", null, largeAcl, CreateMode.PERSISTENT));
       client.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
   }
 
   /** HBase batches as many deletions as fit into one request. */
   @Test
-  void aTransactionHasRoomForAllThatARequestHolds() throws Exception {
-    try (LocalServer door = new LocalServer()) {
-      ZooKeeper client = door.connect();
+  void acceptsLargestMulti() throws Exception {
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      ZooKeeper client = server.connect();
       List<Op> deletions = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
         List<Op> creations = new ArrayList<>();
@@ -309,7 +311,7 @@ class ZooKeeperServerTest {
   }
 
   @Test
-  void theSuperUserIsAboveLists() throws Exception {
+  void superUserBypassesAcls() throws Exception {
     String digest = DigestAuthenticationProvider.generateDigest("super:secret");
     ZooKeeperSettings settings =
         ZooKeeperSettings.of(
@@ -324,13 +326,13 @@ class ZooKeeperServerTest {
             false,
             false,
             Set.of());
-    assertEquals(90_000, settings.negotiate(Integer.MAX_VALUE));
-    assertEquals(4_000, settings.negotiate(0));
-    try (LocalServer door = new LocalServer(settings, true)) {
-      ZooKeeper owner = door.connect();
+    assertEquals(90_000, settings.negotiateTimeout(Integer.MAX_VALUE));
+    assertEquals(4_000, settings.negotiateTimeout(0));
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter(settings, true)) {
+      ZooKeeper owner = server.connect();
       owner.addAuthInfo("digest", "owner:secret".getBytes(StandardCharsets.UTF_8));
       owner.create("/a", new byte[1], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-      ZooKeeper other = door.connect();
+      ZooKeeper other = server.connect();
       assertThrows(KeeperException.NoAuthException.class, () -> other.getData("/a", false, null));
       other.addAuthInfo("digest", "super:secret".getBytes(StandardCharsets.UTF_8));
       assertEquals(1, other.getData("/a", false, null).length);
@@ -338,11 +340,11 @@ class ZooKeeperServerTest {
   }
 
   @Test
-  void anAddressHasSoManyConnections() throws Exception {
-    ZooKeeperSettings settings = new TestSettings().connectionsPerAddressMax(1).build();
-    try (LocalServer door = new LocalServer(settings, true)) {
-      ZooKeeper first = door.connect();
-      try (WireClient second = new WireClient(door.address())) {
+  void limitsConnectionsPerAddress() throws Exception {
+    ZooKeeperSettings settings = new ZooKeeperSettingsBuilder().connectionsPerAddressMax(1).build();
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter(settings, true)) {
+      ZooKeeper first = server.connect();
+      try (WireClient second = new WireClient(server.address())) {
         assertNull(second.receive(), "the second connection is closed");
       }
       assertEquals(List.of("zookeeper"), first.getChildren("/", false));
@@ -351,11 +353,11 @@ class ZooKeeperServerTest {
 
   @Test
   void secretsAreListedButNotRead() throws Exception {
-    try (LocalServer door = new LocalServer()) {
-      publish(door, ITEM, "ciphertext");
+    try (LocalZooKeeperAdapter server = new LocalZooKeeperAdapter()) {
+      publish(server, ITEM, "ciphertext");
       Change mark = new Change.SetAttributes(ITEM, Change.attributes(Map.of("secret", "true")));
-      door.store.submit(new Command.Transact(List.of(), List.of(mark))).get(20, TimeUnit.SECONDS);
-      ZooKeeper client = door.connect();
+      server.store.submit(new Command.Transact(List.of(), List.of(mark))).get(20, TimeUnit.SECONDS);
+      ZooKeeper client = server.connect();
       String path = ITEM.toString();
       assertThrows(KeeperException.NoAuthException.class, () -> client.getData(path, false, null));
       assertEquals(

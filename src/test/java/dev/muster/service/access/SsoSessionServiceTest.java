@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.muster.access.AccessLimits;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.Steps;
-import dev.muster.store.replicated.Turns;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteQueues;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class SsoSessionServiceTest {
   private final LocalStore store = new LocalStore();
   private final SsoSessionService sessions =
-      new SsoSessionService(new Steps(store, new Turns()), null);
+      new SsoSessionService(new OptimisticWriter(store, new WriteQueues()), null);
 
   @AfterEach
   void close() {
@@ -33,7 +33,7 @@ class SsoSessionServiceTest {
     String other = put(sessions.newSecret("joe"), "other");
     List<String> secrets =
         Stream.generate(() -> put(sessions.newSecret("jane"), "first"))
-            .limit(AccessLimits.SIGN_INS_OF_USER_MAX)
+            .limit(AccessLimits.SESSIONS_PER_USER_MAX)
             .toList();
     put(secrets.get(0), "refreshed");
     assertEquals("first", SsoSessionService.content(store.local(), secrets.get(1)));

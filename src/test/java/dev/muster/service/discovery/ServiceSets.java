@@ -1,6 +1,6 @@
 package dev.muster.service.discovery;
 
-import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.State;
 
 /** Gives tests a view of the catalog without a call. */

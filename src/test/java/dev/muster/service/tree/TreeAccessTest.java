@@ -2,8 +2,8 @@ package dev.muster.service.tree;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.access.Address;
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
 import dev.muster.service.Permission;
 import dev.muster.store.core.Path;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,8 +23,10 @@ class TreeAccessTest {
     "/muster/audit/records/r,           ADMIN, /audit",
     "/muster/leader,                    READ,  /cluster",
   })
-  void eventsNeedPermissionOnWhatChanged(String path, Verb verb, String on) {
-    assertEquals(new Permission(verb, Address.parse(on)), TreeAccess.toSeeEvent(Path.of(path)));
+  void eventsNeedPermissionOnWhatChanged(String path, Verb verb, String resource) {
+    assertEquals(
+        new Permission(verb, Address.parse(resource)),
+        TreeAccess.permissionForEvent(Path.of(path)));
   }
 
   @ParameterizedTest
@@ -36,8 +38,9 @@ class TreeAccessTest {
     "/muster, ADMIN, /",
     "/muster/access/tokens, ADMIN, /"
   })
-  void readsNeedPermissionOnWhatTheNodeStores(String path, Verb verb, String on) {
+  void readsNeedPermissionOnWhatTheNodeStores(String path, Verb verb, String resource) {
     assertEquals(
-        new Permission(verb, Address.parse(on)), TreeAccess.toUse(Verb.READ, Path.of(path)));
+        new Permission(verb, Address.parse(resource)),
+        TreeAccess.permissionFor(Verb.READ, Path.of(path)));
   }
 }

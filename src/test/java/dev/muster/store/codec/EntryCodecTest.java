@@ -28,7 +28,7 @@ class EntryCodecTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void whatWasWrittenIsRead(long seed) {
+  void roundTrips(long seed) {
     RandomStates states = new RandomStates(seed);
     for (int i = 0; i < 400; i++) {
       Entry entry = states.nextEntry();
@@ -62,7 +62,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void anEntryIsReadFromTheMiddleOfABuffer() {
+  void decodesFromMiddleOfBuffer() {
     Entry entry = new RandomStates(6).nextEntry();
     byte[] bytes = EntryCodec.encode(entry);
     byte[] buffer = new byte[bytes.length + 20];
@@ -72,7 +72,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void anEncoderKnowsItsSizeAndMakesManyEntries() {
+  void encoderTracksSizeAndIsReusable() {
     EntryEncoder encoder = new EntryEncoder();
     Command command = new Command.EnableFeature(Feature.BASELINE);
     for (long sequence = 1; sequence <= 3; sequence++) {
@@ -89,7 +89,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void textsThatDifferStayDifferent() {
+  void preservesUnpairedSurrogates() {
     TreeMap<String, String> attributes = new TreeMap<>();
     attributes.put("\ud800", "unpaired");
     attributes.put("\ud801", "another");
@@ -100,7 +100,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void todaysLimitsDoNotMakeOldPathsUnreadable() {
+  void decodesPathsBeyondCurrentLimits() {
     Path deep = Path.trusted("/" + String.join("/", Collections.nCopies(1_000, "deep")));
     Entry entry = entry(new Change.Delete(deep));
     assertEquals(entry, decode(EntryCodec.encode(entry)));
@@ -108,7 +108,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void everyEntryThatIsCutOffOrTooLongIsRefused() {
+  void rejectsTruncatedOrPaddedEntries() {
     RandomStates states = new RandomStates(7);
     for (int i = 0; i < 40; i++) {
       Entry entry = states.nextEntry();
@@ -124,10 +124,10 @@ class EntryCodecTest {
   }
 
   @Test
-  void aFlippedByteIsRefusedOrMakesAnotherEntryButNothingElse() {
+  void flippedByteIsRejectedOrChangesEntry() {
     Random random = new Random(8);
     RandomStates states = new RandomStates(8);
-    int refused = 0;
+    int rejected = 0;
     for (int i = 0; i < 60; i++) {
       Entry entry = states.nextEntry();
       states.apply(entry);
@@ -138,15 +138,15 @@ class EntryCodecTest {
         try {
           assertTrue(!decode(flipped).equals(entry) || at < 16, "only the writer may differ");
         } catch (UnreadableException expected) {
-          refused++;
+          rejected++;
         }
       }
     }
-    assertTrue(refused > 1_000, "damage was found " + refused + " times");
+    assertTrue(rejected > 1_000, "damage was found " + rejected + " times");
   }
 
   @Test
-  void absurdCountsAndLengthsAreRefusedBeforeAnythingIsAllocated() {
+  void rejectsHugeCountsBeforeAllocating() {
     for (long count : new long[] {5, 1 << 20, Integer.MAX_VALUE, 1L << 40, -1}) {
       Output out = head();
       out.varint(count); // The command count.
@@ -160,7 +160,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void aValueHasOneFormOnly() {
+  void rejectsNonCanonicalNumbers() {
     Output twoBytes = head();
     twoBytes.octet(0x80); // A count of 0, padded to two bytes.
     twoBytes.octet(0);
@@ -174,7 +174,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void anUnknownNumberSaysWhichVersionWroteIt() {
+  void unknownNumberReportsWriterVersion() {
     Output out = new Output(64);
     out.octet(EntryCodec.FORMAT);
     out.text("0.3.0");
@@ -192,7 +192,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void anUnknownFormatSaysWhichVersionWroteIt() {
+  void unknownFormatReportsWriterVersion() {
     Output out = new Output(64);
     out.octet(2);
     out.text("1.0.0");
@@ -205,7 +205,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void anUnknownNumberOfOurOwnVersionIsDamage() {
+  void unknownNumberFromSameVersionIsCorruption() {
     Output out = head();
     out.varint(1);
     out.varint(9);

@@ -13,11 +13,11 @@ import dev.muster.store.core.Entry;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Proposer;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Session;
 import dev.muster.store.core.Settings;
@@ -75,14 +75,14 @@ class GoldenFilesTest {
           2,
           -3,
           Integer.MAX_VALUE,
-          new Life.Ephemeral(Long.MAX_VALUE));
+          new NodeLifetime.Ephemeral(Long.MAX_VALUE));
 
-  private static final List<Life> LIVES =
+  private static final List<NodeLifetime> LIFETIMES =
       List.of(
-          Life.persistent(),
-          Life.container(),
-          new Life.Ttl(60_000),
-          new Life.Ephemeral(0x0123_4567_89AB_CDEFL));
+          NodeLifetime.persistent(),
+          NodeLifetime.container(),
+          new NodeLifetime.Ttl(60_000),
+          new NodeLifetime.Ephemeral(0x0123_4567_89AB_CDEFL));
 
   private static final List<Guard> GUARDS =
       List.of(
@@ -98,11 +98,11 @@ class GoldenFilesTest {
   private static final List<Guard> LATER_GUARDS =
       List.of(
           new Guard.AttributesVersion(PATH, -3),
-          new Guard.Lighter(List.of(PATH, Path.ROOT), 1L << 40),
-          new Guard.Fewer(PATH, 1L << 40),
+          new Guard.SubtreeBytesBelow(List.of(PATH, Path.ROOT), 1L << 40),
+          new Guard.SubtreeNodesBelow(PATH, 1L << 40),
           new Guard.SessionHeld(7, Long.MIN_VALUE),
           new Guard.Permitted(
-              PATH, Acl.READ | Acl.ADMIN, List.of(new Acl.Who("digest", "bob:ä="))));
+              PATH, Acl.READ | Acl.ADMIN, List.of(new Acl.Principal("digest", "bob:ä="))));
 
   private static final List<Change> CHANGES =
       List.of(
@@ -110,9 +110,9 @@ class GoldenFilesTest {
               PATH,
               DATA,
               Change.attributes(Map.of("type", "text/plain", "\ud800", "unpaired")),
-              new Life.Ephemeral(7),
+              new NodeLifetime.Ephemeral(7),
               true),
-          new Change.Ensure(PATH, Life.container()),
+          new Change.Ensure(PATH, NodeLifetime.container()),
           new Change.Put(PATH, DATA, Change.attributes(Map.of("a", "", "b", "ä"))),
           new Change.SetData(PATH, Bytes.EMPTY),
           new Change.SetAttributes(PATH, Change.attributes(Map.of())),
@@ -123,8 +123,8 @@ class GoldenFilesTest {
       List.of(
           new Change.SetDataBudget(1L << 40),
           new Change.Require(new Guard.Version(PATH, 7)),
-          new Change.Protect(
-              PATH, new Acl(List.of(new Acl.Rule(Acl.ALL, new Acl.Who("ip", "10.0.0.0/8"))))),
+          new Change.SetAcl(
+              PATH, new Acl(List.of(new Acl.Rule(Acl.ALL, new Acl.Principal("ip", "10.0.0.0/8"))))),
           new Change.Add(PATH, Long.MIN_VALUE));
 
   private static final List<Command> COMMANDS =
@@ -150,12 +150,14 @@ class GoldenFilesTest {
           new Reply.Done(
               5,
               List.of(
-                  new Reply.Outcome(PATH, STAT, null), new Reply.Outcome(Path.ROOT, null, null))),
-          new Reply.Refused(Refusal.VERSION_CONFLICT, 3, "version 2, not 1: ä", 2, 0));
+                  new Reply.ChangeResult(PATH, STAT, null),
+                  new Reply.ChangeResult(Path.ROOT, null, null))),
+          new Reply.Rejected(RejectionReason.VERSION_CONFLICT, 3, "version 2, not 1: ä", 2, 0));
 
   private static final Reply ADDED =
       new Reply.Done(
-          5, List.of(new Reply.Outcome(PATH, STAT, -7L), new Reply.Outcome(PATH, null, 7L)));
+          5,
+          List.of(new Reply.ChangeResult(PATH, STAT, -7L), new Reply.ChangeResult(PATH, null, 7L)));
 
   private static final Entry ENTRY = new Entry(1_700_000_000_000L, "node-1", 3, 4_711, COMMANDS);
 
@@ -164,14 +166,14 @@ class GoldenFilesTest {
     assertEquals(permitted(Command.class), CommandWire.COMMAND.types());
     assertEquals(permitted(Guard.class), CommandWire.GUARD.types());
     assertEquals(permitted(Change.class), CommandWire.CHANGE.types());
-    assertEquals(permitted(Life.class), CoreWire.LIFE.types());
+    assertEquals(permitted(NodeLifetime.class), CoreWire.LIFETIME.types());
     assertEquals(permitted(Reply.class), ReplyWire.REPLY.types());
   }
 
   @TestFactory
-  Stream<DynamicTest> everyRowReadsWhatItsFileHolds() {
+  Stream<DynamicTest> everyRowMatchesItsGoldenFile() {
     return Stream.of(
-            rows("life", CoreWire.LIFE, LIVES),
+            rows("life", CoreWire.LIFETIME, LIFETIMES),
             rows("guard", CommandWire.GUARD, plus(GUARDS, LATER_GUARDS)),
             rows("change", CommandWire.CHANGE, plus(CHANGES, LATER_CHANGES)),
             rows("command", CommandWire.COMMAND, plus(COMMANDS, LATER_COMMANDS)),
@@ -194,13 +196,13 @@ class GoldenFilesTest {
                     T sample = sampleOf(row.getValue(), samples);
                     Output out = new Output(64);
                     table.write(out, sample);
-                    boolean isOld = table.isOld(row.getKey());
-                    byte[] golden = golden(name, isOld ? new byte[0] : out.toByteArray());
+                    boolean isLegacy = table.isLegacy(row.getKey());
+                    byte[] golden = golden(name, isLegacy ? new byte[0] : out.toByteArray());
                     Input in = new Input(name, WRITER, golden, 0, golden.length);
                     T read = table.read(in);
-                    in.end();
+                    in.expectEnd();
                     assertEquals(sample, read);
-                    if (!isOld) {
+                    if (!isLegacy) {
                       assertArrayEquals(golden, out.toByteArray(), name);
                     }
                   });
@@ -209,7 +211,7 @@ class GoldenFilesTest {
 
   /** Sums are newer than the sample snapshots, so they have their own golden file. */
   @Test
-  void aSumIsReadAsItWasWritten() {
+  void sumMatchesGoldenFile() {
     Output out = new Output(64);
     ReplyWire.REPLY.write(out, ADDED);
     byte[] golden = golden("reply-001-Done-sum", out.toByteArray());
@@ -218,7 +220,7 @@ class GoldenFilesTest {
   }
 
   @Test
-  void anEntryIsReadAsItWasWritten() {
+  void entryMatchesGoldenFile() {
     byte[] written = EntryCodec.encode(ENTRY, WRITER);
     byte[] golden = golden("entry-format-1", written);
     assertEquals(ENTRY, EntryCodec.decode(1, golden, 0, golden.length));
@@ -226,7 +228,7 @@ class GoldenFilesTest {
   }
 
   @Test
-  void aSnapshotIsReadAsItWasWritten() throws IOException {
+  void snapshotMatchesGoldenFile() throws IOException {
     State state = sampleState(Long.MIN_VALUE);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     SnapshotCodec.write(state, out, WRITER);
@@ -237,13 +239,13 @@ class GoldenFilesTest {
 
   /** Sessions in format 1 have no holder. */
   @Test
-  void aSnapshotOfFormat1IsStillRead() throws IOException {
+  void readsSnapshotFormat1() throws IOException {
     byte[] golden = golden("snapshot-format-1", new byte[0]);
     assertEquals(sampleState(0), SnapshotCodec.read(new ByteArrayInputStream(golden)));
   }
 
   @Test
-  void aDigestStaysWhatItWas() {
+  void digestMatchesGoldenFile() {
     byte[] digest = SnapshotCodec.digest(sampleState(Long.MIN_VALUE));
     assertArrayEquals(golden("snapshot-format-2-digest", digest), digest);
   }
@@ -252,8 +254,8 @@ class GoldenFilesTest {
   @Test
   void constantsKeepTheirNumbers() throws IOException {
     Set<String> numbers = new TreeSet<>();
-    for (Refusal refusal : Refusal.values()) {
-      numbers.add("refusal %03d %s".formatted(refusal.number(), refusal));
+    for (RejectionReason reason : RejectionReason.values()) {
+      numbers.add("refusal %03d %s".formatted(reason.number(), reason));
     }
     for (Feature feature : Feature.values()) {
       numbers.add("feature %03d %s".formatted(feature.number(), feature));
@@ -276,10 +278,10 @@ class GoldenFilesTest {
   }
 
   @Test
-  void noFileHasLostItsRow() throws IOException {
+  void everyGoldenFileHasARow() throws IOException {
     Set<String> expected = new TreeSet<>();
     Map<String, OneOf<?>> tables = new LinkedHashMap<>();
-    tables.put("life", CoreWire.LIFE);
+    tables.put("life", CoreWire.LIFETIME);
     tables.put("guard", CommandWire.GUARD);
     tables.put("change", CommandWire.CHANGE);
     tables.put("command", CommandWire.COMMAND);
@@ -294,13 +296,13 @@ class GoldenFilesTest {
     expected.add("snapshot-format-2");
     expected.add("snapshot-format-2-digest");
     try (Stream<java.nio.file.Path> files = Files.list(FILES)) {
-      Set<String> there =
+      Set<String> actual =
           files
               .map(file -> file.getFileName().toString())
               .filter(name -> name.endsWith(".hex"))
               .map(name -> name.substring(0, name.length() - ".hex".length()))
               .collect(Collectors.toCollection(TreeSet::new));
-      assertEquals(expected, there);
+      assertEquals(expected, actual);
     }
   }
 
@@ -309,16 +311,19 @@ class GoldenFilesTest {
    */
   private static State sampleState(long holder) {
     Path owned = Path.of("/services/s-1");
-    Node instance = leaf(new Life.Ephemeral(7), Map.of("zone", "ä"), TreePMap.empty());
+    Node instance = leaf(new NodeLifetime.Ephemeral(7), Map.of("zone", "ä"), TreePMap.empty());
     Node services =
-        leaf(Life.container(), Map.of(), TreePMap.<String, Node>empty().plus("s-1", instance));
-    Node ttl = leaf(new Life.Ttl(60_000), Map.of(), TreePMap.empty());
+        leaf(
+            NodeLifetime.container(),
+            Map.of(),
+            TreePMap.<String, Node>empty().plus("s-1", instance));
+    Node ttl = leaf(new NodeLifetime.Ttl(60_000), Map.of(), TreePMap.empty());
     Node root =
         leaf(
-            Life.persistent(),
+            NodeLifetime.persistent(),
             Map.of(),
             TreePMap.<String, Node>empty().plus("services", services).plus("配置", ttl));
-    PSortedSet<Path> perishable = TreePSet.<Path>empty().plus(owned.parent()).plus(Path.of("/配置"));
+    PSortedSet<Path> expirable = TreePSet.<Path>empty().plus(owned.parent()).plus(Path.of("/配置"));
     Session session =
         new Session(
             7, 30_000, "10.0.0.7", DATA, 1_700_000_000_000L, holder, TreePSet.singleton(owned));
@@ -327,14 +332,14 @@ class GoldenFilesTest {
         new Proposer(
             3,
             12,
-            TreePVector.<Proposer.Answers>empty()
-                .plus(new Proposer.Answers(11, REPLIES))
-                .plus(new Proposer.Answers(12, List.of())));
+            TreePVector.<Proposer.EntryReplies>empty()
+                .plus(new Proposer.EntryReplies(11, REPLIES))
+                .plus(new Proposer.EntryReplies(12, List.of())));
     return new State(
         4_711,
         300,
         1_700_000_000_500L,
-        new Tree(root, perishable),
+        new Tree(root, expirable),
         TreePMap.<Long, Session>empty().plus(7L, session).plus(idle.id(), idle),
         TreePMap.<String, Proposer>empty().plus("node-1", proposer),
         new Settings(TreePSet.singleton(Feature.BASELINE), 1L << 30),
@@ -342,8 +347,9 @@ class GoldenFilesTest {
   }
 
   private static Node leaf(
-      Life life, Map<String, String> attributes, PSortedMap<String, Node> children) {
-    Stat stat = new Stat(5, 1_700_000_000_000L, 6, 1_700_000_000_001L, 5, 9, 300, 1, 0, 2, life);
+      NodeLifetime lifetime, Map<String, String> attributes, PSortedMap<String, Node> children) {
+    Stat stat =
+        new Stat(5, 1_700_000_000_000L, 6, 1_700_000_000_001L, 5, 9, 300, 1, 0, 2, lifetime);
     return Node.assemble(DATA, Change.attributes(attributes), stat, children);
   }
 

@@ -31,7 +31,7 @@ class SnapshotCodecTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void whatWasWrittenIsRead(long seed) throws IOException {
+  void roundTrips(long seed) throws IOException {
     RandomStates states = new RandomStates(seed);
     for (int i = 0; i < 10; i++) {
       State state = states.state();
@@ -45,12 +45,12 @@ class SnapshotCodecTest {
         states.apply(states.nextEntry());
       }
     }
-    assertFalse(states.state().tree().perishable().isEmpty());
+    assertFalse(states.state().tree().expirable().isEmpty());
     assertFalse(states.state().sessions().isEmpty());
   }
 
   @Test
-  void aStateThatWasReadDecidesLikeTheOneThatWasWritten() throws IOException {
+  void restoredStateAppliesEntriesIdentically() throws IOException {
     RandomStates states = new RandomStates(9);
     State read = State.EMPTY;
     for (int i = 0; i < 300; i++) {
@@ -66,8 +66,8 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void manyBlocksAndContentsLargerThanABlock() throws IOException {
-    State state = wide(3_000, 100);
+  void roundTripsManyBlocksAndLargeData() throws IOException {
+    State state = stateWithNodes(3_000, 100);
     State larger = put(state, "/large", new byte[1 << 20]);
     for (State each : List.of(state, larger)) {
       byte[] bytes = write(each);
@@ -77,7 +77,7 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void theDigestIsOfTheContentAndNotOfTheWriter() throws IOException {
+  void digestIgnoresWriterVersion() throws IOException {
     State state = RandomStates.after(10, 100);
     ByteArrayOutputStream other = new ByteArrayOutputStream();
     SnapshotCodec.write(state, other, "0.0.9");
@@ -88,7 +88,7 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void aSnapshotThatIsCutOffOrTooLongIsRefused() throws IOException {
+  void rejectsTruncatedOrPaddedSnapshot() throws IOException {
     byte[] bytes = write(RandomStates.after(11, 30));
     for (int length = 0; length < bytes.length; length++) {
       byte[] cut = Arrays.copyOf(bytes, length);
@@ -99,7 +99,7 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void everyFlippedByteIsFound() throws IOException {
+  void detectsEveryFlippedByte() throws IOException {
     Random random = new Random(12);
     byte[] bytes = write(RandomStates.after(12, 30));
     for (int at = 0; at < bytes.length; at++) {
@@ -110,8 +110,8 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void blocksThatAreLostOrMovedAreFound() throws IOException {
-    byte[] bytes = write(wide(3_000, 100));
+  void detectsLostOrReorderedBlocks() throws IOException {
+    byte[] bytes = write(stateWithNodes(3_000, 100));
     List<byte[]> blocks = blocksOf(bytes);
     assertTrue(blocks.size() > 5);
     List<byte[]> lost = new ArrayList<>(blocks);
@@ -119,16 +119,16 @@ class SnapshotCodecTest {
     List<byte[]> moved = new ArrayList<>(blocks);
     moved.add(3, moved.remove(4));
     for (List<byte[]> wrong : List.of(lost, moved)) {
-      UnreadableException refused =
+      UnreadableException rejected =
           assertThrows(UnreadableException.class, () -> read(join(bytes, wrong)));
-      assertEquals("the snapshot is damaged in block 4: checksum mismatch", refused.getMessage());
+      assertEquals("the snapshot is damaged in block 4: checksum mismatch", rejected.getMessage());
     }
     assertArrayEquals(bytes, join(bytes, blocks));
   }
 
   /** Content with valid checksums is still validated, because a bug could have written it. */
   @Test
-  void anyContentBehindRightChecksumsIsReadOrRefused() throws IOException {
+  void corruptContentWithValidChecksumsFailsCleanly() throws IOException {
     Random random = new Random(13);
     State state = RandomStates.after(13, 30);
     ByteArrayOutputStream content = new ByteArrayOutputStream();
@@ -147,30 +147,30 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void aFormatOfTheFutureSaysWhichVersionWroteIt() throws IOException {
+  void unknownFormatReportsWriterVersion() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     out.write("MUSTERSN".getBytes(StandardCharsets.US_ASCII));
     Output header = new Output(16);
     header.octet(3);
     header.text("2.0.0");
     new BlockOutput(out).accept(header.buffer(), header.size());
-    UnreadableException refused =
+    UnreadableException rejected =
         assertThrows(UnreadableException.class, () -> read(out.toByteArray()));
     assertEquals(
         "the snapshot contains format number 3, written by Muster 2.0.0; this is Muster "
             + Version.CURRENT
             + ": upgrade this node",
-        refused.getMessage());
+        rejected.getMessage());
   }
 
   @Test
-  void aStreamThatFailsIsNotCalledDamaged() throws IOException {
+  void propagatesIoException() throws IOException {
     InputStream closed = InputStream.nullInputStream();
     closed.close();
     assertThrows(IOException.class, () -> SnapshotCodec.read(closed));
   }
 
-  private static State wide(int nodes, int bytes) {
+  private static State stateWithNodes(int nodes, int bytes) {
     State state = State.EMPTY;
     for (int i = 0; i < nodes; i++) {
       state = put(state, "/n" + i, new byte[bytes]);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class Utf8Test {
 
   @Test
-  void everyCodePointIsThePlatformsUtf8AndBack() {
+  void matchesJdkForEveryCodePoint() {
     for (int point = 0; point <= Character.MAX_CODE_POINT; point++) {
       String text = Character.toString(point);
       byte[] bytes = encode(text);
@@ -26,7 +26,7 @@ class Utf8Test {
   }
 
   @Test
-  void anyTextComesBack() {
+  void roundTripsRandomStrings() {
     RandomCommands random = new RandomCommands(1);
     for (int i = 0; i < 20_000; i++) {
       String text = random.text();
@@ -53,7 +53,7 @@ class Utf8Test {
         "ff", // beyond Unicode
         "eda080edb080" // a surrogate pair in six bytes instead of four
       })
-  void bytesThatAreNoTextAreRefused(String hex) {
+  void rejectsInvalidBytes(String hex) {
     byte[] bytes = HexFormat.of().parseHex(hex);
     assertNull(Utf8.decode(bytes, 0, bytes.length));
   }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class VersionTest {
   @Test
-  void theConstantIsTheVersionOfThePom() throws Exception {
+  void matchesPomVersion() throws Exception {
     var pom =
         DocumentBuilderFactory.newInstance()
             .newDocumentBuilder()

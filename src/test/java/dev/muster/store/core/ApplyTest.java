@@ -1,8 +1,8 @@
 package dev.muster.store.core;
 
-import static dev.muster.store.core.Edits.add;
-import static dev.muster.store.core.Edits.data;
+import static dev.muster.store.core.Edits.create;
 import static dev.muster.store.core.Edits.put;
+import static dev.muster.store.core.Edits.setData;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -19,27 +19,27 @@ import org.junit.jupiter.api.Test;
 class ApplyTest {
   private State state = State.EMPTY;
 
-  private Step apply(String proposer, long incarnation, long sequence, Command... commands) {
+  private ApplyResult apply(String proposer, long incarnation, long sequence, Command... commands) {
     return apply(state.applied() + 1, 1_000, proposer, incarnation, sequence, commands);
   }
 
-  private Step apply(
+  private ApplyResult apply(
       long position,
       long timeMillis,
       String proposer,
       long incarnation,
       long sequence,
       Command... commands) {
-    Step step =
+    ApplyResult result =
         state.apply(
             position, new Entry(timeMillis, proposer, incarnation, sequence, List.of(commands)));
-    Invariants.checkStep(state, step);
-    state = step.state();
-    return step;
+    Invariants.checkTransition(state, result);
+    state = result.state();
+    return result;
   }
 
   @Test
-  void namesThatAreGivenUpDoNotFillTheState() {
+  void evictsOldestProposerAtLimit() {
     for (int i = 0; i < Limits.PROPOSERS_MAX; i++) {
       apply("node" + (i * 7 % Limits.PROPOSERS_MAX), 1_000 - i, 1);
     }
@@ -64,7 +64,7 @@ class ApplyTest {
 
   /** Applies a series of entries from one proposer, and checks each verdict. */
   @Test
-  void verdicts() {
+  void deduplicatesByIncarnationAndSequence() {
     Object[][] entries = {
       // incarnation, sequence, verdict
       {5, 2, Verdict.OUT_OF_ORDER}, // the first sequence number must be 1
@@ -87,9 +87,9 @@ class ApplyTest {
       int incarnation = (int) entries[i][0];
       int sequence = (int) entries[i][1];
       State before = state;
-      Step step = apply("n", incarnation, sequence, transact(add("/" + i)));
-      assertEquals(entries[i][2], step.verdict(), "entry " + i);
-      boolean applied = step.verdict() == Verdict.APPLIED;
+      ApplyResult result = apply("n", incarnation, sequence, transact(create("/" + i)));
+      assertEquals(entries[i][2], result.verdict(), "entry " + i);
+      boolean applied = result.verdict() == Verdict.APPLIED;
       assertEquals(applied, state.tree().find(Path.of("/" + i)) != null);
       if (!applied) {
         assertSame(before.tree(), state.tree());
@@ -101,7 +101,7 @@ class ApplyTest {
   }
 
   @Test
-  void proposersDoNotDisturbEachOther() {
+  void tracksProposersIndependently() {
     assertEquals(Verdict.APPLIED, apply("a", 5, 1).verdict());
     assertEquals(Verdict.APPLIED, apply("b", 1, 1).verdict());
     assertEquals(Verdict.APPLIED, apply("a", 5, 2).verdict());
@@ -110,79 +110,81 @@ class ApplyTest {
 
   @Test
   void commandsOfAnEntryAreIndependentOfEachOther() {
-    Step step =
+    ApplyResult result =
         apply(
             "n",
             1,
             1,
-            transact(add("/a")),
-            transact(add("/b"), add("/a")),
-            transact(data("/a", "x")),
+            transact(create("/a")),
+            transact(create("/b"), create("/a")),
+            transact(setData("/a", "x")),
             transact());
-    assertEquals(new Reply.Done(1, outcomes("/a", 1, step)), step.replies().get(0));
-    assertInstanceOf(Reply.Refused.class, step.replies().get(1));
-    assertEquals(2, ((Reply.Done) step.replies().get(2)).revision());
+    assertEquals(new Reply.Done(1, results("/a", 1, result)), result.replies().get(0));
+    assertInstanceOf(Reply.Rejected.class, result.replies().get(1));
+    assertEquals(2, ((Reply.Done) result.replies().get(2)).revision());
     assertEquals(
-        new Reply.Done(2, List.of()), step.replies().get(3), "a command sees the earlier commands");
+        new Reply.Done(2, List.of()),
+        result.replies().get(3),
+        "a command sees the earlier commands");
     assertNull(state.tree().find(Path.of("/b")));
     assertEquals(
         List.of(1L, 2L),
-        step.events().stream().map(Event::revision).toList(),
+        result.events().stream().map(Event::revision).toList(),
         "one revision per command");
   }
 
-  private static List<Reply.Outcome> outcomes(String path, long revision, Step step) {
-    Stat stat = Stat.created(revision, step.state().timeMillis(), Life.persistent());
-    return List.of(new Reply.Outcome(Path.of(path), stat, null));
+  private static List<Reply.ChangeResult> results(String path, long revision, ApplyResult result) {
+    Stat stat = Stat.created(revision, result.state().timeMillis(), NodeLifetime.persistent());
+    return List.of(new Reply.ChangeResult(Path.of(path), stat, null));
   }
 
   @Test
   void aBarrierIsAppliedAndChangesNothing() {
-    apply("n", 1, 1, transact(add("/a")));
+    apply("n", 1, 1, transact(create("/a")));
     State before = state;
-    Step step = apply("n", 1, 2);
-    assertEquals(Verdict.APPLIED, step.verdict());
-    assertEquals(List.of(), step.replies());
+    ApplyResult result = apply("n", 1, 2);
+    assertEquals(Verdict.APPLIED, result.verdict());
+    assertEquals(List.of(), result.replies());
     assertSame(before.tree(), state.tree());
     assertEquals(before.revision(), state.revision());
     assertEquals(2, state.proposers().get("n").sequence());
   }
 
   @Test
-  void answersAreKeptForAsManyEntriesAsMayBeUnderWay() {
-    List<Reply> first = apply("n", 1, 1, transact(add("/a"))).replies();
-    List<Reply> second = apply("n", 1, 2, transact(add("/a"))).replies();
+  void retainsRepliesForEntriesInFlight() {
+    List<Reply> first = apply("n", 1, 1, transact(create("/a"))).replies();
+    List<Reply> second = apply("n", 1, 2, transact(create("/a"))).replies();
     Proposer proposer = state.proposers().get("n");
-    assertEquals(first, proposer.answersTo(1));
-    assertEquals(second, proposer.answersTo(2));
-    assertNull(proposer.answersTo(3));
+    assertEquals(first, proposer.repliesTo(1));
+    assertEquals(second, proposer.repliesTo(2));
+    assertNull(proposer.repliesTo(3));
 
-    apply("n", 1, 1, transact(add("/a")));
+    apply("n", 1, 1, transact(create("/a")));
     assertSame(proposer, state.proposers().get("n"), "a repeated entry keeps its replies");
 
     List<Reply> third = apply("n", 1, 3, transact(put("/a", "x"))).replies();
     proposer = state.proposers().get("n");
-    assertEquals(Limits.ENTRIES_IN_FLIGHT_MAX, proposer.answers().size());
-    assertNull(proposer.answersTo(1));
-    assertEquals(second, proposer.answersTo(2));
-    assertEquals(third, proposer.answersTo(3));
+    assertEquals(Limits.ENTRIES_IN_FLIGHT_MAX, proposer.recentReplies().size());
+    assertNull(proposer.repliesTo(1));
+    assertEquals(second, proposer.repliesTo(2));
+    assertEquals(third, proposer.repliesTo(3));
   }
 
   @Test
-  void aNewRunForgetsTheAnswersOfTheOldOne() {
-    apply("n", 1, 1, transact(add("/a")));
-    apply("n", 1, 2, transact(add("/b")));
-    List<Reply> replies = apply("n", 2, 1, transact(add("/c"))).replies();
+  void newIncarnationDropsOldReplies() {
+    apply("n", 1, 1, transact(create("/a")));
+    apply("n", 1, 2, transact(create("/b")));
+    List<Reply> replies = apply("n", 2, 1, transact(create("/c"))).replies();
     Proposer proposer = state.proposers().get("n");
-    assertEquals(replies, proposer.answersTo(1));
-    assertNull(proposer.answersTo(2));
+    assertEquals(replies, proposer.repliesTo(1));
+    assertNull(proposer.repliesTo(2));
     assertEquals(2, proposer.incarnation());
   }
 
   @Test
   void timeNeverGoesBack() {
-    apply(1, 5_000, "a", 1, 1, transact(add("/a")));
-    apply(2, 3_000, "b", 1, 1, transact(add("/b")));
+    apply(1, 5_000, "a", 1, 1, transact(create("/a")));
+    apply(2, 3_000, "b", 1, 1, transact(create("/b")));
     assertEquals(5_000, state.timeMillis());
     assertEquals(5_000, find("/b").stat().createdMillis());
     apply(3, 6_000, "b", 1, 2);
@@ -199,8 +201,8 @@ class ApplyTest {
 
   @Test
   void positionsGrowWithGaps() {
-    apply(3, 1_000, "n", 1, 1, transact(add("/a")));
-    apply(17, 1_000, "n", 1, 2, transact(add("/b")));
+    apply(3, 1_000, "n", 1, 1, transact(create("/a")));
+    apply(17, 1_000, "n", 1, 2, transact(create("/b")));
     assertEquals(17, state.applied());
     assertEquals(2, state.revision());
     Entry entry = new Entry(1_000, "n", 1, 3, List.of());

@@ -43,7 +43,7 @@ class DataModelPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTells("limits.md", "Tree", rows());
+    LimitsPage.assertTable("limits.md", "Tree", rows());
   }
 
   private static String bytes(long value) {

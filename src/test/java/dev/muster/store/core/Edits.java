@@ -11,37 +11,37 @@ public final class Edits {
     return Path.of(text);
   }
 
-  public static Change.Create add(String path) {
-    return add(path, "");
+  public static Change.Create create(String path) {
+    return create(path, "");
   }
 
-  public static Change.Create add(String path, String data) {
+  public static Change.Create create(String path, String data) {
     return Change.Create.persistent(Path.of(path), Bytes.utf8(data));
   }
 
-  public static Change.Create add(String path, Life life) {
-    return new Change.Create(Path.of(path), Bytes.EMPTY, TreePMap.empty(), life, false);
+  public static Change.Create create(String path, NodeLifetime lifetime) {
+    return new Change.Create(Path.of(path), Bytes.EMPTY, TreePMap.empty(), lifetime, false);
   }
 
   /** Creates a sequential node. The last segment is the name's prefix. */
   public static Change.Create sequential(String path) {
-    return sequential(path, Life.persistent());
+    return sequential(path, NodeLifetime.persistent());
   }
 
-  public static Change.Create sequential(String path, Life life) {
-    return new Change.Create(Path.of(path), Bytes.EMPTY, TreePMap.empty(), life, true);
+  public static Change.Create sequential(String path, NodeLifetime lifetime) {
+    return new Change.Create(Path.of(path), Bytes.EMPTY, TreePMap.empty(), lifetime, true);
   }
 
   public static Change.Create ephemeral(String path, long session) {
-    return add(path, new Life.Ephemeral(session));
+    return create(path, new NodeLifetime.Ephemeral(session));
   }
 
   public static Change.Ensure ensure(String path) {
-    return ensure(path, Life.persistent());
+    return ensure(path, NodeLifetime.persistent());
   }
 
-  public static Change.Ensure ensure(String path, Life life) {
-    return new Change.Ensure(Path.of(path), life);
+  public static Change.Ensure ensure(String path, NodeLifetime lifetime) {
+    return new Change.Ensure(Path.of(path), lifetime);
   }
 
   public static Change.Put put(String path, String data) {
@@ -52,15 +52,15 @@ public final class Edits {
     return new Change.Put(Path.of(path), Bytes.utf8(data), Change.attributes(attributes));
   }
 
-  public static Change.SetData data(String path, String data) {
+  public static Change.SetData setData(String path, String data) {
     return new Change.SetData(Path.of(path), Bytes.utf8(data));
   }
 
-  public static Change.SetAttributes attributes(String path, Map<String, String> attributes) {
+  public static Change.SetAttributes setAttributes(String path, Map<String, String> attributes) {
     return new Change.SetAttributes(Path.of(path), Change.attributes(attributes));
   }
 
-  public static Change.Add number(String path, long delta) {
+  public static Change.Add increment(String path, long delta) {
     return new Change.Add(Path.of(path), delta);
   }
 
@@ -72,7 +72,7 @@ public final class Edits {
     return new Change.DeleteSubtree(Path.of(path));
   }
 
-  public static Life ttl(long millis) {
-    return new Life.Ttl(millis);
+  public static NodeLifetime ttl(long millis) {
+    return new NodeLifetime.Ttl(millis);
   }
 }

@@ -1,6 +1,6 @@
 package dev.muster.store.core;
 
-import static dev.muster.store.core.Edits.add;
+import static dev.muster.store.core.Edits.create;
 import static dev.muster.store.core.Edits.ensure;
 import static dev.muster.store.core.Edits.path;
 import static dev.muster.store.core.Edits.put;
@@ -29,8 +29,12 @@ class LimitsTest {
     return Stream.of(
         limit("node.data", 1_048_577, transact(data(MIB)), transact(data(MIB + 1))),
         limit("node.attributes", 65, transact(attributes(64, 1)), transact(attributes(65, 1))),
-        limit("node.attributes.bytes", 8_193, transact(text(8_192)), transact(text(8_193))),
-        limit("node.ttl", 0, transact(add("/a", ttl(1))), transact(add("/a", ttl(0)))),
+        limit(
+            "node.attributes.bytes",
+            8_193,
+            transact(attributeOfSize(8_192)),
+            transact(attributeOfSize(8_193))),
+        limit("node.ttl", 0, transact(create("/a", ttl(1))), transact(create("/a", ttl(0)))),
         limit("node.ttl", -1, transact(ensure("/a", ttl(1_000))), transact(ensure("/a", ttl(-1)))),
         limit(
             "node.ttl",
@@ -40,8 +44,8 @@ class LimitsTest {
         limit(
             "transaction.changes",
             32_769,
-            new Command.Transact(List.of(), nCopies(Limits.TRANSACTION_CHANGES_MAX, add("/a"))),
-            new Command.Transact(List.of(), nCopies(32_769, add("/a")))),
+            new Command.Transact(List.of(), nCopies(Limits.TRANSACTION_CHANGES_MAX, create("/a"))),
+            new Command.Transact(List.of(), nCopies(32_769, create("/a")))),
         limit(
             "transaction.guards",
             257,
@@ -75,20 +79,20 @@ class LimitsTest {
 
   @ParameterizedTest(name = "{0} {1}")
   @MethodSource("limits")
-  void isTheLast(String limit, long value, Command fits, Command passes) {
+  void rejectsJustBeyondLimit(String limit, long value, Command fits, Command exceeds) {
     Limits.check(fits);
-    LimitExceededException refused =
-        assertThrows(LimitExceededException.class, () -> Limits.check(passes));
-    assertEquals(limit, refused.limit());
-    assertEquals(value, refused.value());
-    assertTrue(refused.value() > refused.max() || refused.value() < refused.min());
-    String message = refused.getMessage();
+    LimitExceededException rejected =
+        assertThrows(LimitExceededException.class, () -> Limits.check(exceeds));
+    assertEquals(limit, rejected.limit());
+    assertEquals(value, rejected.value());
+    assertTrue(rejected.value() > rejected.max() || rejected.value() < rejected.min());
+    String message = rejected.getMessage();
     assertTrue(message.startsWith(limit + " is " + value), message);
-    assertTrue(message.contains(Long.toString(refused.max())), message);
+    assertTrue(message.contains(Long.toString(rejected.max())), message);
   }
 
   @Test
-  void messagesSayWhatWouldBeRight() {
+  void messagesStateAllowedRange() {
     assertEquals(
         "node.data is 7 bytes, but must be at most 5.",
         new LimitExceededException("node.data", 7, 0, 5, "bytes").getMessage());
@@ -107,11 +111,11 @@ class LimitsTest {
   void commandsWithoutSizePass() {
     Limits.check(new Command.EnableFeature(Feature.BASELINE));
     Limits.check(new Command.Transact(List.of(), List.of()));
-    Limits.check(transact(new Guard.SessionAlive(7), add("/a")));
+    Limits.check(transact(new Guard.SessionAlive(7), create("/a")));
   }
 
-  private static Arguments limit(String name, long value, Command fits, Command passes) {
-    return Arguments.of(name, value, fits, passes);
+  private static Arguments limit(String name, long value, Command fits, Command exceeds) {
+    return Arguments.of(name, value, fits, exceeds);
   }
 
   private static Command.Transact transact(Change... changes) {
@@ -143,9 +147,9 @@ class LimitsTest {
   }
 
   /** Sets one attribute of the given size including its key, using two-byte characters. */
-  private static Change text(int bytes) {
+  private static Change attributeOfSize(int bytes) {
     String key = bytes % 2 == 0 ? "kk" : "k";
-    return Edits.attributes("/a", Map.of(key, "ü".repeat((bytes - key.length()) / 2)));
+    return Edits.setAttributes("/a", Map.of(key, "ü".repeat((bytes - key.length()) / 2)));
   }
 
   private static Command open(long id, long ttlMillis, int ownerBytes, int secretBytes) {

@@ -30,7 +30,7 @@ class PathTest {
         "/ü/日本/\uD83D\uDE00",
         "/\uE000"
       })
-  void isRead(String text) {
+  void parsesValidPath(String text) {
     Path path = Path.of(text);
     assertEquals(text, path.toString());
     assertEquals(path, Path.of(text));
@@ -52,15 +52,15 @@ class PathTest {
         "/a/../b    | '.' and '..'",
         "/a/..      | '.' and '..'",
       })
-  void isRefused(String text, String why) {
+  void rejectsInvalidPath(String text, String reason) {
     String message = assertThrows(InvalidPathException.class, () -> Path.of(text)).getMessage();
-    assertTrue(message.contains(why), message);
+    assertTrue(message.contains(reason), message);
   }
 
   @ParameterizedTest
   @ValueSource(
       ints = {0x00, 0x09, 0x0A, 0x1F, 0x7F, 0x85, 0x9F, 0xD800, 0xDFFF, 0xFDD0, 0xFFFE, 0x1FFFF})
-  void aCharacterThatCannotBeShownIsRefused(int point) {
+  void rejectsUnprintableCharacter(int point) {
     String text = "/ab" + Character.toString(point);
     String message = assertThrows(InvalidPathException.class, () -> Path.of(text)).getMessage();
     assertTrue(message.contains("U+%04X at position 2".formatted(point)), message);
@@ -69,11 +69,11 @@ class PathTest {
   /** The log stores a sequential prefix as text. */
   @ParameterizedTest
   @ValueSource(strings = {"/", "/a"})
-  void whatBeginsWithNothingIsReadAsItWasWritten(String parent) {
-    Path nameless = Path.of(parent).beginning("");
-    assertEquals(nameless, Path.trusted(nameless.toString()));
-    assertEquals(Path.of(parent), Path.trusted(nameless.toString()).parent());
-    assertThrows(InvalidPathException.class, () -> Path.of(nameless.toString()));
+  void emptySequentialPrefixRoundTrips(String parent) {
+    Path prefix = Path.of(parent).sequentialPrefix("");
+    assertEquals(prefix, Path.trusted(prefix.toString()));
+    assertEquals(Path.of(parent), Path.trusted(prefix.toString()).parent());
+    assertThrows(InvalidPathException.class, () -> Path.of(prefix.toString()));
   }
 
   @Test
@@ -108,7 +108,7 @@ class PathTest {
 
   /** The length is checked before the text is parsed. */
   @Test
-  void anEndlessTextIsRefusedByItsLength() {
+  void rejectsHugeTextByLength() {
     String text = "/x".repeat(1 << 20) + "//";
     LimitExceededException tooLong =
         assertThrows(LimitExceededException.class, () -> Path.of(text));
@@ -130,7 +130,7 @@ class PathTest {
   }
 
   @Test
-  void parts() {
+  void exposesSegmentsAndAncestors() {
     Path path = Path.of("/a/b/c");
     assertEquals(3, path.depth());
     assertEquals(List.of("a", "b", "c"), path.segments());

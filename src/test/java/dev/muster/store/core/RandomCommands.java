@@ -75,11 +75,15 @@ public final class RandomCommands {
       case 4 -> new Guard.Created(path, stat.createdRevision() + miss);
       case 5 -> new Guard.Unchanged(path, state.revision() - miss);
       case 6 -> new Guard.AttributesVersion(path, stat.attributesVersion() + miss);
-      case 7 -> new Guard.Lighter(List.of(path), node == null ? 1 : node.subtreeBytes() + 1 - miss);
-      case 8 -> new Guard.Fewer(path, node == null ? 1 : node.subtreeNodes() + 1 - miss);
+      case 7 ->
+          new Guard.SubtreeBytesBelow(
+              List.of(path), node == null ? 1 : node.subtreeBytes() + 1 - miss);
+      case 8 ->
+          new Guard.SubtreeNodesBelow(path, node == null ? 1 : node.subtreeNodes() + 1 - miss);
       case 9 -> new Guard.SessionHeld(session(state), random.nextInt(2));
       case 10 ->
-          new Guard.Permitted(path, 1 << random.nextInt(5), List.of(new Acl.Who("digest", "bob")));
+          new Guard.Permitted(
+              path, 1 << random.nextInt(5), List.of(new Acl.Principal("digest", "bob")));
       default -> new Guard.SessionAlive(session(state));
     };
   }
@@ -88,21 +92,23 @@ public final class RandomCommands {
     Path path = path(state);
     return switch (random.nextInt(17)) {
       case 0, 1, 2, 3 ->
-          new Change.Create(path, bytes(), attributes(), life(state), random.nextInt(4) == 0);
+          new Change.Create(path, bytes(), attributes(), lifetime(state), random.nextInt(4) == 0);
       case 4 ->
-          new Change.Ensure(path, random.nextBoolean() ? Life.persistent() : Life.container());
+          new Change.Ensure(
+              path, random.nextBoolean() ? NodeLifetime.persistent() : NodeLifetime.container());
       case 5, 6 -> new Change.Put(path, bytes(), attributes());
       case 7, 8 -> new Change.SetData(path, bytes());
       case 9 -> new Change.SetAttributes(path, attributes());
       case 10 -> new Change.Delete(path);
       case 11 -> new Change.Require(guard(state));
       case 12 ->
-          new Change.Protect(
+          new Change.SetAcl(
               path,
               random.nextBoolean()
                   ? Acl.OPEN
                   : new Acl(
-                      List.of(new Acl.Rule(random.nextInt(32), new Acl.Who("digest", "bob")))));
+                      List.of(
+                          new Acl.Rule(random.nextInt(32), new Acl.Principal("digest", "bob")))));
       case 13 -> new Change.SetDataBudget(1L << (24 + random.nextInt(8)));
       case 14 -> new Change.Add(path, random.nextInt(5) - 2L);
       case 15 -> new Change.Put(path, Bytes.utf8("" + random.nextLong()), attributes());
@@ -110,12 +116,12 @@ public final class RandomCommands {
     };
   }
 
-  public Life life(State state) {
+  public NodeLifetime lifetime(State state) {
     return switch (random.nextInt(6)) {
-      case 0 -> Life.container();
-      case 1 -> new Life.Ttl(1_000 + random.nextInt(100_000));
-      case 2, 3 -> new Life.Ephemeral(session(state));
-      default -> Life.persistent();
+      case 0 -> NodeLifetime.container();
+      case 1 -> new NodeLifetime.Ttl(1_000 + random.nextInt(100_000));
+      case 2, 3 -> new NodeLifetime.Ephemeral(session(state));
+      default -> NodeLifetime.persistent();
     };
   }
 
@@ -124,9 +130,9 @@ public final class RandomCommands {
     Path path = Path.ROOT;
     Node node = state.tree().root();
     while (path.depth() < DEPTH_MAX && random.nextInt(5) != 0) {
-      boolean follow = node != null && !node.children().isEmpty() && random.nextInt(3) != 0;
+      boolean useExisting = node != null && !node.children().isEmpty() && random.nextInt(3) != 0;
       String name =
-          follow
+          useExisting
               ? List.copyOf(node.children().keySet()).get(random.nextInt(node.children().size()))
               : NAMES[random.nextInt(NAMES.length)];
       path = path.child(name);

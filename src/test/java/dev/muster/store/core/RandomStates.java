@@ -34,10 +34,10 @@ public final class RandomStates {
     return state;
   }
 
-  public Step apply(Entry entry) {
-    Step step = state.apply(state.applied() + 1 + random.nextInt(2), entry);
-    state = step.state();
-    return step;
+  public ApplyResult apply(Entry entry) {
+    ApplyResult result = state.apply(state.applied() + 1 + random.nextInt(2), entry);
+    state = result.state();
+    return result;
   }
 
   /**

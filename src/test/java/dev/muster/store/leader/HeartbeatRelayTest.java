@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Session;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.MemoryPeers;
-import dev.muster.store.replicated.Peers;
-import dev.muster.store.replicated.UnansweredException;
 import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.peer.MemoryPeers;
+import dev.muster.store.replicated.peer.PeerRequestException;
+import dev.muster.store.replicated.peer.Peers;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,8 +30,8 @@ class HeartbeatRelayTest {
   private static final long TTL = 15_000;
 
   private final LocalStore log = new LocalStore(() -> 1_000, Runnable::run);
-  private final LeadingStore n1 = new LeadingStore(log, "n1");
-  private final LeadingStore n2 = new LeadingStore(log, "n2");
+  private final SimulatedLeaderStore n1 = new SimulatedLeaderStore(log, "n1");
+  private final SimulatedLeaderStore n2 = new SimulatedLeaderStore(log, "n2");
   private final SessionExpiry expiry = new SessionExpiry(n1);
   private final Network network = new Network();
   private final Queue<Runnable> retries = new ArrayDeque<>();
@@ -43,8 +43,8 @@ class HeartbeatRelayTest {
 
   @BeforeEach
   void start() {
-    n2.leads("n1", 1);
-    n1.open(1, TTL);
+    n2.setLeader("n1", 1);
+    n1.openSession(1, TTL);
     leader.start();
     expiry.begin(claim("n1"));
     expiry.tick(0);
@@ -72,15 +72,15 @@ class HeartbeatRelayTest {
 
   @Test
   void waitsForAnExpiryInFlightAndReportsTheSessionGone() {
-    n1.slow();
+    n1.delayCommands();
     expiry.tick(TTL + 250);
     expiry.tick(TTL + 500);
-    assertEquals(1, n1.closes().size());
+    assertEquals(1, n1.closeCommands().size());
 
     CompletableFuture<Void> renewal = renew(1);
     network.deliver();
     assertFalse(renewal.isDone());
-    n1.arrive();
+    n1.deliverDelayed();
     retry();
     assertTrue(renewal.isDone() && !renewal.isCompletedExceptionally());
     assertNull(log.local().sessions().get(1L));
@@ -98,7 +98,7 @@ class HeartbeatRelayTest {
   }
 
   @Test
-  void aSuccessorOutwaitsWhatAPartitionedLeaderAcknowledges() {
+  void successorHonorsRenewalsAcknowledgedByPartitionedLeader() {
     renew(1);
     network.deliver();
     log.stall();
@@ -112,15 +112,15 @@ class HeartbeatRelayTest {
     assertFalse(tooLate.isDone());
 
     try (var majority = new LocalStore(() -> 1_000, Runnable::run)) {
-      var n3 = new LeadingStore(majority, "n3");
+      var n3 = new SimulatedLeaderStore(majority, "n3");
       var successor = new SessionExpiry(n3);
-      n3.open(1, TTL);
+      n3.openSession(1, TTL);
       successor.begin(new LeaderTerm(1));
       successor.tick(0);
       successor.tick(TTL + 1);
-      assertEquals(List.of(), n3.closes());
+      assertEquals(List.of(), n3.closeCommands());
       successor.tick(TTL + 1 + LeaderTasks.TICK_MILLIS);
-      assertEquals(1, n3.closes().size());
+      assertEquals(1, n3.closeCommands().size());
     }
   }
 
@@ -148,7 +148,7 @@ class HeartbeatRelayTest {
 
   @Test
   void aPartitionedFollowerCannotAcknowledge() {
-    network.failure = UnansweredException.Reason.TIMEOUT;
+    network.failure = PeerRequestException.Reason.TIMEOUT;
     CompletableFuture<Void> renewal = renew(1);
     now += TTL / 3;
     network.deliver();
@@ -158,9 +158,9 @@ class HeartbeatRelayTest {
   @Test
   void waitsThroughAnElection() {
     expiry.end();
-    n2.leads(null, 2);
+    n2.setLeader(null, 2);
     CompletableFuture<Void> renewal = renew(1);
-    n2.leads("n1", 2);
+    n2.setLeader("n1", 2);
     retry();
     assertFalse(renewal.isDone(), "the new leader has not claimed its tasks");
     expiry.begin(claim("n1"));
@@ -170,7 +170,7 @@ class HeartbeatRelayTest {
 
   @Test
   void failsAtOnceOnANodeThatHasLongKnownNoLeader() {
-    n2.leads(null, 2);
+    n2.setLeader(null, 2);
     assertFalse(renew(1).isDone());
     now += HeartbeatRelay.LEADERLESS_MILLIS_MAX;
     assertUnavailable(renew(1));
@@ -189,7 +189,7 @@ class HeartbeatRelayTest {
 
   @Test
   void sendsAMessageToALeaderOfTheLastRelease() {
-    network.failure = UnansweredException.Reason.NOT_UNDERSTOOD;
+    network.failure = PeerRequestException.Reason.UNSUPPORTED;
     expiry.tick(TTL - 500);
     CompletableFuture<Void> renewal = renew(1);
     network.deliver();
@@ -199,9 +199,9 @@ class HeartbeatRelayTest {
 
   @Test
   void ignoresMalformedMessagesAndUnknownSessions() {
-    network.toLeader(Peers.Topic.HEARTBEATS, new byte[] {1, 2, 3});
-    network.toLeader(Peers.Topic.HEARTBEATS, new byte[] {0, 0, 0, 0, 0, 0, 0, 5, 0});
-    assertEquals(1, expiry.known());
+    network.sendToLeader(Peers.Topic.HEARTBEATS, new byte[] {1, 2, 3});
+    network.sendToLeader(Peers.Topic.HEARTBEATS, new byte[] {0, 0, 0, 0, 0, 0, 0, 5, 0});
+    assertEquals(1, expiry.trackedCount());
   }
 
   private CompletableFuture<Void> renew(long session) {
@@ -214,7 +214,7 @@ class HeartbeatRelayTest {
   }
 
   private LeaderTerm claim(String node) {
-    Reply reply = log.submitElsewhere(LeaderTerm.claim(log.local(), node, 1));
+    Reply reply = log.submitFromOtherNode(LeaderTerm.claim(log.local(), node, 1));
     return new LeaderTerm(((Reply.Done) reply).revision());
   }
 
@@ -233,7 +233,7 @@ class HeartbeatRelayTest {
     final List<Integer> batchSizes = new ArrayList<>();
     private final Queue<CompletableFuture<Void>> inFlight = new ArrayDeque<>();
     private Consumer<byte[]> messages;
-    UnansweredException.Reason failure;
+    PeerRequestException.Reason failure;
 
     Network() {
       super("n1");
@@ -246,7 +246,7 @@ class HeartbeatRelayTest {
     }
 
     @Override
-    public CompletableFuture<byte[]> ask(
+    public CompletableFuture<byte[]> request(
         String node, Topic topic, byte[] request, Duration timeout) {
       batchSizes.add(request.length / Long.BYTES);
       var delivery = new CompletableFuture<Void>();
@@ -254,12 +254,12 @@ class HeartbeatRelayTest {
       return delivery.thenCompose(
           delivered ->
               failure == null
-                  ? super.ask(node, topic, request, timeout)
-                  : CompletableFuture.failedFuture(new UnansweredException(node, failure)));
+                  ? super.request(node, topic, request, timeout)
+                  : CompletableFuture.failedFuture(new PeerRequestException(node, failure)));
     }
 
     @Override
-    public boolean toLeader(Topic topic, byte[] message) {
+    public boolean sendToLeader(Topic topic, byte[] message) {
       messages.accept(message);
       return true;
     }

@@ -12,7 +12,7 @@ import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.ClusterMembership.Role;
 import dev.muster.store.replicated.ClusterStatus.Member;
@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 
 class LeaderTasksTest {
   private final LocalStore log = new LocalStore(() -> 1_000, Runnable::run);
-  private final LeadingStore one = new LeadingStore(log, "n1");
-  private final LeadingStore two = new LeadingStore(log, "n2");
+  private final SimulatedLeaderStore one = new SimulatedLeaderStore(log, "n1");
+  private final SimulatedLeaderStore two = new SimulatedLeaderStore(log, "n2");
   private final Recorder first = new Recorder();
   private final Recorder second = new Recorder();
   private final LeaderTasks leaderTasks = new LeaderTasks(one, List.of(first));
@@ -48,7 +48,7 @@ class LeaderTasksTest {
   }
 
   @Test
-  void whoeverLeadsClaimsAndBegins() {
+  void leaderClaimsAndStartsTasks() {
     tick(leaderTasks, 0);
     assertEquals(List.of("begin", "tick 0"), first.calls);
     assertTrue(log.local().settings().has(Feature.BASELINE));
@@ -79,72 +79,72 @@ class LeaderTasksTest {
   }
 
   @Test
-  void whoeverDoesNotLeadDoesNothing() {
-    one.leads("n2", 1);
+  void followerRunsNoTasks() {
+    one.setLeader("n2", 1);
     tick(leaderTasks, 0);
-    one.leads(null, 2);
+    one.setLeader(null, 2);
     tick(leaderTasks, 250);
     assertEquals(List.of(), first.calls);
     assertEquals(List.of(), one.submitted);
   }
 
   @Test
-  void aPauseOfTheProcessIsNotCounted() {
+  void termClockSkipsProcessPause() {
     tick(leaderTasks, 0);
     tick(leaderTasks, 250);
     tick(leaderTasks, 60_000);
-    assertEquals("tick " + (250 + LeaderTasks.TICK_COUNTED_MILLIS_MAX), first.last());
+    assertEquals("tick " + (250 + LeaderTasks.TICK_ADVANCE_MILLIS_MAX), first.last());
   }
 
   @Test
-  void aNewTermIsANewTenure() {
+  void newRaftTermRestartsTasks() {
     tick(leaderTasks, 0);
     LeaderTerm before = first.leaderTerm;
-    one.leads("n1", 2);
+    one.setLeader("n1", 2);
     tick(leaderTasks, 250);
     assertEquals(List.of("begin", "tick 0", "end", "begin", "tick 0"), first.calls);
     assertTrue(first.leaderTerm.claimedRevision() > before.claimedRevision());
   }
 
   @Test
-  void whatAReplacedLeaderHasUnderWayIsRefused() {
+  void rejectsDeposedLeadersInFlightCommand() {
     tick(leaderTasks, 0);
-    one.open(7, 2_000);
+    one.openSession(7, 2_000);
     Command late = new Command.CloseSessions(List.of(first.leaderTerm.fence()), List.of(7L));
-    two.leads("n2", 2);
+    two.setLeader("n2", 2);
     tick(others, 0);
-    Reply.Refused refused = assertInstanceOf(Reply.Refused.class, log.submitElsewhere(late));
-    assertEquals(Refusal.REVISION_CONFLICT, refused.why());
+    Reply.Rejected rejected = assertInstanceOf(Reply.Rejected.class, log.submitFromOtherNode(late));
+    assertEquals(RejectionReason.REVISION_CONFLICT, rejected.reason());
     assertTrue(log.local().sessions().containsKey(7L));
-    one.leads("n2", 2);
+    one.setLeader("n2", 2);
     tick(leaderTasks, 250);
     assertEquals("end", first.last());
   }
 
   @Test
   void aClaimThatArrivesLateDoesNotLockOutTheNextLeader() {
-    one.slow();
+    one.delayCommands();
     tick(leaderTasks, 0);
-    one.leads("n2", 2);
-    two.leads("n2", 2);
+    one.setLeader("n2", 2);
+    two.setLeader("n2", 2);
     tick(others, 0);
-    one.arrive();
+    one.deliverDelayed();
     tick(leaderTasks, 250);
     tick(others, 250);
     assertEquals(List.of(), first.calls);
-    one.open(7, 2_000);
+    one.openSession(7, 2_000);
     assertInstanceOf(
         Reply.Done.class,
-        log.submitElsewhere(
+        log.submitFromOtherNode(
             new Command.CloseSessions(List.of(second.leaderTerm.fence()), List.of(7L))));
   }
 
   @Test
-  void aClaimThatWasOvertakenIsMadeAgain() {
-    one.slow();
+  void retriesConflictingClaim() {
+    one.delayCommands();
     tick(leaderTasks, 0);
     tick(others, 0); // n2's claim commits before n1's
-    one.arrive();
+    one.deliverDelayed();
     tick(leaderTasks, 250); // n1 sees its claim rejected
     tick(leaderTasks, 250);
     assertEquals(List.of("begin", "tick 0"), first.calls);
@@ -153,19 +153,19 @@ class LeaderTasksTest {
   @Test
   void aLeaderWhoseClaimIsGoneClaimsAgain() {
     tick(leaderTasks, 0);
-    log.submitElsewhere(
+    log.submitFromOtherNode(
         new Command.Transact(List.of(), List.of(new Change.Delete(LeaderTerm.PATH))));
     tick(leaderTasks, 250);
     assertEquals(List.of("begin", "tick 0", "end", "begin", "tick 0"), first.calls);
   }
 
   @Test
-  void aClaimThatNoMajorityAnsweredIsMadeAgain() {
+  void retriesClaimAfterTimeout() {
     log.stall();
     tick(leaderTasks, 0);
     tick(leaderTasks, 250);
     assertEquals(1, claims(), "one claim at a time");
-    log.giveUp(UnavailableException.Outcome.UNKNOWN);
+    log.failStalled(UnavailableException.Outcome.UNKNOWN);
     tick(leaderTasks, 250);
     tick(leaderTasks, 250);
     log.resume(); // both claims are applied, and the second is rejected
@@ -181,17 +181,17 @@ class LeaderTasksTest {
   }
 
   @Test
-  void aFullDataBudgetDoesNotKeepTheNextLeaderFromItsDuties() {
+  void claimSucceedsAtDataBudget() {
     tick(leaderTasks, 0);
-    log.submitElsewhere(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN));
+    log.submitFromOtherNode(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN));
     one.put("/full");
-    long room = Limits.DATA_BUDGET_BYTES_MIN - log.local().tree().root().subtreeBytes();
-    one.done(
+    long freeBytes = Limits.DATA_BUDGET_BYTES_MIN - log.local().tree().root().subtreeBytes();
+    one.commit(
         new Command.Transact(
             List.of(),
-            List.of(new Change.SetData(Path.of("/full"), Bytes.wrap(new byte[(int) room])))));
-    LeadingStore longName = new LeadingStore(log, "a-node-with-a-longer-name");
-    longName.leads("a-node-with-a-longer-name", 123_456_789);
+            List.of(new Change.SetData(Path.of("/full"), Bytes.wrap(new byte[(int) freeBytes])))));
+    SimulatedLeaderStore longName = new SimulatedLeaderStore(log, "a-node-with-a-longer-name");
+    longName.setLeader("a-node-with-a-longer-name", 123_456_789);
     try (LeaderTasks next = new LeaderTasks(longName, List.of(second))) {
       tick(next, 0);
     }
@@ -199,7 +199,7 @@ class LeaderTasksTest {
   }
 
   @Test
-  void aDutyThatFailsDoesNotStopTheOthers() {
+  void failingTaskDoesNotStopOthers() {
     LeaderTask failing =
         new LeaderTask() {
           @Override
@@ -208,7 +208,7 @@ class LeaderTasksTest {
           }
 
           @Override
-          public void tick(long tenureMillis) {
+          public void tick(long termMillis) {
             throw new StackOverflowError("on purpose");
           }
 
@@ -219,7 +219,7 @@ class LeaderTasksTest {
         };
     try (LeaderTasks both = new LeaderTasks(one, List.of(failing, first))) {
       tick(both, 0);
-      one.leads("n2", 2);
+      one.setLeader("n2", 2);
       tick(both, 250);
     }
     assertEquals(List.of("begin", "tick 0", "end"), first.calls);
@@ -230,14 +230,14 @@ class LeaderTasksTest {
     LeaderTerm leaderTerm = new LeaderTerm(-1);
 
     @Override
-    public void begin(LeaderTerm newTenure) {
+    public void begin(LeaderTerm newTerm) {
       calls.add("begin");
-      leaderTerm = newTenure;
+      leaderTerm = newTerm;
     }
 
     @Override
-    public void tick(long tenureMillis) {
-      calls.add("tick " + tenureMillis);
+    public void tick(long termMillis) {
+      calls.add("tick " + termMillis);
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Records renewals and never expires a session. */
 public final class MemoryHeartbeats implements Heartbeats {
-  private final List<Long> heard = new CopyOnWriteArrayList<>();
+  private final List<Long> renewed = new CopyOnWriteArrayList<>();
   private volatile boolean partitioned;
   private final Runnable catchUp;
 
@@ -30,7 +30,7 @@ public final class MemoryHeartbeats implements Heartbeats {
       return CompletableFuture.failedFuture(
           new UnavailableException(UnavailableException.Outcome.NOT_DONE, "No leader."));
     }
-    heard.add(session.id());
+    renewed.add(session.id());
     catchUp.run();
     return CompletableFuture.completedFuture(null);
   }
@@ -46,7 +46,7 @@ public final class MemoryHeartbeats implements Heartbeats {
   }
 
   /** Returns the renewed sessions in order. */
-  public List<Long> heard() {
-    return List.copyOf(heard);
+  public List<Long> renewed() {
+    return List.copyOf(renewed);
   }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.LocalStore;
@@ -20,7 +20,7 @@ class NodeReaperTest {
   private static final long GRACE = 30_000;
   private long clockMillis = 1_000_000;
   private final LocalStore log = new LocalStore(() -> clockMillis, Runnable::run);
-  private final LeadingStore store = new LeadingStore(log, "n1");
+  private final SimulatedLeaderStore store = new SimulatedLeaderStore(log, "n1");
   private final NodeReaper reaper =
       new NodeReaper(store, path -> path.isAtOrUnder(Path.of("/short")), GRACE, () -> clockMillis);
 
@@ -31,10 +31,10 @@ class NodeReaperTest {
 
   private void begin() {
     Command claim = LeaderTerm.claim(log.local(), "n1", 1);
-    reaper.begin(new LeaderTerm(((Reply.Done) log.submitElsewhere(claim)).revision()));
+    reaper.begin(new LeaderTerm(((Reply.Done) log.submitFromOtherNode(claim)).revision()));
   }
 
-  private void after(long millis) {
+  private void tickAfter(long millis) {
     clockMillis += millis;
     reaper.tick(0);
   }
@@ -44,171 +44,171 @@ class NodeReaperTest {
   }
 
   private void set(String path) {
-    store.done(
+    store.commit(
         new Command.Transact(
             List.of(), List.of(new Change.SetData(Path.of(path), Bytes.utf8("x")))));
   }
 
   private void delete(String path) {
-    store.done(new Command.Transact(List.of(), List.of(new Change.Delete(Path.of(path)))));
+    store.commit(new Command.Transact(List.of(), List.of(new Change.Delete(Path.of(path)))));
   }
 
   @Test
-  void aContainerThatIsShortLivedGoesWithItsLastChild() {
-    store.create("/short", Life.persistent());
-    store.create("/short/empty", Life.container());
-    store.create("/short/left", Life.container());
-    store.create("/short/left/child", Life.persistent());
-    store.create("/other", Life.container());
-    store.create("/other/child", Life.persistent());
+  void deletesShortLivedContainerWithLastChild() {
+    store.create("/short", NodeLifetime.persistent());
+    store.create("/short/empty", NodeLifetime.container());
+    store.create("/short/left", NodeLifetime.container());
+    store.create("/short/left/child", NodeLifetime.persistent());
+    store.create("/other", NodeLifetime.container());
+    store.create("/other/child", NodeLifetime.persistent());
     begin();
     delete("/short/left/child");
     delete("/other/child");
-    after(1);
+    tickAfter(1);
     assertFalse(exists("/short/left"));
     assertTrue(exists("/other"), "an ordinary container gets a grace period");
     assertTrue(exists("/short/empty"), "it is waiting for its first child");
-    after(GRACE);
+    tickAfter(GRACE);
     assertFalse(exists("/short/empty"), "it got no child within the grace period");
   }
 
   @Test
-  void aTtlNodeEndsWhenNobodyHasSetItForItsTime() {
-    store.create("/set", new Life.Ttl(TTL));
-    store.create("/left", new Life.Ttl(TTL));
+  void deletesTtlNodeUnlessUpdated() {
+    store.create("/set", new NodeLifetime.Ttl(TTL));
+    store.create("/left", new NodeLifetime.Ttl(TTL));
     begin();
-    after(TTL);
+    tickAfter(TTL);
     assertTrue(exists("/left"), "the TTL has not elapsed yet");
     set("/set");
-    after(1);
+    tickAfter(1);
     assertFalse(exists("/left"));
     assertTrue(exists("/set"));
-    after(TTL);
+    tickAfter(TTL);
     assertFalse(exists("/set"));
   }
 
   @Test
-  void aTtlNodeWithChildrenStaysUntilTheyHaveBeenGoneForItsTime() {
-    store.create("/t", new Life.Ttl(TTL));
-    store.create("/t/child", Life.persistent());
+  void ttlStartsWhenLastChildIsDeleted() {
+    store.create("/t", new NodeLifetime.Ttl(TTL));
+    store.create("/t/child", NodeLifetime.persistent());
     begin();
-    after(10 * TTL);
+    tickAfter(10 * TTL);
     assertTrue(exists("/t"));
     delete("/t/child");
-    after(TTL);
+    tickAfter(TTL);
     assertTrue(exists("/t"));
-    after(1);
+    tickAfter(1);
     assertFalse(exists("/t"));
   }
 
   @Test
-  void aContainerEndsAfterItsLastChildButNotBeforeItsFirst() {
-    store.create("/c", new Life.Container());
-    store.create("/new", new Life.Container());
-    store.create("/c/child", Life.persistent());
+  void deletesContainerOnlyAfterItHadChildren() {
+    store.create("/c", new NodeLifetime.Container());
+    store.create("/new", new NodeLifetime.Container());
+    store.create("/c/child", NodeLifetime.persistent());
     begin();
-    after(10 * GRACE);
+    tickAfter(10 * GRACE);
     assertTrue(exists("/c"));
     delete("/c/child");
-    after(GRACE);
+    tickAfter(GRACE);
     assertTrue(exists("/c"));
-    after(1);
+    tickAfter(1);
     assertFalse(exists("/c"));
     assertTrue(exists("/new"));
   }
 
   @Test
-  void whatIsUsedAgainMeanwhileStays() {
-    store.create("/set", new Life.Ttl(TTL));
-    store.create("/filled", new Life.Ttl(TTL));
-    store.create("/anew", new Life.Ttl(TTL));
+  void keepsNodeChangedWhileDeleteIsInFlight() {
+    store.create("/set", new NodeLifetime.Ttl(TTL));
+    store.create("/filled", new NodeLifetime.Ttl(TTL));
+    store.create("/anew", new NodeLifetime.Ttl(TTL));
     begin();
-    store.slow();
-    after(TTL + 1);
+    store.delayCommands();
+    tickAfter(TTL + 1);
     set("/set");
-    store.create("/filled/child", Life.persistent());
+    store.create("/filled/child", NodeLifetime.persistent());
     delete("/anew");
-    store.create("/anew", new Life.Ttl(TTL));
-    store.arrive();
+    store.create("/anew", new NodeLifetime.Ttl(TTL));
+    store.deliverDelayed();
     assertTrue(exists("/set") && exists("/filled") && exists("/anew"));
   }
 
   @Test
-  void aReplacedLeaderDeletesNothing() {
-    store.create("/t", new Life.Ttl(TTL));
+  void deposedLeaderDeletesNothing() {
+    store.create("/t", new NodeLifetime.Ttl(TTL));
     begin();
-    store.slow();
-    after(TTL + 1);
-    log.submitElsewhere(LeaderTerm.claim(log.local(), "n2", 2));
-    store.arrive();
+    store.delayCommands();
+    tickAfter(TTL + 1);
+    log.submitFromOtherNode(LeaderTerm.claim(log.local(), "n2", 2));
+    store.deliverDelayed();
     assertTrue(exists("/t"));
   }
 
   @Test
-  void manyAreDeletedABoundedNumberAtATime() {
-    int count = 2 * NodeReaper.COMMANDS_UNDER_WAY_MAX + 10;
+  void limitsDeletesInFlight() {
+    int count = 2 * NodeReaper.COMMANDS_IN_FLIGHT_MAX + 10;
     for (int i = 0; i < count; i++) {
-      store.create("/t" + i, new Life.Ttl(TTL));
+      store.create("/t" + i, new NodeLifetime.Ttl(TTL));
     }
     begin();
-    store.slow();
-    after(TTL + 1);
-    after(0);
-    assertEquals(NodeReaper.COMMANDS_UNDER_WAY_MAX, store.submitted.size());
+    store.delayCommands();
+    tickAfter(TTL + 1);
+    tickAfter(0);
+    assertEquals(NodeReaper.COMMANDS_IN_FLIGHT_MAX, store.submitted.size());
     for (int i = 0; i < 4; i++) {
-      store.arrive();
-      store.slow();
-      after(0);
+      store.deliverDelayed();
+      store.delayCommands();
+      tickAfter(0);
     }
-    store.arrive();
-    assertEquals(0, log.local().tree().perishable().size());
+    store.deliverDelayed();
+    assertEquals(0, log.local().tree().expirable().size());
     assertEquals(count, store.submitted.size(), "each is deleted once");
   }
 
   @Test
-  void aTickLooksAtABoundedNumberAndTheNextGoesOnBehindThem() {
-    for (int i = 0; i < NodeReaper.LOOKED_AT_MAX; i++) {
-      store.create("/a" + i, new Life.Ttl(100 * TTL));
+  void resumesScanAtNextTick() {
+    for (int i = 0; i < NodeReaper.SCANNED_PER_TICK_MAX; i++) {
+      store.create("/a" + i, new NodeLifetime.Ttl(100 * TTL));
     }
-    store.create("/z", new Life.Ttl(TTL));
+    store.create("/z", new NodeLifetime.Ttl(TTL));
     begin();
-    after(TTL + 1);
+    tickAfter(TTL + 1);
     assertTrue(exists("/z"));
-    after(0);
+    tickAfter(0);
     assertFalse(exists("/z"));
-    store.create("/a", new Life.Ttl(TTL));
-    after(TTL + 1); // the scan restarts from the beginning
+    store.create("/a", new NodeLifetime.Ttl(TTL));
+    tickAfter(TTL + 1); // the scan restarts from the beginning
     assertFalse(exists("/a"));
   }
 
   @Test
-  void anAnswerToAnEarlierTenureIsNotTakenForOneToThis() {
-    store.create("/t", new Life.Ttl(TTL));
+  void ignoresReplyFromEarlierTerm() {
+    store.create("/t", new NodeLifetime.Ttl(TTL));
     begin();
-    store.slow();
-    after(TTL + 1);
+    store.delayCommands();
+    tickAfter(TTL + 1);
     reaper.end();
     begin();
-    after(0);
+    tickAfter(0);
     assertEquals(2, store.submitted.size(), "one command per term");
-    store.firstArrives(); // the earlier term's command is rejected
-    after(0);
+    store.deliverOldest(); // the earlier term's command is rejected
+    tickAfter(0);
     assertEquals(2, store.submitted.size(), "this term's command is still in flight");
-    store.arrive();
+    store.deliverDelayed();
     assertFalse(exists("/t"));
   }
 
   @Test
-  void theNextTenureStartsAnew() {
-    store.create("/t", new Life.Ttl(TTL));
+  void nextTermRetriesDelete() {
+    store.create("/t", new NodeLifetime.Ttl(TTL));
     begin();
-    store.slow();
-    after(TTL + 1);
+    store.delayCommands();
+    tickAfter(TTL + 1);
     reaper.end();
     begin();
-    store.arrive(); // the earlier term's command is rejected
+    store.deliverDelayed(); // the earlier term's command is rejected
     assertTrue(exists("/t"));
-    after(0);
+    tickAfter(0);
     assertFalse(exists("/t"));
   }
 }

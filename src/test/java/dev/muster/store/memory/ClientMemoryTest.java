@@ -39,7 +39,7 @@ class ClientMemoryTest {
 
   @Test
   void oneClientLeavesMemoryForOthersOfItsKind() {
-    Account greedy = memory.account(Use.ZOOKEEPER_WATCHES);
+    MemoryAccount greedy = memory.account(Use.ZOOKEEPER_WATCHES);
     while (greedy.tryAdd(STEP)) {
       assertTrue(memory.usedBytes(Use.ZOOKEEPER_WATCHES) <= BUDGET);
     }
@@ -47,8 +47,8 @@ class ClientMemoryTest {
   }
 
   @Test
-  void aClientGetsBackWhatItReleasedWhileNewClientsAreRejected() {
-    Account existing = memory.account(Use.HTTP_CONNECTIONS, 10 * STEP);
+  void existingClientReusesReleasedMemoryWhenFull() {
+    MemoryAccount existing = memory.account(Use.HTTP_CONNECTIONS, 10 * STEP);
     assertTrue(existing.tryAdd(30 * STEP));
     existing.release(30 * STEP);
     assertEquals(10 * STEP, memory.usedBytes(Use.HTTP_CONNECTIONS));
@@ -61,7 +61,7 @@ class ClientMemoryTest {
 
   @Test
   void aClosedAccountHoldsNothing() {
-    Account account = memory.account(Use.REQUESTS, STEP);
+    MemoryAccount account = memory.account(Use.REQUESTS, STEP);
     assertTrue(account.tryAdd(STEP));
     account.close();
     account.release(STEP);

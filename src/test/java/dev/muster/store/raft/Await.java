@@ -7,16 +7,16 @@ import java.util.concurrent.Callable;
 public final class Await {
   private Await() {}
 
-  public static void until(String what, Callable<Boolean> condition) throws Exception {
-    until(what, Duration.ofMinutes(1), condition);
+  public static void until(String description, Callable<Boolean> condition) throws Exception {
+    until(description, Duration.ofMinutes(1), condition);
   }
 
-  public static void until(String what, Duration limit, Callable<Boolean> condition)
+  public static void until(String description, Duration timeout, Callable<Boolean> condition)
       throws Exception {
-    long deadline = System.nanoTime() + limit.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (!condition.call()) {
       if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError("timed out after " + limit + " waiting until " + what);
+        throw new AssertionError("timed out after " + timeout + " waiting until " + description);
       }
       Thread.sleep(2);
     }

@@ -57,7 +57,7 @@ public final class LoopbackMembers {
   }
 
   /** Starts a new cluster and waits until every member votes. */
-  public static void found(Collection<RaftConfig> configs, Consumer<RaftConfig> start)
+  public static void bootstrap(Collection<RaftConfig> configs, Consumer<RaftConfig> start)
       throws Exception {
     start(configs, start);
     Await.until(
@@ -68,28 +68,34 @@ public final class LoopbackMembers {
   }
 
   /** Waits for a leader and returns it. */
-  static Stack leader(Collection<Stack> stacks) throws Exception {
-    AtomicReference<Stack> leader = new AtomicReference<>();
+  static RaftChannel leader(Collection<RaftChannel> channels) throws Exception {
+    AtomicReference<RaftChannel> leader = new AtomicReference<>();
     Await.until(
         "a leader is elected",
         () -> {
-          stacks.stream().filter(each -> each.status().leader()).findFirst().ifPresent(leader::set);
+          channels.stream()
+              .filter(each -> each.status().leader())
+              .findFirst()
+              .ifPresent(leader::set);
           return leader.get() != null;
         });
     return leader.get();
   }
 
   /** Replicates the texts to all members, and retries if a slow machine causes a leader change. */
-  static void write(Collection<Stack> stacks, Collection<Journal> journals, List<String> texts)
+  static void write(
+      Collection<RaftChannel> channels,
+      Collection<RecordingStateMachine> machines,
+      List<String> texts)
       throws Exception {
     Callable<Boolean> written =
-        () -> journals.stream().allMatch(journal -> journal.texts().containsAll(texts));
+        () -> machines.stream().allMatch(journal -> journal.texts().containsAll(texts));
     long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
     while (!written.call()) {
       if (System.nanoTime() > end) {
         throw new AssertionError("no leader lasted long enough to commit the entries");
       }
-      Stack leader = leader(stacks);
+      RaftChannel leader = leader(channels);
       long term = leader.status().term();
       texts.forEach(text -> leader.propose(text.getBytes(UTF_8), term));
       Await.until(

@@ -50,7 +50,7 @@ class MembersFileTest {
 
   @Test
   void aRestoredNodeTakesItsMembersFromTheSettingsOnlyWithoutJoin() throws Exception {
-    Files.createDirectory(directory.resolve(Stack.LOG_DIRECTORY));
+    Files.createDirectory(directory.resolve(RaftChannel.LOG_DIRECTORY));
     assertThrows(IllegalStateException.class, () -> MembersFile.load(settings(true)));
     assertEquals(List.of("a", "b"), MembersFile.load(settings(false)).voters());
     assertEquals(List.of("a", "b"), MembersFile.load(settings(true)).voters());

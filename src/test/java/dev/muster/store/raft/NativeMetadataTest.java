@@ -41,14 +41,14 @@ class NativeMetadataTest {
   private final Set<String> needed = new TreeSet<>();
 
   @Test
-  void allThatIsReachedByReflectionIsRegistered() throws Exception {
-    numbered("jg-magic-map.xml");
-    numbered("jg-protocol-ids.xml");
-    stack(RaftConfig.single("a", directory.resolve("single")));
-    stack(LoopbackMembers.three(directory).get("n1"));
-    application();
-    caches();
-    services();
+  void registersEveryClassAccessedByReflection() throws Exception {
+    addNumberedClasses("jg-magic-map.xml");
+    addNumberedClasses("jg-protocol-ids.xml");
+    addStackClasses(RaftConfig.single("a", directory.resolve("single")));
+    addStackClasses(LoopbackMembers.three(directory).get("n1"));
+    addApplicationClasses();
+    addCacheClasses();
+    addServiceProviders();
 
     String expected =
         needed.stream()
@@ -69,7 +69,7 @@ class NativeMetadataTest {
   /**
    * Adds the classes that JGroups identifies by number: messages, headers, addresses, protocols.
    */
-  private void numbered(String resource) throws IOException {
+  private void addNumberedClasses(String resource) throws IOException {
     int before = needed.size();
     try (InputStream in = Protocol.class.getResourceAsStream("/" + resource)) {
       String text = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
@@ -79,46 +79,46 @@ class NativeMetadataTest {
   }
 
   /** Adds the stack's protocols with their components and property converters. */
-  private void stack(RaftConfig config) throws Exception {
-    try (Stack stack =
-        Stack.open(
+  private void addStackClasses(RaftConfig config) throws Exception {
+    try (RaftChannel stack =
+        RaftChannel.open(
             config,
             LogOptions.defaults().withFsync(false).withSegmentBytes(1 << 20),
-            new Journal(),
+            new RecordingStateMachine(),
             (reason, message, cause) -> {},
             (leader, term) -> {})) {
       for (Protocol protocol : stack.channel().getProtocolStack().getProtocols()) {
-        configured(protocol);
+        addConfigurable(protocol);
       }
     }
   }
 
-  private void configured(Object part) throws IllegalAccessException {
+  private void addConfigurable(Object part) throws IllegalAccessException {
     for (Class<?> type = part.getClass(); type != Object.class; type = type.getSuperclass()) {
       needed.add(type.getName());
       for (Method method : type.getDeclaredMethods()) {
-        converter(method.getAnnotation(Property.class));
+        addConverter(method.getAnnotation(Property.class));
       }
       for (Field field : type.getDeclaredFields()) {
-        converter(field.getAnnotation(Property.class));
+        addConverter(field.getAnnotation(Property.class));
         if (field.isAnnotationPresent(Component.class)) {
           Object component = Util.getField(field, part);
           if (component != null) {
-            configured(component);
+            addConfigurable(component);
           }
         }
       }
     }
   }
 
-  private void converter(Property property) {
+  private void addConverter(Property property) {
     if (property != null) {
       needed.add(property.converter().getName());
     }
   }
 
   /** Adds the service providers. */
-  private void services() throws IOException {
+  private void addServiceProviders() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("src/main/resources/META-INF/services"))) {
       for (Path file : files.toList()) {
         needed.addAll(Files.readAllLines(file));
@@ -127,7 +127,7 @@ class NativeMetadataTest {
   }
 
   /** Records for Jackson, resources for request binding, and commands for picocli. */
-  private void application() {
+  private void addApplicationClasses() {
     List<String> types =
         new ClassFileImporter()
             .withImportOption(new DoNotIncludeTests()).importPackages("dev.muster").stream()
@@ -157,7 +157,7 @@ class NativeMetadataTest {
   }
 
   /** Caffeine loads a cache class and an entry class by the features in use. */
-  private void caches() {
+  private void addCacheClasses() {
     Stream.of(
             "SSMS", "PSMS", "SSMSW", "PSWMS", "SSMW", "PSMW", "WS", "FS", "WSMS", "FSMS", "WSMW",
             "FSMW", "SIMS", "PWMS")

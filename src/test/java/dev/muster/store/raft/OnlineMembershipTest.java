@@ -11,6 +11,7 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Reply;
 import dev.muster.store.raft.log.LogOptions;
+import dev.muster.store.raft.spi.RaftStatus;
 import dev.muster.store.replicated.ClusterMembership;
 import dev.muster.store.replicated.ClusterMembership.Role;
 import dev.muster.store.replicated.MembershipException;
@@ -49,7 +50,7 @@ class OnlineMembershipTest {
   private final List<String> halts = new CopyOnWriteArrayList<>();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
   private final AtomicInteger keys = new AtomicInteger();
-  private final Timers load = new Timers();
+  private final PeriodicTasks load = new PeriodicTasks();
 
   @AfterEach
   void close() {
@@ -62,7 +63,7 @@ class OnlineMembershipTest {
   void aSingleNodeGrowsToFiveAndLosesNoWrite() throws Exception {
     RaftConfig single = RaftConfig.single("n1", directory.resolve("n1"));
     start(single);
-    load.every(Duration.ofMillis(20), "load", this::write);
+    load.schedule(Duration.ofMillis(20), "load", this::write);
     awaitWrites();
     assertRejected(Reason.NO_CLUSTER_PORT, api().add("n2", address("n2"), Role.LEARNER));
     assertRejected(Reason.LAST_VOTER, api().remove("n1"));
@@ -128,7 +129,8 @@ class OnlineMembershipTest {
   /** Crashes the leader while it handles the request, repeats the request and restarts the node. */
   private void crashLeaderDuring(Supplier<CompletableFuture<?>> request) throws Exception {
     awaitWrites();
-    Stack leader = LoopbackMembers.leader(nodes.values().stream().map(RaftStore::stack).toList());
+    RaftChannel leader =
+        LoopbackMembers.leader(nodes.values().stream().map(RaftStore::raftChannel).toList());
     RaftStatus before = leader.status();
     CompletableFuture<?> first = request.get();
     Await.until(

@@ -46,7 +46,7 @@ class PartitionedRenewalsTest {
   @ParameterizedTest(name = "leader: {0}")
   @ValueSource(booleans = {false, true})
   void theSessionOutlivesEveryAcknowledgedRenewal(boolean onLeader) throws Exception {
-    LoopbackMembers.found(LoopbackMembers.three(directory).values(), this::start);
+    LoopbackMembers.bootstrap(LoopbackMembers.three(directory).values(), this::start);
     Await.until("a leader", () -> members.stream().anyMatch(m -> m.store.status().isLeader()));
     Member isolated =
         members.stream().filter(m -> m.store.status().isLeader() == onLeader).findFirst().get();
@@ -62,7 +62,7 @@ class PartitionedRenewalsTest {
 
     isolated
         .store
-        .stack()
+        .raftChannel()
         .channel()
         .getProtocolStack()
         .insertProtocol(new DISCARD().discardAll(true), ProtocolStack.Position.ABOVE, TP.class);
@@ -109,8 +109,8 @@ class PartitionedRenewalsTest {
       heartbeats.start();
       leaderTasks.start();
       members.add(new Member(store, new Sessions(store, heartbeats), leaderTasks));
-    } catch (Exception failed) {
-      throw new IllegalStateException(failed);
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
     }
   }
 }

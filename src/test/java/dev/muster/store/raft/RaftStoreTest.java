@@ -17,11 +17,12 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.raft.log.LogOptions;
-import dev.muster.store.replicated.ClusterNodes;
-import dev.muster.store.replicated.Disk;
-import dev.muster.store.replicated.Peers;
+import dev.muster.store.raft.peer.ChannelPeers;
+import dev.muster.store.replicated.DiskUsage;
 import dev.muster.store.replicated.StoreListener;
 import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.peer.ClusterNodes;
+import dev.muster.store.replicated.peer.Peers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,7 +58,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void aSingleNodeRemembersEverything() throws Exception {
+  void singleNodeKeepsDataAcrossRestart() throws Exception {
     RaftConfig config = RaftConfig.single("n1", directory.resolve("n1"));
     RaftStore before = start(config);
     List<CompletableFuture<Reply>> replies = new ArrayList<>();
@@ -78,7 +79,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void aSnapshotAndTheLogAfterItMakeTheSameState() throws Exception {
+  void recoversSameStateFromSnapshotAndLog() throws Exception {
     RaftConfig config = RaftConfig.single("n1", directory.resolve("n1"));
     RaftStore before = start(config);
     for (int i = 0; i < 100; i++) {
@@ -96,14 +97,14 @@ class RaftStoreTest {
   }
 
   @Test
-  void tellsTheDiskThatItsDataIsOn() {
-    Disk disk = start(RaftConfig.single("n1", directory.resolve("n1"))).disk();
+  void reportsDiskOfDataDirectory() {
+    DiskUsage disk = start(RaftConfig.single("n1", directory.resolve("n1"))).disk();
     assertEquals(directory.toFile().getTotalSpace(), disk.bytes());
     assertTrue(disk.freeBytes() > 0 && disk.freeBytes() <= disk.bytes(), disk.toString());
   }
 
   @Test
-  void aNodeDoesNotStartWithOtherMembersThanBefore() throws Exception {
+  void rejectsStartWithChangedMemberList() throws Exception {
     java.nio.file.Path own = directory.resolve("n1");
     RaftStore before = start(RaftConfig.single("n1", own));
     get(before.submit(put("/k", "value")));
@@ -118,13 +119,13 @@ class RaftStoreTest {
             List.of("127.0.0.1:1"),
             own,
             RaftConfig.SNAPSHOT_LOG_BYTES);
-    IllegalStateException refused = assertThrows(IllegalStateException.class, () -> start(others));
-    assertTrue(refused.getMessage().contains("belongs to a cluster of n1"), refused.getMessage());
+    IllegalStateException rejected = assertThrows(IllegalStateException.class, () -> start(others));
+    assertTrue(rejected.getMessage().contains("belongs to a cluster of n1"), rejected.getMessage());
     assertEquals("value", value(get(start(RaftConfig.single("n1", own)).linearizable()), "/k"));
   }
 
   @Test
-  void aSecondNodeInTheSameDirectoryIsRefusedAndLeavesItAlone() throws Exception {
+  void rejectsSecondNodeWithoutTouchingDirectory() throws Exception {
     java.nio.file.Path own = directory.resolve("n1");
     RaftStore first = start(RaftConfig.single("n1", own));
     String incarnation = java.nio.file.Files.readString(own.resolve("incarnation"));
@@ -134,7 +135,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void everyNodeTakesCommandsAndAllHoldTheSame() throws Exception {
+  void convergesAfterWritesOnEveryNode() throws Exception {
     startThree();
     List<CompletableFuture<Reply>> replies = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
@@ -160,7 +161,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void aReadAfterAnAcknowledgedWriteElsewhereSeesIt() throws Exception {
+  void readsWriteAcknowledgedByAnotherNode() throws Exception {
     startThree();
     for (int i = 0; i < 50; i++) {
       RaftStore writer = nodes.get("n" + (1 + i % 3));
@@ -182,7 +183,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void whenTheLeaderLeavesTheOthersGoOn() throws Exception {
+  void continuesAfterLeaderLeaves() throws Exception {
     startThree();
     get(nodes.get("n1").submit(put("/k", "before")));
     AtomicReference<String> leader = new AtomicReference<>();
@@ -202,26 +203,26 @@ class RaftStoreTest {
   }
 
   @Test
-  void aNodeThatDiffersHaltsAndSyncsAgain() throws Exception {
+  void divergedNodeHaltsAndResyncs() throws Exception {
     Map<String, RaftConfig> configs = startThree();
     get(nodes.get("n1").submit(put("/k", "value")));
     RaftStore follower =
         nodes.values().stream().filter(node -> !node.status().isLeader()).findFirst().orElseThrow();
     String name = follower.status().node();
     // Simulates a bug in apply by corrupting the state's hash.
-    State right = follower.local();
+    State correct = follower.local();
     follower
         .liveState()
         .restore(
             new State(
-                right.applied(),
-                right.revision(),
-                right.timeMillis(),
-                right.tree(),
-                right.sessions(),
-                right.proposers(),
-                right.settings(),
-                ~right.chain()));
+                correct.applied(),
+                correct.revision(),
+                correct.timeMillis(),
+                correct.tree(),
+                correct.sessions(),
+                correct.proposers(),
+                correct.settings(),
+                ~correct.chain()));
     await(
         "a halt",
         () -> {
@@ -231,78 +232,79 @@ class RaftStoreTest {
     assertTrue(halts.get(0).startsWith("DIVERGED " + name), halts.get(0));
 
     nodes.remove(name).close();
-    RaftStore again = start(configs.get(name));
+    RaftStore restarted = start(configs.get(name));
     long revision = get(nodes.values().iterator().next().linearizable()).revision();
-    assertTrue(get(again.at(revision)).revision() >= revision);
-    try (var aside = java.nio.file.Files.list(directory)) {
+    assertTrue(get(restarted.at(revision)).revision() >= revision);
+    try (var siblings = java.nio.file.Files.list(directory)) {
       assertTrue(
-          aside.anyMatch(path -> path.getFileName().toString().startsWith(name + ".diverged-")));
+          siblings.anyMatch(path -> path.getFileName().toString().startsWith(name + ".diverged-")));
     }
   }
 
   @Test
-  void nodesAskEachOther() throws Exception {
+  void exchangesPeerRequests() throws Exception {
     startThree();
     for (RaftStore node : nodes.values()) {
       Peers peers = node.peers();
-      peers.onQuestion(
+      peers.onRequest(
           Peers.Topic.SUBSCRIBERS,
-          question ->
+          request ->
               CompletableFuture.completedFuture(
-                  (peers.self() + " received" + question.length).getBytes(UTF_8)));
+                  (peers.self() + " received" + request.length).getBytes(UTF_8)));
     }
-    Peers asker = nodes.get("n1").peers();
-    await("view with all nodes", () -> asker.up().equals(Set.of("n1", "n2", "n3")));
-    byte[] large = new byte[Peers.QUESTION_BYTES_MAX];
-    for (String node : asker.up()) {
-      byte[] answer = get(asker.ask(node, Peers.Topic.SUBSCRIBERS, large, Duration.ofSeconds(30)));
-      assertEquals(node + " received65536", new String(answer, UTF_8));
+    Peers caller = nodes.get("n1").peers();
+    await("view with all nodes", () -> caller.reachable().equals(Set.of("n1", "n2", "n3")));
+    byte[] large = new byte[Peers.REQUEST_BYTES_MAX];
+    for (String node : caller.reachable()) {
+      byte[] response =
+          get(caller.request(node, Peers.Topic.SUBSCRIBERS, large, Duration.ofSeconds(30)));
+      assertEquals(node + " received65536", new String(response, UTF_8));
     }
     nodes.remove("n3").close();
-    await("view without n3", () -> asker.up().equals(Set.of("n1", "n2")));
+    await("view without n3", () -> caller.reachable().equals(Set.of("n1", "n2")));
   }
 
   @Test
-  void aFollowerKnowsHowAllDoButTheStopped() throws Exception {
+  void followerReportsStatusOfRunningNodes() throws Exception {
     startThree();
     get(nodes.get("n1").submit(put("/k", "value")));
-    Map<String, ClusterNodes> asking = new LinkedHashMap<>();
-    nodes.forEach((name, node) -> asking.put(name, figures(node)));
+    Map<String, ClusterNodes> clusterNodes = new LinkedHashMap<>();
+    nodes.forEach((name, node) -> clusterNodes.put(name, clusterNodesOf(node)));
     List<String> followers =
         nodes.values().stream()
             .filter(node -> !node.status().isLeader())
             .map(node -> node.status().node())
             .toList();
-    ClusterNodes asker = asking.get(followers.get(0));
+    ClusterNodes caller = clusterNodes.get(followers.get(0));
     await(
         "response from every node",
-        () -> asker.ask(false).join().byNode().keySet().equals(nodes.keySet()));
+        () -> caller.collect(false).join().byNode().keySet().equals(nodes.keySet()));
 
     String stopped = followers.get(1);
     nodes.remove(stopped).close();
-    AtomicReference<ClusterNodes.Found> last = new AtomicReference<>();
+    AtomicReference<ClusterNodes.ClusterReport> last = new AtomicReference<>();
     await(
         "response from the remaining nodes",
         () -> {
-          last.set(asker.ask(false).join());
-          return last.get().silent().equals(Set.of(stopped)) && last.get().leader() != null;
+          last.set(caller.collect(false).join());
+          return last.get().unresponsive().equals(Set.of(stopped)) && last.get().leader() != null;
         });
-    ClusterNodes.Found found = last.get();
+    ClusterNodes.ClusterReport found = last.get();
     assertEquals(nodes.keySet(), found.byNode().keySet());
     found.byNode().forEach((name, node) -> assertNotNull(found.lag(node), name));
   }
 
-  private static ClusterNodes figures(RaftStore node) {
-    ClusterNodes figures =
+  private static ClusterNodes clusterNodesOf(RaftStore node) {
+    ClusterNodes clusterNodes =
         new ClusterNodes(
             node,
             node.peers(),
-            new ClusterNodes.Program("1.0", 0),
+            new ClusterNodes.ProcessInfo("1.0", 0),
             CompletableFuture::new,
             CompletableFuture::new,
             Runnable::run);
-    figures.listen();
-    return figures;
+    clusterNodes.listen();
+    return clusterNodes;
   }
 
   /** Returns whether the command succeeded. */
@@ -312,7 +314,7 @@ class RaftStoreTest {
 
   private Map<String, RaftConfig> startThree() throws Exception {
     Map<String, RaftConfig> configs = LoopbackMembers.three(directory);
-    LoopbackMembers.found(configs.values(), this::start);
+    LoopbackMembers.bootstrap(configs.values(), this::start);
     await(
         "a leader known to all",
         () -> nodes.values().stream().allMatch(node -> node.status().leader() != null));
@@ -320,7 +322,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void aSendThatBlocksDoesNotStopTimeOuts() throws Exception {
+  void timesOutCommandsWhileSendsBlock() throws Exception {
     timeout = Duration.ofSeconds(1);
     startThree();
     RaftStore follower =
@@ -328,11 +330,11 @@ class RaftStoreTest {
     await("write", () -> submitQuietly(follower, put("/k", "value")));
     // Raft's own messages are sent from below this protocol, and are not blocked.
     BlockingSends blocking = new BlockingSends();
-    follower.stack().channel().getProtocolStack().insertProtocolAtTop(blocking);
+    follower.raftChannel().channel().getProtocolStack().insertProtocolAtTop(blocking);
     try {
       assertTrue(blocking.checkpoint.await(30, TimeUnit.SECONDS), "no checkpoint was sent");
-      CompletableFuture<Reply> hangs = follower.submit(put("/k", "value"));
-      ExecutionException failure = assertThrows(ExecutionException.class, () -> get(hangs));
+      CompletableFuture<Reply> blocked = follower.submit(put("/k", "value"));
+      ExecutionException failure = assertThrows(ExecutionException.class, () -> get(blocked));
       assertInstanceOf(UnavailableException.class, failure.getCause());
     } finally {
       blocking.open.countDown();
@@ -373,8 +375,8 @@ class RaftStoreTest {
         nodes.put(config.raftId(), node);
       }
       return node;
-    } catch (RuntimeException refused) {
-      throw refused;
+    } catch (RuntimeException rejected) {
+      throw rejected;
     } catch (Exception failed) {
       throw new IllegalStateException(failed);
     }
@@ -395,10 +397,11 @@ class RaftStoreTest {
     return future.get(60, TimeUnit.SECONDS);
   }
 
-  private static void await(String what, BooleanSupplier condition) throws InterruptedException {
+  private static void await(String description, BooleanSupplier condition)
+      throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
     while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < deadline, "no " + what + " in 60 s");
+      assertTrue(System.nanoTime() < deadline, "no " + description + " in 60 s");
       Thread.sleep(10);
     }
   }

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.core.State;
 import dev.muster.store.raft.membership.Configuration;
+import dev.muster.store.raft.spi.RaftMemberState;
+import dev.muster.store.raft.spi.RaftStatus;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.MemoryPeers;
+import dev.muster.store.replicated.peer.MemoryPeers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +24,8 @@ import org.junit.jupiter.api.Test;
 /** The follower "b" reads, and believes that "a" is the leader of term 5. */
 class ReadIndexTest {
   private static final Configuration THREE = Configuration.initial(List.of("a", "b", "c"), n -> "");
-  private static final Standing LEADER = new Standing(5, THREE, false, true);
-  private static final Standing FOLLOWER = new Standing(5, THREE, false, false);
+  private static final RaftMemberState LEADER = new RaftMemberState(5, THREE, false, true);
+  private static final RaftMemberState FOLLOWER = new RaftMemberState(5, THREE, false, false);
   private static final RaftStatus STATUS =
       new RaftStatus("b", false, 5, "a", false, 0, 0, 0, 0, THREE, Map.of(), Map.of(), 0, 0);
 
@@ -43,7 +45,8 @@ class ReadIndexTest {
 
   @Test
   void failsIfTheLeaderHasBeenDeposedWithoutKnowing() {
-    assertTrue(read(LEADER, new Standing(6, THREE, false, false)).isCompletedExceptionally());
+    assertTrue(
+        read(LEADER, new RaftMemberState(6, THREE, false, false)).isCompletedExceptionally());
   }
 
   @Test
@@ -53,13 +56,14 @@ class ReadIndexTest {
 
   @Test
   void doesNotCountAMemberThatLostItsDisk() {
-    assertTrue(read(LEADER, new Standing(5, THREE, true, false)).isCompletedExceptionally());
+    assertTrue(read(LEADER, new RaftMemberState(5, THREE, true, false)).isCompletedExceptionally());
   }
 
   @Test
   void failsIfTheMembersHaveChanged() {
     var newer = new Configuration(1, THREE.members());
-    assertTrue(read(new Standing(5, newer, false, true), FOLLOWER).isCompletedExceptionally());
+    assertTrue(
+        read(new RaftMemberState(5, newer, false, true), FOLLOWER).isCompletedExceptionally());
   }
 
   @Test
@@ -70,13 +74,13 @@ class ReadIndexTest {
 
   @Test
   void readsThatArriveDuringARoundShareTheNextOne() {
-    Queue<CompletableFuture<Standing>> requests = new ArrayDeque<>();
+    Queue<CompletableFuture<RaftMemberState>> requests = new ArrayDeque<>();
     member(network.join("a"), ready(LEADER));
     ReadIndex reader =
         member(
             network,
             () -> {
-              var request = new CompletableFuture<Standing>();
+              var request = new CompletableFuture<RaftMemberState>();
               requests.add(request);
               return request;
             });
@@ -96,16 +100,17 @@ class ReadIndexTest {
     assertTrue(requests.isEmpty());
   }
 
-  private CompletableFuture<State> read(Standing leader, Standing own) {
+  private CompletableFuture<State> read(RaftMemberState leader, RaftMemberState own) {
     member(network.join("a"), ready(leader));
     return member(network, ready(own)).read();
   }
 
-  private static Supplier<CompletableFuture<Standing>> ready(Standing standing) {
-    return () -> CompletableFuture.completedFuture(standing);
+  private static Supplier<CompletableFuture<RaftMemberState>> ready(RaftMemberState memberState) {
+    return () -> CompletableFuture.completedFuture(memberState);
   }
 
-  private ReadIndex member(MemoryPeers peers, Supplier<CompletableFuture<Standing>> standing) {
+  private ReadIndex member(
+      MemoryPeers peers, Supplier<CompletableFuture<RaftMemberState>> memberState) {
     var store =
         new ForwardingStore(unused) {
           @Override
@@ -118,7 +123,7 @@ class ReadIndexTest {
             return CompletableFuture.completedFuture(stateAt(revision));
           }
         };
-    return new ReadIndex(store, peers, () -> STATUS, standing);
+    return new ReadIndex(store, peers, () -> STATUS, memberState);
   }
 
   private static State stateAt(long revision) {

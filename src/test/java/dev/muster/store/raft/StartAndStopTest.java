@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.store.raft.divergence.DivergedDirectory;
+import dev.muster.store.raft.spi.Halt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +24,7 @@ class StartAndStopTest {
   private final Halt halt = (reason, message, cause) -> halts.add(reason);
 
   @Test
-  void everyRunHasAHigherIncarnationWhateverTheClockSays() throws IOException {
+  void increasesIncarnationRegardlessOfClock() throws IOException {
     assertEquals(1_000, Incarnation.next(parent, 1_000));
     assertEquals(1_001, Incarnation.next(parent, 1_000));
     assertEquals(1_002, Incarnation.next(parent, 5));
@@ -30,65 +32,65 @@ class StartAndStopTest {
   }
 
   @Test
-  void aDamagedIncarnationSaysWhatToDo() throws IOException {
+  void explainsDamagedIncarnationFile() throws IOException {
     Files.writeString(parent.resolve("incarnation"), "x1");
-    IOException refused = assertThrows(IOException.class, () -> Incarnation.next(parent, 1_000));
-    assertTrue(refused.getMessage().contains("Delete the file"), refused.getMessage());
+    IOException rejected = assertThrows(IOException.class, () -> Incarnation.next(parent, 1_000));
+    assertTrue(rejected.getMessage().contains("Delete the file"), rejected.getMessage());
   }
 
   @Test
-  void aDivergedDirectoryIsMovedAsideAndOthersStay() throws IOException {
+  void movesOnlyDivergedDirectoryAside() throws IOException {
     Path directory = Files.createDirectory(parent.resolve("raft"));
     Files.writeString(directory.resolve("log"), "kept");
-    Halt keeping = Evidence.keepOnDivergence(directory, halt);
-    keeping.halt(Halt.Reason.DISK, "full", new IOException());
-    Evidence.moveAside(directory);
+    Halt marking = DivergedDirectory.markOnDivergence(directory, halt);
+    marking.halt(Halt.Reason.DISK, "full", new IOException());
+    DivergedDirectory.moveAside(directory);
     assertTrue(Files.exists(directory));
-    keeping.halt(Halt.Reason.DIVERGED, "differs", new IllegalStateException());
+    marking.halt(Halt.Reason.DIVERGED, "differs", new IllegalStateException());
     assertEquals(List.of(Halt.Reason.DISK, Halt.Reason.DIVERGED), halts);
-    Evidence.moveAside(directory);
+    DivergedDirectory.moveAside(directory);
     assertFalse(Files.exists(directory));
-    Path aside = aside().get(0);
+    Path aside = divergedCopies().get(0);
     assertEquals("kept", Files.readString(aside.resolve("log")));
-    assertEquals("differs\n", Files.readString(aside.resolve(Evidence.NOTE)));
-    Evidence.moveAside(directory); // The directory no longer exists.
+    assertEquals("differs\n", Files.readString(aside.resolve(DivergedDirectory.MARKER)));
+    DivergedDirectory.moveAside(directory); // The directory no longer exists.
   }
 
   @Test
-  void aNodeThatDivergesAgainAndAgainWaitsForSomebodyToLook() throws Exception {
+  void failsToStartAfterRepeatedDivergence() throws Exception {
     Path directory = parent.resolve("raft");
-    for (int i = 0; i < Evidence.KEPT_MAX; i++) {
+    for (int i = 0; i < DivergedDirectory.COPIES_MAX; i++) {
       Files.createDirectory(parent.resolve("raft.diverged-" + i));
     }
     Files.createDirectory(directory);
-    Evidence.moveAside(directory); // Without a marker, nothing happens.
-    Files.writeString(directory.resolve(Evidence.NOTE), "differs");
-    assertThrows(IOException.class, () -> Evidence.moveAside(directory));
-    assertTrue(Files.exists(directory.resolve(Evidence.NOTE)));
+    DivergedDirectory.moveAside(directory); // Without a marker, nothing happens.
+    Files.writeString(directory.resolve(DivergedDirectory.MARKER), "differs");
+    assertThrows(IOException.class, () -> DivergedDirectory.moveAside(directory));
+    assertTrue(Files.exists(directory.resolve(DivergedDirectory.MARKER)));
     Files.delete(parent.resolve("raft.diverged-0"));
-    Evidence.moveAside(directory);
+    DivergedDirectory.moveAside(directory);
     assertFalse(Files.exists(directory));
   }
 
-  private List<Path> aside() throws IOException {
+  private List<Path> divergedCopies() throws IOException {
     try (Stream<Path> files = Files.list(parent)) {
       return files.filter(path -> path.toString().contains(".diverged-")).toList();
     }
   }
 
   @Test
-  void aThreadThatStandsStillIsEndedAndOneThatMovesIsNot() {
-    AtomicLong rounds = new AtomicLong();
-    Watchdog watchdog = new Watchdog(rounds::get, halt);
+  void watchdogHaltsOnlyWithoutProgress() {
+    AtomicLong progress = new AtomicLong();
+    RaftWatchdog watchdog = new RaftWatchdog(progress::get, halt);
     for (int i = 0; i < 200; i++) {
       if (i % 29 == 0) {
-        rounds.incrementAndGet();
+        progress.incrementAndGet();
       }
-      watchdog.look();
+      watchdog.check();
     }
     assertEquals(List.of(), halts);
-    for (int i = 0; i <= Watchdog.STUCK_AFTER.toSeconds() && halts.isEmpty(); i++) {
-      watchdog.look();
+    for (int i = 0; i <= RaftWatchdog.STUCK_AFTER.toSeconds() && halts.isEmpty(); i++) {
+      watchdog.check();
     }
     assertEquals(List.of(Halt.Reason.STUCK), halts);
   }

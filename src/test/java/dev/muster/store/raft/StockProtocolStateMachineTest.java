@@ -12,7 +12,9 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.raft.divergence.DivergenceDetector;
 import dev.muster.store.raft.proposals.Proposals;
+import dev.muster.store.raft.spi.Halt;
 import dev.muster.store.replicated.LiveState;
 import dev.muster.store.replicated.StoreListener;
 import dev.muster.store.watch.EventLog;
@@ -183,23 +185,23 @@ class StockProtocolStateMachineTest {
 
   private org.jgroups.raft.StateMachine stateMachine(String name, LiveState live) {
     Halt halt = (reason, message, cause) -> halts.add(message);
-    Proposals.Outlet noLeader =
-        new Proposals.Outlet() {
+    Proposals.LeaderTransport noLeader =
+        new Proposals.LeaderTransport() {
           @Override
           public boolean hasLeader() {
             return false;
           }
 
           @Override
-          public boolean handOver(byte[] entry) {
+          public boolean send(byte[] entry) {
             return false;
           }
         };
     var proposals =
         new Proposals(
             name, 1, noLeader, () -> 0, Runnable::run, Duration.ZERO, StoreListener.NONE, halt);
-    return new StateMachine(
-        live, proposals, new DivergenceGuard(name, () -> NAMES, () -> null, halt), halt);
+    return new StoreStateMachine(
+        live, proposals, new DivergenceDetector(name, () -> NAMES, () -> null, halt), halt);
   }
 
   /** A stock protocol instance, and the transport below it. */

@@ -13,7 +13,7 @@ class ClusterStatusTest {
   @CsvSource({
     "1,1,1,0", "2,2,2,0", "3,3,2,1", "3,2,2,0", "3,1,2,0", "4,4,3,1", "5,5,3,2", "5,4,3,1"
   })
-  void tellsHowManyMayFail(int members, int reachable, int quorum, int tolerated) {
+  void computesQuorumAndFailureTolerance(int members, int reachable, int quorum, int tolerated) {
     List<ClusterStatus.Member> all = new ArrayList<>();
     for (int i = 0; i < members; i++) {
       all.add(new ClusterStatus.Member("n" + i, i < reachable, null));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.store.core.ApplyResult;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -14,7 +15,6 @@ import dev.muster.store.core.Entry;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.core.Step;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.EventLog;
 import dev.muster.store.watch.Scope;
@@ -43,14 +43,15 @@ class LiveStateTest {
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private final EventLog log = new EventLog(8, 1 << 20, 100, 100_000, tasks::add);
   private final LiveState live = new LiveState(log, tasks::add);
-  private State agreed = State.EMPTY;
+  private State committed = State.EMPTY;
 
-  private Step step(Change... changes) {
-    long position = agreed.applied() + 1;
+  private ApplyResult applyChanges(Change... changes) {
+    long position = committed.applied() + 1;
     Command command = new Command.Transact(List.of(), List.of(changes));
-    Step step = agreed.apply(position, new Entry(1, "test", 1, position, List.of(command)));
-    agreed = step.state();
-    return step;
+    ApplyResult result =
+        committed.apply(position, new Entry(1, "test", 1, position, List.of(command)));
+    committed = result.state();
+    return result;
   }
 
   private static Change put(Path path) {
@@ -64,17 +65,17 @@ class LiveStateTest {
   }
 
   @Test
-  void waitersForARevisionGetItOnTheExecutorAndInTime() {
+  void completesRevisionWaitersOnExecutor() {
     CompletableFuture<State> second = live.at(2);
     CompletableFuture<State> first = live.at(1);
     CompletableFuture<State> alsoFirst = live.at(1);
-    live.publish(step(put(A)));
+    live.publish(applyChanges(put(A)));
     assertFalse(first.isDone(), "never on the applying thread");
     runTasks();
-    assertSame(agreed, first.join());
-    assertSame(agreed, alsoFirst.join());
+    assertSame(committed, first.join());
+    assertSame(committed, alsoFirst.join());
     assertFalse(second.isDone());
-    live.publish(step(put(A)));
+    live.publish(applyChanges(put(A)));
     runTasks();
     assertEquals(2, second.join().revision());
     assertTrue(live.at(2).isDone());
@@ -82,7 +83,7 @@ class LiveStateTest {
   }
 
   @Test
-  void givenUpWaitersLeaveNothingBehind() {
+  void unregistersCancelledWaiters() {
     List<CompletableFuture<State>> futures = new ArrayList<>();
     for (int i = 0; i < 10_000; i++) {
       futures.add(live.at(1 + i % 7));
@@ -90,28 +91,28 @@ class LiveStateTest {
     assertEquals(10_000, live.waitingForRevision());
     futures.forEach(future -> future.cancel(false));
     assertEquals(0, live.waitingForRevision());
-    live.publish(step(put(A)));
+    live.publish(applyChanges(put(A)));
     assertTrue(tasks.isEmpty(), "no waiter remains");
   }
 
   @Test
-  void theStateIsThereBeforeAnybodyIsToldOfItsEvents() {
+  void publishesStateBeforeEvents() {
     List<Long> seen = new ArrayList<>();
     LiveState direct = new LiveState(new EventLog(Runnable::run), Runnable::run);
-    CompletableFuture<Void> told =
+    CompletableFuture<Void> notified =
         direct.changes(Scope.NODE, A, 0).thenRun(() -> seen.add(direct.local().revision()));
     CompletableFuture<Void> arrived =
         direct.at(1).thenRun(() -> seen.add(direct.changes(Scope.NODE, A, 0).isDone() ? 1L : -1L));
-    direct.publish(step(put(A)));
-    assertTrue(told.isDone() && arrived.isDone());
+    direct.publish(applyChanges(put(A)));
+    assertTrue(notified.isDone() && arrived.isDone());
     assertEquals(List.of(1L, 1L), seen);
   }
 
   @Test
-  void quietPathsAreNeverTooOld() {
-    live.publish(step(put(A)));
+  void unchangedPathsAreNeverCompacted() {
+    live.publish(applyChanges(put(A)));
     for (int i = 0; i < 50; i++) {
-      live.publish(step(put(Path.of("/noise"))));
+      live.publish(applyChanges(put(Path.of("/noise"))));
     }
     assertTrue(log.oldest() > 1);
     CompletableFuture<Changes> node = live.changes(Scope.NODE, A, 1);
@@ -119,7 +120,7 @@ class LiveStateTest {
     CompletableFuture<Changes> absent = live.changes(Scope.NODE, B, 1);
     assertInstanceOf(Changes.Compacted.class, live.changes(Scope.NODE, A, 0).join());
     assertInstanceOf(Changes.Compacted.class, live.changes(Scope.NODE, Path.of("/z"), 1).join());
-    live.publish(step(put(B)));
+    live.publish(applyChanges(put(B)));
     runTasks();
     assertFalse(node.isDone(), "a child is not the node");
     assertEquals(52, assertInstanceOf(Changes.Batch.class, subtree.join()).upTo());
@@ -129,7 +130,7 @@ class LiveStateTest {
   /** Compares the live state's results with those of a log that never compacts. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void lookingAtTheTreeFirstChangesNoAnswer(long seed) {
+  void treeShortcutMatchesFullHistory(long seed) {
     EventLog everything = new EventLog(Runnable::run);
     Random random = new Random(seed);
     List<Path> paths =
@@ -137,25 +138,25 @@ class LiveStateTest {
             Path.ROOT, A, B, Path.of("/a/b/c"), Path.of("/a/d"), Path.of("/e"), Path.of("/e/f"));
     for (int i = 0; i < 300; i++) {
       Path path = paths.get(random.nextInt(paths.size()));
-      Step step =
-          step(
+      ApplyResult result =
+          applyChanges(
               switch (random.nextInt(5)) {
                 case 0 -> new Change.DeleteSubtree(path);
                 case 1 -> new Change.SetAttributes(path, TreePMap.singleton("k", "v"));
                 case 2 -> new Change.SetData(path, Bytes.utf8("y"));
                 default -> put(path);
               });
-      live.publish(step);
-      everything.append(step.state().revision(), step.events());
-      for (Path asked : paths) {
+      live.publish(result);
+      everything.append(result.state().revision(), result.events());
+      for (Path requested : paths) {
         for (Scope scope : Scope.values()) {
-          long after = Math.max(0, agreed.revision() - random.nextInt(20));
-          CompletableFuture<Changes> expected = everything.changes(scope, asked, after);
-          CompletableFuture<Changes> actual = live.changes(scope, asked, after);
+          long after = Math.max(0, committed.revision() - random.nextInt(20));
+          CompletableFuture<Changes> expected = everything.changes(scope, requested, after);
+          CompletableFuture<Changes> actual = live.changes(scope, requested, after);
           if (actual.isDone() && actual.join() instanceof Changes.Compacted) {
             assertTrue(after < log.oldest());
             // The tree can overestimate changes for missing nodes and for the CHILDREN scope.
-            if (scope != Scope.CHILDREN && agreed.tree().find(asked) != null) {
+            if (scope != Scope.CHILDREN && committed.tree().find(requested) != null) {
               assertTrue(expected.isDone(), "compacted although nothing has changed");
             }
           } else if (expected.isDone()) {
@@ -168,32 +169,32 @@ class LiveStateTest {
         }
       }
     }
-    assertEquals(0, log.parked());
+    assertEquals(0, log.waitingCount());
   }
 
   @Test
-  void aSnapshotWakesWhoWaitsForItsRevisionAndTellsWatchers() {
+  void restoreWakesWaitersAndCompactsWatches() {
     CompletableFuture<State> third = live.at(3);
     CompletableFuture<Changes> watching = live.changes(Scope.NODE, A, 0);
-    step(put(A));
-    step(put(A));
-    step(put(A));
-    live.restore(agreed);
+    applyChanges(put(A));
+    applyChanges(put(A));
+    applyChanges(put(A));
+    live.restore(committed);
     runTasks();
-    assertSame(agreed, third.join());
+    assertSame(committed, third.join());
     assertEquals(new Changes.Compacted(3), watching.join());
   }
 
   @Test
-  void aStateThatGoesBackIsRefused() {
-    State old = step(put(A)).state();
-    live.publish(step(put(A)));
+  void rejectsOlderState() {
+    State old = applyChanges(put(A)).state();
+    live.publish(applyChanges(put(A)));
     assertThrows(IllegalStateException.class, () -> live.restore(old));
     assertEquals(2, live.local().revision());
   }
 
   @Test
-  void closingEndsEverybody() {
+  void closeFailsAllFutures() {
     CompletableFuture<State> waiting = live.at(1);
     CompletableFuture<Changes> watching = live.changes(Scope.NODE, A, 0);
     live.close();
@@ -205,7 +206,7 @@ class LiveStateTest {
           assertThrows(CompletionException.class, ended::join).getCause());
     }
     assertEquals(0, live.waitingForRevision());
-    assertEquals(0, log.parked());
+    assertEquals(0, log.waitingCount());
   }
 
   /**
@@ -214,19 +215,19 @@ class LiveStateTest {
    */
   @Test
   @Timeout(300)
-  void noArrivalIsLost() throws Exception {
+  void losesNoWakeUp() throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try {
       LiveState racing = new LiveState(new EventLog(threads), Runnable::run);
       int rounds = 20_000;
       long end =
           System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // A busy machine runs fewer rounds.
-      AtomicLong asked = new AtomicLong();
+      AtomicLong requested = new AtomicLong();
       Future<?> reader =
           threads.submit(
               () -> {
                 for (long revision = 1; revision <= rounds && System.nanoTime() < end; revision++) {
-                  asked.set(revision);
+                  requested.set(revision);
                   State state = racing.at(revision).get(100, TimeUnit.SECONDS);
                   assertTrue(state.revision() >= revision);
                   for (Event event :
@@ -241,8 +242,8 @@ class LiveStateTest {
                 return null;
               });
       while (!reader.isDone()) {
-        if (asked.get() > agreed.revision()) {
-          racing.publish(step(put(A)));
+        if (requested.get() > committed.revision()) {
+          racing.publish(applyChanges(put(A)));
         } else {
           Thread.onSpinWait();
         }

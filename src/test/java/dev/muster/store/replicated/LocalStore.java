@@ -1,6 +1,7 @@
 package dev.muster.store.replicated;
 
-import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.store.core.ApplyResult;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Entry;
 import dev.muster.store.core.Event;
@@ -8,7 +9,6 @@ import dev.muster.store.core.Limits;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.core.Step;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.EventLog;
 import dev.muster.store.watch.Scope;
@@ -28,17 +28,17 @@ import org.jspecify.annotations.Nullable;
  * Futures complete on the given executor, and never under the lock.
  *
  * <p>{@link #stall} simulates a lost quorum: writes and linearizable reads block until {@link
- * #giveUp} fails them or {@link #resume} applies them.
+ * #failStalled} fails them or {@link #resume} applies them.
  *
  * <p>{@link #holdBack} simulates a lagging node: it sees new writes, such as those of {@link
- * #submitElsewhere}, only after {@link #catchUp}.
+ * #submitFromOtherNode}, only after {@link #catchUp}.
  */
 public final class LocalStore implements ReplicatedStore, AutoCloseable {
   /** A command that is waiting for a quorum. If it fails as UNKNOWN, it is still applied later. */
   private record Stalled(@Nullable Command command, CompletableFuture<Applied> reply) {}
 
   /** A committed entry that this node has not applied. Another node's entry has no reply future. */
-  private record HeldBack(Step step, @Nullable CompletableFuture<Applied> reply) {}
+  private record HeldBack(ApplyResult step, @Nullable CompletableFuture<Applied> reply) {}
 
   private volatile CompletableFuture<?> checkRunnerWatch = CompletableFuture.completedFuture(null);
   private final Object lock = new Object();
@@ -46,16 +46,16 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   private final Executor executor;
   private final EventLog events;
   private final LiveState live;
-  private final Reserve reserve = new Reserve();
+  private final CapacityReserve reserve = new CapacityReserve();
   private final Queue<Runnable> afterLock = new ConcurrentLinkedQueue<>();
 
   // Guarded by the lock.
-  private State agreed = State.EMPTY;
+  private State committed = State.EMPTY;
   private boolean stalled;
   private boolean heldBack;
   private boolean closed;
   private final Deque<Stalled> stalledCommands = new ArrayDeque<>();
-  private final Deque<HeldBack> heldBackSteps = new ArrayDeque<>();
+  private final Deque<HeldBack> heldBackEntries = new ArrayDeque<>();
 
   /** Creates a store that uses the system clock and completes futures on the calling thread. */
   public LocalStore() {
@@ -93,17 +93,18 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   @Override
   public CompletableFuture<Applied> propose(Command command) {
     Limits.check(command);
-    CompletableFuture<Applied> outcome = new CompletableFuture<>();
+    CompletableFuture<Applied> future = new CompletableFuture<>();
     Command proposed =
         command instanceof Command.Transact transaction
-            ? reserve.extendBudget(transaction, Cost.of(transaction, local().tree()), local())
+            ? reserve.extendBudget(
+                transaction, TransactionCost.of(transaction, local().tree()), local())
             : command;
-    locked(() -> enter(proposed, outcome));
-    return outcome;
+    locked(() -> applyOrQueue(proposed, future));
+    return future;
   }
 
   /** Applies a command, or queues it while stalled. A null command is a read barrier. */
-  private void enter(@Nullable Command command, CompletableFuture<Applied> reply) {
+  private void applyOrQueue(@Nullable Command command, CompletableFuture<Applied> reply) {
     if (closed) {
       fail(reply, UnavailableException.Outcome.NOT_DONE);
     } else if (stalled) {
@@ -115,9 +116,9 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
 
   private @Nullable Reply apply(
       @Nullable Command command, @Nullable CompletableFuture<Applied> reply) {
-    long position = agreed.applied() + 1;
-    Step step =
-        agreed.apply(
+    long position = committed.applied() + 1;
+    ApplyResult step =
+        committed.apply(
             position,
             new Entry(
                 clockMillis.getAsLong(),
@@ -125,27 +126,28 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
                 1,
                 position,
                 command == null ? List.of() : List.of(command)));
-    agreed = step.state();
-    HeldBack seen = new HeldBack(step, reply);
+    committed = step.state();
+    HeldBack committedEntry = new HeldBack(step, reply);
     if (heldBack) {
-      heldBackSteps.add(seen);
+      heldBackEntries.add(committedEntry);
     } else {
       live.publish(step);
-      answer(seen);
+      complete(committedEntry);
     }
     return result(step);
   }
 
-  private static @Nullable Reply result(Step step) {
+  private static @Nullable Reply result(ApplyResult step) {
     return step.replies().isEmpty() ? null : step.replies().get(0);
   }
 
-  private void answer(HeldBack seen) {
-    CompletableFuture<Applied> reply = seen.reply;
+  private void complete(HeldBack committedEntry) {
+    CompletableFuture<Applied> reply = committedEntry.reply;
     if (reply != null) {
-      Reply result = result(seen.step);
-      Applied outcome = result == null ? null : new Applied(result, seen.step.states().get(0));
-      runOutsideLock(() -> reply.complete(outcome));
+      Reply result = result(committedEntry.step);
+      Applied applied =
+          result == null ? null : new Applied(result, committedEntry.step.states().get(0));
+      runOutsideLock(() -> reply.complete(applied));
     }
   }
 
@@ -157,9 +159,9 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   @Override
   public CompletableFuture<State> linearizable() {
     CompletableFuture<Applied> barrier = new CompletableFuture<>();
-    CompletableFuture<State> fresh = barrier.thenApply(done -> live.local());
-    locked(() -> enter(null, barrier));
-    return fresh;
+    CompletableFuture<State> read = barrier.thenApply(done -> live.local());
+    locked(() -> applyOrQueue(null, barrier));
+    return read;
   }
 
   @Override
@@ -178,13 +180,13 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
 
   @Override
   public List<Event> events(long revision) {
-    return events.of(revision);
+    return events.eventsAt(revision);
   }
 
   /** Counts the clients' watches, without the health check runner's permanent one. */
   @Override
-  public int parked() {
-    return events.parked() - (checkRunnerWatch.isDone() ? 0 : 1);
+  public int waitingWatches() {
+    return events.waitingCount() - (checkRunnerWatch.isDone() ? 0 : 1);
   }
 
   @Override
@@ -194,7 +196,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
           "local",
           stalled ? null : "local",
           1,
-          agreed.applied(),
+          committed.applied(),
           live.local().applied(),
           0,
           0,
@@ -204,8 +206,8 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   }
 
   @Override
-  public Disk disk() {
-    return new Disk(1_000, 400);
+  public DiskUsage disk() {
+    return new DiskUsage(1_000, 400);
   }
 
   // Fault injection
@@ -215,14 +217,14 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
     locked(() -> stalled = true);
   }
 
-  public int hanging() {
+  public int stalledCount() {
     synchronized (lock) {
       return (int) stalledCommands.stream().filter(entry -> !entry.reply.isDone()).count();
     }
   }
 
   /** Fails the blocked calls. With UNKNOWN, {@link #resume} still applies their commands. */
-  public void giveUp(UnavailableException.Outcome outcome) {
+  public void failStalled(UnavailableException.Outcome outcome) {
     locked(
         () -> {
           List.copyOf(stalledCommands).forEach(entry -> fail(entry.reply, outcome));
@@ -258,15 +260,17 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
     locked(
         () -> {
           heldBack = false;
-          for (HeldBack seen = heldBackSteps.poll(); seen != null; seen = heldBackSteps.poll()) {
-            live.publish(seen.step);
-            answer(seen);
+          for (HeldBack committedEntry = heldBackEntries.poll();
+              committedEntry != null;
+              committedEntry = heldBackEntries.poll()) {
+            live.publish(committedEntry.step);
+            complete(committedEntry);
           }
         });
   }
 
   /** Commits a write from another node. This node applies it unless it is held back. */
-  public Reply submitElsewhere(Command command) {
+  public Reply submitFromOtherNode(Command command) {
     Limits.check(command);
     List<Reply> replies = new ArrayList<>();
     locked(() -> replies.add(apply(command, null)));
@@ -278,16 +282,16 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
     locked(
         () -> {
           heldBack = false;
-          live.restore(agreed);
-          heldBackSteps.forEach(this::answer);
-          heldBackSteps.clear();
+          live.restore(committed);
+          heldBackEntries.forEach(this::complete);
+          heldBackEntries.clear();
         });
   }
 
   /** Returns the committed state, which this node may not have applied yet. */
-  public State agreed() {
+  public State committed() {
     synchronized (lock) {
-      return agreed;
+      return committed;
     }
   }
 
@@ -303,12 +307,12 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
           closed = true;
           stalledCommands.forEach(entry -> fail(entry.reply, UnavailableException.Outcome.UNKNOWN));
           stalledCommands.clear();
-          for (HeldBack seen : heldBackSteps) {
-            if (seen.reply != null) {
-              fail(seen.reply, UnavailableException.Outcome.UNKNOWN);
+          for (HeldBack committedEntry : heldBackEntries) {
+            if (committedEntry.reply != null) {
+              fail(committedEntry.reply, UnavailableException.Outcome.UNKNOWN);
             }
           }
-          heldBackSteps.clear();
+          heldBackEntries.clear();
           live.close();
         });
   }

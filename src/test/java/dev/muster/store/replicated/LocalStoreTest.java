@@ -44,7 +44,7 @@ class LocalStoreTest {
   }
 
   @Test
-  void whoIsAnsweredReadsItsWrite() {
+  void writerReadsItsOwnWrite() {
     CompletableFuture<Long> read =
         store.submit(put("x")).thenApply(reply -> store.local().revision());
     assertEquals(1, read.join());
@@ -73,24 +73,24 @@ class LocalStoreTest {
   }
 
   @Test
-  void withoutAQuorumWritesHangUntilTheyAreGivenUp() {
+  void writesBlockWithoutQuorum() {
     store.stall();
     CompletableFuture<Reply> dropped = store.submit(put("dropped"));
     CompletableFuture<State> read = store.linearizable();
-    assertEquals(2, store.hanging());
+    assertEquals(2, store.stalledCount());
     assertNull(store.status().leader());
-    store.giveUp(UnavailableException.Outcome.NOT_DONE);
+    store.failStalled(UnavailableException.Outcome.NOT_DONE);
     assertEquals(UnavailableException.Outcome.NOT_DONE, outcome(dropped));
     assertEquals(UnavailableException.Outcome.NOT_DONE, outcome(read));
 
     CompletableFuture<Reply> unknown = store.submit(put("unknown"));
-    store.giveUp(UnavailableException.Outcome.UNKNOWN);
-    CompletableFuture<Reply> patient = store.submit(put("patient"));
+    store.failStalled(UnavailableException.Outcome.UNKNOWN);
+    CompletableFuture<Reply> pending = store.submit(put("patient"));
     assertEquals(UnavailableException.Outcome.UNKNOWN, outcome(unknown));
-    assertEquals(1, store.hanging());
+    assertEquals(1, store.stalledCount());
     assertEquals(0, store.local().revision());
     store.resume();
-    assertEquals(2, assertInstanceOf(Reply.Done.class, patient.join()).revision());
+    assertEquals(2, assertInstanceOf(Reply.Done.class, pending.join()).revision());
   }
 
   @Test
@@ -99,21 +99,22 @@ class LocalStoreTest {
     CompletableFuture<State> at = store.at(1);
     CompletableFuture<Changes> watching = store.changes(Scope.NODE, A, 0);
     assertEquals(
-        1, assertInstanceOf(Reply.Done.class, store.submitElsewhere(put("elsewhere"))).revision());
+        1,
+        assertInstanceOf(Reply.Done.class, store.submitFromOtherNode(put("elsewhere"))).revision());
     CompletableFuture<Reply> own = store.submit(put("own"));
-    CompletableFuture<State> fresh = store.linearizable();
+    CompletableFuture<State> linearizable = store.linearizable();
     assertEquals(0, store.local().revision());
-    assertFalse(at.isDone() || watching.isDone() || own.isDone() || fresh.isDone());
+    assertFalse(at.isDone() || watching.isDone() || own.isDone() || linearizable.isDone());
     assertFalse(store.status().ready());
     store.catchUp();
     assertEquals(1, at.join().revision());
     assertEquals(1, assertInstanceOf(Changes.Batch.class, watching.join()).upTo());
     assertEquals(2, assertInstanceOf(Reply.Done.class, own.join()).revision());
-    assertEquals(2, fresh.join().revision());
+    assertEquals(2, linearizable.join().revision());
   }
 
   @Test
-  void aSnapshotInsteadOfTheStepsLeavesWatchersCompacted() {
+  void snapshotRestoreCompactsWatches() {
     store.holdBack();
     CompletableFuture<Changes> watching = store.changes(Scope.NODE, A, 0);
     CompletableFuture<Reply> own = store.submit(put("own"));
@@ -124,12 +125,12 @@ class LocalStoreTest {
   }
 
   @Test
-  void closingEndsWhatHangs() {
+  void closeFailsPendingCalls() {
     store.stall();
-    CompletableFuture<Reply> hanging = store.submit(put("x"));
+    CompletableFuture<Reply> pending = store.submit(put("x"));
     CompletableFuture<State> at = store.at(5);
     store.close();
-    assertEquals(UnavailableException.Outcome.UNKNOWN, outcome(hanging));
+    assertEquals(UnavailableException.Outcome.UNKNOWN, outcome(pending));
     assertEquals(UnavailableException.Outcome.NOT_DONE, outcome(at));
     assertEquals(UnavailableException.Outcome.NOT_DONE, outcome(store.submit(put("late"))));
   }

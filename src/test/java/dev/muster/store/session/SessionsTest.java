@@ -12,8 +12,8 @@ import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.replicated.LocalStore;
@@ -40,7 +40,7 @@ class SessionsTest {
   }
 
   @Test
-  void opensUnderIdsAndSecretsThatDiffer() {
+  void generatesUniqueIdsAndSecrets() {
     Sessions.Opened one = get(sessions.open(5_000, "one"));
     Sessions.Opened two = get(sessions.open(5_000, "two"));
 
@@ -54,12 +54,12 @@ class SessionsTest {
   }
 
   @Test
-  void keepsAliveWithoutTheLog() {
+  void renewsWithoutWritingToLog() {
     Sessions.Opened opened = get(sessions.open(5_000, "test"));
     long applied = store.local().applied();
 
     assertEquals(5_000, get(sessions.keepAlive(opened.id(), opened.secret())).ttlMillis());
-    assertEquals(List.of(opened.id()), heartbeats.heard());
+    assertEquals(List.of(opened.id()), heartbeats.renewed());
     assertEquals(applied, store.local().applied());
   }
 
@@ -68,15 +68,15 @@ class SessionsTest {
     Sessions.Opened opened = get(sessions.open(5_000, "test"));
     heartbeats.partition(true);
 
-    CompletableFuture<?> unheard = sessions.keepAlive(opened.id(), opened.secret());
+    CompletableFuture<?> renewal = sessions.keepAlive(opened.id(), opened.secret());
     ExecutionException failure =
-        assertThrows(ExecutionException.class, () -> unheard.get(30, TimeUnit.SECONDS));
+        assertThrows(ExecutionException.class, () -> renewal.get(30, TimeUnit.SECONDS));
     assertEquals(UnavailableException.class, failure.getCause().getClass());
-    assertEquals(List.of(), heartbeats.heard());
+    assertEquals(List.of(), heartbeats.renewed());
   }
 
   @Test
-  void closesAndDeletesWhatTheSessionOwns() {
+  void closeDeletesEphemeralNodes() {
     Sessions.Opened opened = get(sessions.open(5_000, "test"));
     Path path = Path.of("/mine");
     get(
@@ -88,48 +88,49 @@ class SessionsTest {
                         path,
                         Bytes.EMPTY,
                         TreePMap.empty(),
-                        new Life.Ephemeral(opened.id()),
+                        new NodeLifetime.Ephemeral(opened.id()),
                         false)))));
     var closed = get(sessions.close(opened.id(), opened.secret()));
 
     assertEquals(store.local().revision(), closed.revision());
     assertNull(store.local().tree().find(path));
     assertEquals(
-        ErrorCode.UNKNOWN_SESSION, refused(sessions.keepAlive(opened.id(), opened.secret())));
-    assertEquals(ErrorCode.UNKNOWN_SESSION, refused(sessions.close(opened.id(), opened.secret())));
-    assertTrue(heartbeats.heard().isEmpty());
+        ErrorCode.UNKNOWN_SESSION, errorCode(sessions.keepAlive(opened.id(), opened.secret())));
+    assertEquals(
+        ErrorCode.UNKNOWN_SESSION, errorCode(sessions.close(opened.id(), opened.secret())));
+    assertTrue(heartbeats.renewed().isEmpty());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "00", "zz", "00000000000000000000000000000000", "é"})
-  void refusesAWrongSecret(String secret) {
+  void rejectsWrongSecret(String secret) {
     Sessions.Opened opened = get(sessions.open(5_000, "test"));
 
-    assertEquals(ErrorCode.INVALID_SECRET, refused(sessions.keepAlive(opened.id(), secret)));
-    assertEquals(ErrorCode.INVALID_SECRET, refused(sessions.close(opened.id(), secret)));
+    assertEquals(ErrorCode.INVALID_SECRET, errorCode(sessions.keepAlive(opened.id(), secret)));
+    assertEquals(ErrorCode.INVALID_SECRET, errorCode(sessions.close(opened.id(), secret)));
     assertEquals(1, store.local().sessions().size());
-    assertTrue(heartbeats.heard().isEmpty());
+    assertTrue(heartbeats.renewed().isEmpty());
   }
 
   @Test
-  void aSessionWithoutASecretCanBeUsedByNobody() {
+  void emptySecretNeverMatches() {
     get(store.submit(new Command.OpenSession(7, 5_000, "secretless", Bytes.EMPTY)));
-    assertEquals(ErrorCode.INVALID_SECRET, refused(sessions.keepAlive(7, "")));
+    assertEquals(ErrorCode.INVALID_SECRET, errorCode(sessions.keepAlive(7, "")));
   }
 
   @Test
-  void refusesTtlsAndOwnersBeyondTheirLimits() {
-    assertEquals("session.ttl", limit(1_999, "test"));
-    assertEquals("session.ttl", limit(86_400_001, "test"));
-    assertEquals("session.owner", limit(5_000, "x".repeat(257)));
+  void rejectsTtlAndOwnerBeyondLimits() {
+    assertEquals("session.ttl", exceededLimit(1_999, "test"));
+    assertEquals("session.ttl", exceededLimit(86_400_001, "test"));
+    assertEquals("session.owner", exceededLimit(5_000, "x".repeat(257)));
   }
 
   @Test
-  void refusesAnOwnerThatHasNoBytes() {
+  void rejectsUnprintableOwner() {
     for (String owner : List.of("a\nb", "\ud800", "\udc00x", "x\u007f")) {
-      MusterException refused =
+      MusterException rejected =
           assertThrows(MusterException.class, () -> sessions.open(5_000, owner));
-      assertEquals(ErrorCode.INVALID_FIELD, refused.code());
+      assertEquals(ErrorCode.INVALID_FIELD, rejected.code());
     }
     get(sessions.open(5_000, "\ud83d\ude00 ü"));
   }
@@ -145,7 +146,7 @@ class SessionsTest {
     }
   }
 
-  private String limit(long ttlMillis, String owner) {
+  private String exceededLimit(long ttlMillis, String owner) {
     return assertThrows(LimitExceededException.class, () -> sessions.open(ttlMillis, owner))
         .limit();
   }
@@ -158,7 +159,7 @@ class SessionsTest {
     }
   }
 
-  private static ErrorCode refused(CompletableFuture<?> future) {
+  private static ErrorCode errorCode(CompletableFuture<?> future) {
     Throwable failure =
         assertThrows(ExecutionException.class, () -> future.get(30, TimeUnit.SECONDS)).getCause();
     return ((MusterException) failure).code();

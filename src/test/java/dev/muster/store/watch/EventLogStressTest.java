@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EventLogStressTest {
   private static final int REVISIONS = 20_000;
   private static final int WATCHERS = 12;
-  private static final long PATIENCE_SECONDS = 100;
+  private static final long TIMEOUT_SECONDS = 100;
   private static final Path END = Path.of("/end");
   private static final List<Scope> SCOPES = List.of(Scope.values());
 
@@ -57,9 +57,9 @@ class EventLogStressTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void everyMatchingEventOnceInOrder(long seed) throws Exception {
+  void deliversEveryMatchingEventOnceInOrder(long seed) throws Exception {
     EventLog log = new EventLog(1 << 20, 1L << 32, 50, 1_000, completions);
-    List<Event> all = script(seed);
+    List<Event> all = randomEvents(seed);
     List<Watcher> watchers = new ArrayList<>();
     List<Future<List<Event>>> seen = new ArrayList<>();
     for (int i = 0; i < WATCHERS; i++) {
@@ -69,23 +69,23 @@ class EventLogStressTest {
       watchers.add(watcher);
       seen.add(threads.submit(() -> watch(log, watcher)));
     }
-    play(log, all, new Random(seed));
+    appendAll(log, all, new Random(seed));
     for (int i = 0; i < WATCHERS; i++) {
       Watcher watcher = watchers.get(i);
       List<Event> expected =
           all.stream().filter(event -> watcher.scope.covers(watcher.path, event.path())).toList();
-      List<Event> actual = seen.get(i).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      List<Event> actual = seen.get(i).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       for (int j = 0; j < Math.min(expected.size(), actual.size()); j++) {
         assertEquals(expected.get(j), actual.get(j), watcher::toString);
       }
       assertEquals(expected.size(), actual.size(), watcher::toString);
     }
-    assertEquals(0, log.parked());
-    assertEquals(0, log.parkedPaths());
+    assertEquals(0, log.waitingCount());
+    assertEquals(0, log.watchedPaths());
   }
 
   /** Generates revisions of up to three events at random paths. The last one touches every path. */
-  private static List<Event> script(long seed) {
+  private static List<Event> randomEvents(long seed) {
     Random random = new Random(seed);
     List<Event> all = new ArrayList<>();
     for (long revision = 1; revision < REVISIONS; revision++) {
@@ -99,7 +99,7 @@ class EventLogStressTest {
     return all;
   }
 
-  private static void play(EventLog log, List<Event> all, Random random) {
+  private static void appendAll(EventLog log, List<Event> all, Random random) {
     int next = 0;
     for (long revision = 0; revision < REVISIONS; ) {
       revision = Math.min(REVISIONS, revision + 1 + random.nextInt(3));
@@ -127,8 +127,8 @@ class EventLogStressTest {
         changes =
             watcher.random.nextInt(4) == 0
                 ? future.get(watcher.random.nextInt(200), TimeUnit.MICROSECONDS)
-                : future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-      } catch (CancellationException gaveUp) {
+                : future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      } catch (CancellationException cancelled) {
         continue;
       } catch (TimeoutException late) {
         assertTrue(future.cancel(false) || future.isDone());
@@ -149,32 +149,32 @@ class EventLogStressTest {
    * lost wake-up.
    */
   @Test
-  void noWakeUpIsLostBetweenLookingAndRegistering() throws Exception {
+  void losesNoWakeUpDuringRegistration() throws Exception {
     EventLog log = new EventLog(completions);
     int rounds = 50_000;
     long end =
         System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // A busy machine runs fewer rounds.
-    ConcurrentLinkedQueue<Long> known = new ConcurrentLinkedQueue<>();
+    ConcurrentLinkedQueue<Long> requests = new ConcurrentLinkedQueue<>();
     Future<?> reader =
         threads.submit(
             () -> {
               for (long revision = 1; revision <= rounds && System.nanoTime() < end; revision++) {
-                known.add(revision);
+                requests.add(revision);
                 log.changes(Scope.SUBTREE, END, revision - 1)
-                    .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                    .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
               }
               return null;
             });
     while (!reader.isDone()) {
-      Long asked = known.poll();
-      if (asked != null) {
-        log.append(asked, List.of(EventLogTest.event(asked, END)));
+      Long requested = requests.poll();
+      if (requested != null) {
+        log.append(requested, List.of(EventLogTest.event(requested, END)));
       } else {
         Thread.onSpinWait();
       }
     }
-    reader.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    assertEquals(0, log.parkedPaths());
+    reader.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    assertEquals(0, log.watchedPaths());
   }
 
   /**
@@ -182,7 +182,7 @@ class EventLogStressTest {
    * again while their own revision may be appended.
    */
   @Test
-  void noWakeUpIsLostWhileComingBack() throws Exception {
+  void losesNoWakeUpDuringReregistration() throws Exception {
     EventLog log = new EventLog(completions);
     List<CompletableFuture<Changes>> futures = new ArrayList<>();
     for (int i = 0; i < 20_000; i++) {
@@ -192,29 +192,29 @@ class EventLogStressTest {
       log.append(revision, List.of(EventLogTest.event(revision, END)));
       if (revision % 64
           == 0) { // Slows the appender, so that waiters register again while it is still running.
-        futures.get((int) revision - 1).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        futures.get((int) revision - 1).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       }
     }
     for (int i = 0; i < futures.size(); i++) {
-      Changes.Batch batch = (Changes.Batch) futures.get(i).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      Changes.Batch batch = (Changes.Batch) futures.get(i).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       assertEquals(i + 1, batch.events().get(0).revision());
     }
-    assertEquals(0, log.parked());
-    assertEquals(0, log.parkedPaths());
+    assertEquals(0, log.waitingCount());
+    assertEquals(0, log.watchedPaths());
   }
 
   /** The history is so short that it is compacted while readers search it. */
   @ParameterizedTest
   @ValueSource(longs = {4, 5})
-  void whoIsOvertakenIsToldAndNeverMissesSilently(long seed) throws Exception {
+  void slowReaderSeesCompactionInsteadOfGap(long seed) throws Exception {
     EventLog log = new EventLog(64, 1L << 32, 10, 1_000, completions);
     CountDownLatch started = new CountDownLatch(WATCHERS);
     List<Future<Integer>> readers = new ArrayList<>();
     for (int i = 0; i < WATCHERS; i++) {
       Random random = new Random(seed * 1_000 + i);
-      readers.add(threads.submit(() -> readAllOrBeTold(log, random, started)));
+      readers.add(threads.submit(() -> readAndCountCompactions(log, random, started)));
     }
-    assertTrue(started.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
+    assertTrue(started.await(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     CompletableFuture<Changes> neverReads = log.changes(Scope.NODE, END, 0);
     for (long revision = 1; revision <= REVISIONS; revision++) {
       if (revision % 5_000 == 0) {
@@ -227,20 +227,20 @@ class EventLogStressTest {
     log.append(REVISIONS + 1L, List.of(EventLogTest.event(REVISIONS + 1L, PATHS.get(0))));
     // Every reader must see a compaction, but one may cover several restores.
     for (Future<Integer> reader : readers) {
-      assertTrue(reader.get(PATIENCE_SECONDS, TimeUnit.SECONDS) > 0, "the reader saw a compaction");
+      assertTrue(reader.get(TIMEOUT_SECONDS, TimeUnit.SECONDS) > 0, "the reader saw a compaction");
     }
-    assertTrue(neverReads.get(PATIENCE_SECONDS, TimeUnit.SECONDS) instanceof Changes.Compacted);
+    assertTrue(neverReads.get(TIMEOUT_SECONDS, TimeUnit.SECONDS) instanceof Changes.Compacted);
     assertTrue(log.changes(Scope.NODE, END, 0).join() instanceof Changes.Compacted);
   }
 
-  private static int readAllOrBeTold(EventLog log, Random random, CountDownLatch started)
+  private static int readAndCountCompactions(EventLog log, Random random, CountDownLatch started)
       throws Exception {
-    int told = 0;
+    int compactions = 0;
     long after = 0;
     started.countDown();
     while (after <= REVISIONS) {
       Changes changes =
-          log.changes(Scope.SUBTREE, Path.ROOT, after).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+          log.changes(Scope.SUBTREE, Path.ROOT, after).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       if (changes instanceof Changes.Batch batch) {
         for (Event event : batch.events()) {
           after++;
@@ -250,12 +250,12 @@ class EventLogStressTest {
       } else if (changes instanceof Changes.Compacted compacted) {
         assertTrue(compacted.oldest() > after);
         after = compacted.oldest();
-        told++;
+        compactions++;
       }
       if (random.nextInt(64) == 0) {
         Thread.onSpinWait();
       }
     }
-    return told;
+    return compactions;
   }
 }

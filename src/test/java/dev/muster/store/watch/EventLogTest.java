@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Event;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import java.util.ArrayDeque;
@@ -42,7 +42,8 @@ class EventLogTest {
 
   static Event event(long revision, Path path, int bytes) {
     Stat stat =
-        new Stat(revision, 0, revision, 0, revision, 0, revision, 0, 0, 0, Life.persistent());
+        new Stat(
+            revision, 0, revision, 0, revision, 0, revision, 0, 0, 0, NodeLifetime.persistent());
     Node node =
         Node.assemble(Bytes.wrap(new byte[bytes]), TreePMap.empty(), stat, TreePMap.empty());
     return new Event(revision, Event.Type.CREATED, path, node);
@@ -58,7 +59,7 @@ class EventLogTest {
     }
   }
 
-  private static Changes now(CompletableFuture<Changes> future) {
+  private static Changes resultOf(CompletableFuture<Changes> future) {
     assertTrue(future.isDone(), "the future has completed");
     return future.join();
   }
@@ -70,24 +71,25 @@ class EventLogTest {
   }
 
   @Test
-  void knownChangesAreAnsweredAtOnceAndUpToTheNewestRevision() {
+  void returnsExistingChangesImmediately() {
     append(log, 1, A);
     append(log, 2, B);
     append(log, 3, C);
     append(log, 4);
     append(log, 5, OTHER);
-    Changes changes = now(log.changes(Scope.SUBTREE, A, 1));
+    Changes changes = resultOf(log.changes(Scope.SUBTREE, A, 1));
     assertEquals(List.of(2L, 3L), revisions(changes));
     assertEquals(5, ((Changes.Batch) changes).upTo());
-    assertEquals(List.of(1L, 2L), revisions(now(log.changes(Scope.CHILDREN, A, 0))));
-    assertEquals(List.of(2L), revisions(now(log.changes(Scope.NODE, B, 0))));
-    assertEquals(List.of(1L, 2L, 3L, 5L), revisions(now(log.changes(Scope.SUBTREE, Path.ROOT, 0))));
-    assertEquals(0, log.parked());
+    assertEquals(List.of(1L, 2L), revisions(resultOf(log.changes(Scope.CHILDREN, A, 0))));
+    assertEquals(List.of(2L), revisions(resultOf(log.changes(Scope.NODE, B, 0))));
+    assertEquals(
+        List.of(1L, 2L, 3L, 5L), revisions(resultOf(log.changes(Scope.SUBTREE, Path.ROOT, 0))));
+    assertEquals(0, log.waitingCount());
     assertTrue(tasks.isEmpty());
   }
 
   @Test
-  void waitersAreFoundByPathAndScopeAndAnsweredOnTheExecutor() {
+  void wakesMatchingWaitersOnExecutor() {
     CompletableFuture<Changes> node = log.changes(Scope.NODE, B, 0);
     CompletableFuture<Changes> child = log.changes(Scope.CHILDREN, A, 0);
     CompletableFuture<Changes> subtree = log.changes(Scope.SUBTREE, Path.ROOT, 0);
@@ -97,15 +99,15 @@ class EventLogTest {
     assertFalse(node.isDone(), "never on the appending thread");
     runTasks();
     for (CompletableFuture<Changes> woken : List.of(node, child, subtree)) {
-      assertEquals(new Changes.Batch(1, List.of(event(1, B))), now(woken));
+      assertEquals(new Changes.Batch(1, List.of(event(1, B))), resultOf(woken));
     }
     assertFalse(above.isDone());
     assertFalse(below.isDone());
-    assertEquals(2, log.parked());
+    assertEquals(2, log.waitingCount());
   }
 
   @Test
-  void aWokenWaiterKeepsItsAnswerHoweverMuchIsForgottenMeanwhile() {
+  void wokenWaiterKeepsResultDespiteCompaction() {
     EventLog small = new EventLog(2, 1 << 20, 10, 10, tasks::add);
     CompletableFuture<Changes> waiting = small.changes(Scope.SUBTREE, A, 0);
     append(small, 1, B);
@@ -113,12 +115,12 @@ class EventLogTest {
       append(small, revision, OTHER);
     }
     runTasks();
-    assertEquals(new Changes.Batch(1, List.of(event(1, B))), now(waiting));
-    assertEquals(new Changes.Compacted(7), now(small.changes(Scope.SUBTREE, A, 1)));
+    assertEquals(new Changes.Batch(1, List.of(event(1, B))), resultOf(waiting));
+    assertEquals(new Changes.Compacted(7), resultOf(small.changes(Scope.SUBTREE, A, 1)));
   }
 
   @Test
-  void waitingThroughManyUnrelatedChangesIsNotTooOld() {
+  void parkedWaiterSurvivesCompaction() {
     EventLog small = new EventLog(2, 1 << 20, 10, 10, tasks::add);
     CompletableFuture<Changes> waiting = small.changes(Scope.NODE, A, 0);
     for (long revision = 1; revision <= 9; revision++) {
@@ -126,35 +128,35 @@ class EventLogTest {
     }
     append(small, 10, A);
     runTasks();
-    assertEquals(List.of(10L), revisions(now(waiting)));
+    assertEquals(List.of(10L), revisions(resultOf(waiting)));
   }
 
   @Test
-  void aRevisionOfTheFutureIsWaitedFor() {
+  void waitsForFutureRevision() {
     CompletableFuture<Changes> waiting = log.changes(Scope.NODE, A, 2);
     append(log, 1, A);
     runTasks();
     append(log, 2, A);
     runTasks();
     assertFalse(waiting.isDone());
-    assertEquals(1, log.parked());
+    assertEquals(1, log.waitingCount());
     append(log, 3, A);
     runTasks();
-    assertEquals(List.of(3L), revisions(now(waiting)));
+    assertEquals(List.of(3L), revisions(resultOf(waiting)));
   }
 
   @Test
-  void aRevisionOfTheFutureIsNotMissedWhileItsWaiterIsOut() {
+  void findsRevisionAppendedDuringReregistration() {
     CompletableFuture<Changes> waiting = log.changes(Scope.NODE, A, 1);
     append(log, 1, A); // Removes the waiter, which registers again when the task runs.
     append(log, 2, A);
     runTasks();
-    assertEquals(List.of(2L), revisions(now(waiting)));
-    assertEquals(0, log.parkedPaths());
+    assertEquals(List.of(2L), revisions(resultOf(waiting)));
+    assertEquals(0, log.watchedPaths());
   }
 
   @Test
-  void revisionsAreNeverPartedWhenABatchIsCut() {
+  void batchLimitNeverSplitsRevision() {
     EventLog small = new EventLog(100, 1 << 20, 3, 10, tasks::add);
     append(small, 1, A, B);
     append(small, 2, A, B, C, OTHER);
@@ -162,40 +164,41 @@ class EventLogTest {
     assertEquals(
         new Changes.Batch(
             2, List.of(event(1, A), event(1, B), event(2, A), event(2, B), event(2, C))),
-        now(small.changes(Scope.SUBTREE, A, 0)));
-    assertEquals(List.of(3L), revisions(now(small.changes(Scope.SUBTREE, A, 2))));
+        resultOf(small.changes(Scope.SUBTREE, A, 0)));
+    assertEquals(List.of(3L), revisions(resultOf(small.changes(Scope.SUBTREE, A, 2))));
   }
 
   @Test
-  void oneStepMayHoldManyRevisions() {
+  void appendsSeveralRevisionsAtOnce() {
     CompletableFuture<Changes> waiting = log.changes(Scope.NODE, A, 0);
     log.append(9, List.of(event(3, A), event(3, B), event(5, A), event(8, B)));
     runTasks();
-    assertEquals(new Changes.Batch(3, List.of(event(3, A))), now(waiting));
-    assertEquals(new Changes.Batch(9, List.of(event(5, A))), now(log.changes(Scope.NODE, A, 3)));
+    assertEquals(new Changes.Batch(3, List.of(event(3, A))), resultOf(waiting));
+    assertEquals(
+        new Changes.Batch(9, List.of(event(5, A))), resultOf(log.changes(Scope.NODE, A, 3)));
     assertEquals(9, log.newest());
   }
 
   @Test
-  void boundsForgetTheOldestButNeverTheNewest() {
+  void compactsOldestButKeepsNewest() {
     EventLog small = new EventLog(4, 10_000, 10, 10, tasks::add);
     append(small, 1, A, B);
     append(small, 2, A, B);
     append(small, 3, A);
-    assertEquals(new Changes.Compacted(1), now(small.changes(Scope.NODE, OTHER, 0)));
+    assertEquals(new Changes.Compacted(1), resultOf(small.changes(Scope.NODE, OTHER, 0)));
     assertEquals(3, small.events());
     small.append(4, List.of(event(4, A, 50_000)));
     assertEquals(1, small.events());
     assertTrue(small.bytes() > 50_000);
     assertEquals(3, small.oldest());
-    assertEquals(List.of(4L), revisions(now(small.changes(Scope.NODE, A, 3))));
+    assertEquals(List.of(4L), revisions(resultOf(small.changes(Scope.NODE, A, 3))));
     append(small, 5, A, B, C, OTHER, Path.of("/x"), Path.of("/y"));
     assertEquals(6, small.events());
-    assertEquals(1, revisions(now(small.changes(Scope.NODE, A, 4))).size());
+    assertEquals(1, revisions(resultOf(small.changes(Scope.NODE, A, 4))).size());
   }
 
   @Test
-  void resetTellsThoseWhoMayHaveMissedSomething() {
+  void resetCompactsOlderWatches() {
     append(log, 1, A);
     CompletableFuture<Changes> before = log.changes(Scope.NODE, A, 1);
     CompletableFuture<Changes> future = log.changes(Scope.NODE, A, 50);
@@ -203,20 +206,20 @@ class EventLogTest {
     log.reset(40);
     append(log, 41, A);
     runTasks();
-    assertEquals(new Changes.Compacted(40), now(before));
-    assertEquals(List.of(41L), revisions(now(exact)));
+    assertEquals(new Changes.Compacted(40), resultOf(before));
+    assertEquals(List.of(41L), revisions(resultOf(exact)));
     assertFalse(future.isDone());
-    assertEquals(new Changes.Compacted(40), now(log.changes(Scope.NODE, OTHER, 39)));
+    assertEquals(new Changes.Compacted(40), resultOf(log.changes(Scope.NODE, OTHER, 39)));
     assertEquals(1, log.events());
   }
 
   @Test
-  void cancelledAndTimedOutWaitersLeaveNothingBehind() throws Exception {
+  void unregistersCancelledAndTimedOutWaiters() throws Exception {
     List<CompletableFuture<Changes>> futures = new ArrayList<>();
     for (int i = 0; i < 10_000; i++) {
       futures.add(log.changes(SCOPES.get(i % 3), Path.of("/p" + i % 100 + "/q" + i % 7), 0));
     }
-    assertEquals(10_000, log.parked());
+    assertEquals(10_000, log.waitingCount());
     for (int i = 0; i < futures.size(); i++) {
       CompletableFuture<Changes> future = futures.get(i);
       switch (i % 4) {
@@ -230,37 +233,36 @@ class EventLogTest {
         .handle((done, failure) -> failure)
         .get(20, TimeUnit.SECONDS);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (log.parked() > 0 && System.nanoTime() < deadline) {
-      Thread
-          .onSpinWait(); // The timeout thread completes the future just before it removes the
-                         // waiter.
+    while (log.waitingCount() > 0 && System.nanoTime() < deadline) {
+      Thread.onSpinWait(); // The timeout thread completes the future just before it removes the
+      // waiter.
     }
-    assertEquals(0, log.parked());
-    assertEquals(0, log.parkedPaths());
+    assertEquals(0, log.waitingCount());
+    assertEquals(0, log.watchedPaths());
   }
 
   @Test
-  void whoIsCancelledWhileBeingWokenLeavesNothingBehind() {
+  void unregistersWaiterCancelledDuringWakeUp() {
     CompletableFuture<Changes> early = log.changes(Scope.NODE, A, 0);
     CompletableFuture<Changes> late = log.changes(Scope.NODE, A, 7);
     append(log, 1, A);
     early.cancel(false);
     late.cancel(false);
     runTasks();
-    assertEquals(0, log.parked());
-    assertEquals(0, log.parkedPaths());
+    assertEquals(0, log.waitingCount());
+    assertEquals(0, log.watchedPaths());
   }
 
   @Test
-  void whoIsCancelledTwiceIsForgottenOnce() {
+  void cancellingTwiceUnregistersOnce() {
     CompletableFuture<Changes> waiter = log.changes(Scope.NODE, A, 0);
     assertTrue(waiter.cancel(false));
     assertTrue(waiter.cancel(false));
-    assertEquals(0, log.parked());
+    assertEquals(0, log.waitingCount());
   }
 
   @Test
-  void whoIsCancelledBeforeItIsFindableStaysOut() {
+  void doesNotRegisterCancelledWaiter() {
     Waiters waiters = new Waiters();
     Waiter waiter = waiters.admit(Scope.NODE, A, 0, 1);
     waiter.cancel(false); // The waiter is not registered yet.
@@ -270,13 +272,13 @@ class EventLogTest {
   }
 
   @Test
-  void tooManyWaitersAreRefused() {
+  void rejectsWaitersBeyondLimit() {
     EventLog small = new EventLog(10, 1 << 20, 10, 2, tasks::add);
     CompletableFuture<Changes> first = small.changes(Scope.NODE, A, 0);
     CompletableFuture<Changes> second = small.changes(Scope.SUBTREE, B, 0);
     CompletableFuture<Changes> third = small.changes(Scope.NODE, C, 0);
-    CompletionException refused = assertThrows(CompletionException.class, third::join);
-    assertInstanceOf(MusterException.class, refused.getCause());
+    CompletionException rejected = assertThrows(CompletionException.class, third::join);
+    assertInstanceOf(MusterException.class, rejected.getCause());
     assertFalse(second.isDone());
     first.cancel(false);
     assertFalse(small.changes(Scope.NODE, C, 0).isDone());
@@ -287,26 +289,26 @@ class EventLogTest {
   }
 
   @Test
-  void whoLooksFarBackDoesItOnTheExecutor() {
+  void runsLongSearchOnExecutor() {
     for (long revision = 1; revision <= 10_000; revision++) {
       append(log, revision, revision == 9_000 ? A : OTHER);
     }
     CompletableFuture<Changes> far = log.changes(Scope.NODE, A, 1);
     assertFalse(far.isDone());
     runTasks();
-    assertEquals(List.of(9_000L), revisions(now(far)));
-    assertEquals(0, log.parked());
+    assertEquals(List.of(9_000L), revisions(resultOf(far)));
+    assertEquals(0, log.waitingCount());
   }
 
   @Test
-  void closingEndsEverybody() {
+  void closeFailsAllWatches() {
     CompletableFuture<Changes> waiting = log.changes(Scope.NODE, A, 0);
     IllegalStateException reason = new IllegalStateException("over");
     log.close(reason);
     runTasks();
     assertEquals(reason, assertThrows(CompletionException.class, waiting::join).getCause());
     assertTrue(log.changes(Scope.NODE, A, 0).isCompletedExceptionally());
-    assertEquals(0, log.parked());
+    assertEquals(0, log.waitingCount());
   }
 
   @Test

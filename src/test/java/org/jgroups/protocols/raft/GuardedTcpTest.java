@@ -30,15 +30,15 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that an unreachable member does not delay messages to the others. */
 class GuardedTcpTest {
-  private static final InetAddress HERE = InetAddress.getLoopbackAddress();
+  private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final int LONG_MILLIS = 60_000;
 
   @Test
-  void othersAreReachedWhileAConnectionIsWaitedFor() throws Exception {
+  void sendsToOthersWhileConnectHangs() throws Exception {
     BlockingQueue<Object> received = new LinkedBlockingQueue<>();
     try (JChannel receiver = channel();
         JChannel sender = channel();
-        Silent silent = new Silent()) {
+        UnresponsiveServer silent = new UnresponsiveServer()) {
       receiver.setReceiver(
           new Receiver() {
             @Override
@@ -55,7 +55,7 @@ class GuardedTcpTest {
   }
 
   @Test
-  void aMemberIsReachedOnceThereIsAThreadToConnectWith() throws Exception {
+  void retriesConnectAfterThreadCreationFails() throws Exception {
     BlockingQueue<Object> received = new LinkedBlockingQueue<>();
     AtomicInteger tries = new AtomicInteger();
     ThreadFactory threads =
@@ -92,7 +92,7 @@ class GuardedTcpTest {
   void stockConnectsOnTheSendingThread() throws Exception {
     TCP stock = new TCP();
     try (JChannel sender = channel(stock, 100);
-        Silent silent = new Silent()) {
+        UnresponsiveServer silent = new UnresponsiveServer()) {
       assertTrue(sender.isConnected());
       assertThrows(
           SocketTimeoutException.class, () -> stock.send(silent.address(), new byte[1], 0, 1));
@@ -104,7 +104,7 @@ class GuardedTcpTest {
   }
 
   private static JChannel channel(TCP transport, int connectMillis) throws Exception {
-    transport.setBindAddress(HERE).setBindPort(Ports.free());
+    transport.setBindAddress(LOOPBACK).setBindPort(Ports.free());
     transport.setSockConnTimeout(connectMillis);
     return new JChannel(transport).connect("here");
   }
@@ -114,25 +114,25 @@ class GuardedTcpTest {
   }
 
   /** A server whose accept queue is full, so that connects hang as they do to a dead host. */
-  private static final class Silent implements AutoCloseable {
-    private final ServerSocket server = new ServerSocket(0, 1, HERE);
+  private static final class UnresponsiveServer implements AutoCloseable {
+    private final ServerSocket server = new ServerSocket(0, 1, LOOPBACK);
     private final List<Socket> queue = new ArrayList<>();
 
-    Silent() throws IOException {
-      boolean room = true;
-      while (room) {
+    UnresponsiveServer() throws IOException {
+      boolean hasCapacity = true;
+      while (hasCapacity) {
         Socket next = new Socket();
         queue.add(next);
         try {
           next.connect(server.getLocalSocketAddress(), 200);
         } catch (SocketTimeoutException full) {
-          room = false;
+          hasCapacity = false;
         }
       }
     }
 
     IpAddress address() {
-      return new IpAddress(HERE, server.getLocalPort());
+      return new IpAddress(LOOPBACK, server.getLocalPort());
     }
 
     @Override

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.raft.membership.Configuration;
 import dev.muster.store.raft.membership.MembershipChange;
-import dev.muster.store.raft.membership.MembershipChange.Kind;
+import dev.muster.store.raft.membership.MembershipChange.ChangeType;
 import dev.muster.store.replicated.MembershipException;
 import dev.muster.store.replicated.MembershipException.Reason;
 import java.nio.file.Path;
@@ -35,40 +35,40 @@ class ReconfigurationTest {
   private static final Configuration INITIAL = Configuration.initial(FOUNDERS, name -> name + ":1");
   private static final Configuration WITH_LEARNER =
       Configuration.decode("version=1 VOTER:a@a:1 VOTER:b@b:1 VOTER:c@c:1 LEARNER:d@d:1");
-  private static final MembershipChange PROMOTE = new MembershipChange(Kind.PROMOTE, "d");
+  private static final MembershipChange PROMOTE = new MembershipChange(ChangeType.PROMOTE, "d");
   private static final Configuration PROMOTED = PROMOTE.applyTo(WITH_LEARNER);
   private static final LogEntry PROMOTION =
       ConfigurationCommand.entry(1, "d", WITH_LEARNER, PROMOTED);
 
-  private final Address a = Lab.address("a");
-  private final Address b = Lab.address("b");
-  private final Address c = Lab.address("c");
-  private final Address d = Lab.address("d");
+  private final Address a = RaftHarness.address("a");
+  private final Address b = RaftHarness.address("b");
+  private final Address c = RaftHarness.address("c");
+  private final Address d = RaftHarness.address("d");
   @TempDir Path directory;
-  private Lab lab;
+  private RaftHarness node;
   private long now;
 
   @AfterEach
   void close() {
-    lab.close();
-    assertEquals(List.of(), lab.causes);
+    node.close();
+    assertEquals(List.of(), node.causes);
   }
 
   @Test
   void stockAppendsAnAbsentVoterBeforeCommittingInItsTerm() throws Exception {
     stock().setLeaderAndTerm(a, 1).addServer("absent");
-    assertEquals(0, lab.raft.commitIndex());
-    assertTrue(lab.raft.log().get(1).internal());
+    assertEquals(0, node.raft.commitIndex());
+    assertTrue(node.raft.log().get(1).internal());
     acknowledge(b);
-    assertTrue(lab.raft.members().contains("absent"));
+    assertTrue(node.raft.members().contains("absent"));
   }
 
   @Test
   void aChangeWaitsForACommitInTheLeadersTermAndThenNeedsTheNewMajority() throws Exception {
     lead(PROMOTED);
-    var removal = lab.raft.removeServer("d");
+    var removal = node.raft.removeServer("d");
     acknowledge(b);
-    signal(d, new RaftSignal(RaftSignal.Kind.LEAVING, 1));
+    signal(d, new RaftSignal(RaftSignal.SignalType.LEAVING, 1));
     assertEquals(PROMOTED, latest(), "a and b are a majority only of the new voters");
     acknowledge(c);
     assertEquals(FOUNDERS, latest().voters());
@@ -81,22 +81,22 @@ class ReconfigurationTest {
   void stockReadsOurEntriesButKeepsTheOldMajorityUntilTheyCommit() throws Exception {
     stock();
     append(b, 1, 0, PROMOTION);
-    assertEquals(2, lab.raft.majority());
+    assertEquals(2, node.raft.majority());
     append(b, 1, 1, PROMOTION);
-    assertEquals(Set.copyOf(PROMOTED.voters()), Set.copyOf(lab.raft.members()));
+    assertEquals(Set.copyOf(PROMOTED.voters()), Set.copyOf(node.raft.members()));
   }
 
   @Test
   void aChangeTakesEffectOnAppendSurvivesARestartAndIsRevertedByTruncation() throws Exception {
     start(WITH_LEARNER);
     append(b, 1, 0, PROMOTION);
-    assertEquals(3, lab.raft.majority());
-    lab.close();
+    assertEquals(3, node.raft.majority());
+    node.close();
     start(WITH_LEARNER);
     assertEquals(PROMOTED, latest());
     append(c, 2, 1, ConfigurationCommand.noop(2));
     assertEquals(WITH_LEARNER, latest());
-    assertEquals(2, lab.raft.majority());
+    assertEquals(2, node.raft.majority());
   }
 
   @Test
@@ -110,65 +110,65 @@ class ReconfigurationTest {
         b,
         new BytesMessage(null, snapshot.buffer(), 0, snapshot.position()),
         new InstallSnapshotRequest(1, b, 9, 1));
-    assertEquals(5, lab.raft.members().size());
-    assertEquals(2, lab.raft.majority());
+    assertEquals(5, node.raft.members().size());
+    assertEquals(2, node.raft.majority());
   }
 
   @Test
   void aSnapshotRestoresTheConfigurationAndTheMajority() throws Exception {
     start(WITH_LEARNER);
     append(b, 1, 1, PROMOTION);
-    assertEquals(1, lab.guarded().requestSnapshot().getNow(0L));
-    lab.close();
+    assertEquals(1, node.guarded().requestSnapshot().getNow(0L));
+    node.close();
     start(INITIAL);
     assertEquals(PROMOTED, latest());
-    assertEquals(3, lab.raft.majority());
+    assertEquals(3, node.raft.majority());
   }
 
   @Test
   void stockReplicatesToAnyNodeInTheView() throws Exception {
     stock().setLeaderAndTerm(a, 1).setAsync(new byte[1], 0, 1, null);
-    lab.raft.flushCommitTable();
-    assertTrue(lab.sent.stream().anyMatch(message -> d.equals(message.dest())));
+    node.raft.flushCommitTable();
+    assertTrue(node.sent.stream().anyMatch(message -> d.equals(message.dest())));
   }
 
   @Test
   void aRemovedMemberGetsNoEntriesCannotRaiseTheTermAndIsInformed() throws Exception {
     lead(PROMOTED);
-    lab.raft.removeServer("d");
+    node.raft.removeServer("d");
     acknowledge(b);
-    lab.sent.clear();
+    node.sent.clear();
     acknowledge(c);
     acknowledge(b);
     assertFalse(
-        lab.sent.stream()
+        node.sent.stream()
             .anyMatch(
                 message ->
                     d.equals(message.dest())
                         && message instanceof ObjectMessage
                         && message.getObject() != null));
-    signal(d, new RaftSignal(RaftSignal.Kind.VOTE_REQUEST, 9));
-    assertTrue(lab.raft.isLeader());
-    lab.sent.clear();
+    signal(d, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 9));
+    assertTrue(node.raft.isLeader());
+    node.sent.clear();
     ping(d, PROMOTED, PROMOTED);
-    Message reply = lab.sent.get(0);
-    assertTrue(Announcement.in(reply, reply.getHeader(RAFT.RAFT_ID)).committed().excludes("d"));
+    Message reply = node.sent.get(0);
+    assertTrue(Announcement.from(reply, reply.getHeader(RAFT.RAFT_ID)).committed().excludes("d"));
   }
 
   @Test
   void aLearnerDoesNotCountTowardACommit() throws Exception {
     lead(WITH_LEARNER);
     acknowledge(d);
-    assertEquals(0, lab.raft.commitIndex());
+    assertEquals(0, node.raft.commitIndex());
     acknowledge(b);
-    assertEquals(1, lab.raft.commitIndex());
+    assertEquals(1, node.raft.commitIndex());
   }
 
   @Test
   void aLaggingLearnerAndAConcurrentChangeAreRejected() throws Exception {
     lead(WITH_LEARNER);
-    var promotion = lab.raft.addServer("d");
-    assertRejected(Reason.CHANGE_IN_PROGRESS, lab.raft.removeServer("c"));
+    var promotion = node.raft.addServer("d");
+    assertRejected(Reason.CHANGE_IN_PROGRESS, node.raft.removeServer("c"));
     acknowledge(b);
     passCatchUpTime();
     assertRejected(Reason.NOT_CAUGHT_UP, promotion);
@@ -177,8 +177,8 @@ class ReconfigurationTest {
   @Test
   void aMemberWithoutMembershipSupportBlocksChanges() throws Exception {
     lead(INITIAL);
-    signal(c, new RaftSignal(RaftSignal.Kind.PING, 1));
-    var addition = lab.guarded().change(new MembershipChange(Kind.ADD_LEARNER, "d", "d:1"));
+    signal(c, new RaftSignal(RaftSignal.SignalType.PING, 1));
+    var addition = node.guarded().change(new MembershipChange(ChangeType.ADD_LEARNER, "d", "d:1"));
     acknowledge(b);
     passCatchUpTime();
     assertRejected(Reason.UNSUPPORTED_VERSION, addition);
@@ -187,39 +187,40 @@ class ReconfigurationTest {
   @Test
   void aMemberWithoutMembershipSupportIsIgnoredAfterAChange() throws Exception {
     open(WITH_LEARNER, false);
-    signal(c, new RaftSignal(RaftSignal.Kind.PING, 9));
-    signal(c, new RaftSignal(RaftSignal.Kind.VOTE_REQUEST, 9));
-    assertEquals(0, lab.raft.currentTerm());
+    signal(c, new RaftSignal(RaftSignal.SignalType.PING, 9));
+    signal(c, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 9));
+    assertEquals(0, node.raft.currentTerm());
   }
 
   @Test
   void aMemberWithoutRestoreSupportIsIgnoredAfterARestore() throws Exception {
     long term = Lineage.firstTerm(1_800_000_000L);
     open(INITIAL, false);
-    lab.raft.currentTerm(term);
-    signal(c, new RaftSignal(RaftSignal.Kind.PING, term + 9));
-    signal(c, new RaftSignal(RaftSignal.Kind.VOTE_REQUEST, term + 9));
-    assertEquals(term, lab.raft.currentTerm());
+    node.raft.currentTerm(term);
+    signal(c, new RaftSignal(RaftSignal.SignalType.PING, term + 9));
+    signal(c, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, term + 9));
+    assertEquals(term, node.raft.currentTerm());
   }
 
   @Test
   void aCoordinatorDoesNotElectACandidateWithOtherVoters() throws Exception {
     start(WITH_LEARNER);
-    long same = lab.guarded().configurations.votersHash();
-    assertEquals(b, Tally.winner(Map.of(a, vote(5, same), b, vote(6, same)), lab.guarded()));
-    assertNull(Tally.winner(Map.of(a, vote(5, same), b, vote(6, same + 1)), lab.guarded()));
-    assertEquals(a, Tally.winner(Map.of(a, vote(5, same), b, vote(4, same + 1)), lab.guarded()));
+    long same = node.guarded().configurations.votersHash();
+    assertEquals(b, VoteTally.winner(Map.of(a, vote(5, same), b, vote(6, same)), node.guarded()));
+    assertNull(VoteTally.winner(Map.of(a, vote(5, same), b, vote(6, same + 1)), node.guarded()));
+    assertEquals(
+        a, VoteTally.winner(Map.of(a, vote(5, same), b, vote(4, same + 1)), node.guarded()));
   }
 
   @Test
   void aJoiningNodeDoesNotHelpAnEmptyFounder() throws Exception {
     open(INITIAL, true);
-    Message foundersPing = lab.sent.get(0);
+    Message foundersPing = node.sent.get(0);
     assertEquals(
-        INITIAL, Announcement.in(foundersPing, foundersPing.getHeader(RAFT.RAFT_ID)).latest());
-    lab.close();
+        INITIAL, Announcement.from(foundersPing, foundersPing.getHeader(RAFT.RAFT_ID)).latest());
+    node.close();
     open(Configuration.NONE, true);
-    lab.receive(b, foundersPing);
+    node.receive(b, foundersPing);
     assertEquals(Configuration.NONE, latest());
   }
 
@@ -228,9 +229,9 @@ class ReconfigurationTest {
     open(Configuration.NONE, true);
     ping(b, PROMOTED, PROMOTED);
     for (boolean joining : List.of(true, false)) {
-      lab.guarded().joining(joining);
-      signal(b, new RaftSignal(RaftSignal.Kind.VOTE_REQUEST, 1));
-      assertEquals(joining, lab.signals(b, RaftSignal.Kind.VOTE).isEmpty());
+      node.guarded().joining(joining);
+      signal(b, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 1));
+      assertEquals(joining, node.signals(b, RaftSignal.SignalType.VOTE).isEmpty());
     }
   }
 
@@ -241,7 +242,7 @@ class ReconfigurationTest {
     ping(b, sole, sole);
     passCatchUpTime();
     assertEquals(sole, latest());
-    assertFalse(lab.raft.isLeader());
+    assertFalse(node.raft.isLeader());
   }
 
   @Test
@@ -249,34 +250,34 @@ class ReconfigurationTest {
     open(INITIAL, true);
     ping(b, WITH_LEARNER, PROMOTED);
     ping(c, WITH_LEARNER, WITH_LEARNER);
-    assertTrue(lab.guarded().recovery.isDisoriented());
+    assertTrue(node.guarded().recovery.isTermUnknown());
     ping(d, WITH_LEARNER, PROMOTED);
-    assertFalse(lab.guarded().recovery.isDisoriented());
+    assertFalse(node.guarded().recovery.isTermUnknown());
   }
 
   @Test
   void aTransferWaitsForTheSuccessorAndElectsIt() throws Exception {
     lead(INITIAL);
-    lab.guarded().change(new MembershipChange(Kind.TRANSFER, "c"));
-    assertTrue(lab.guarded().propose(new byte[1], 1));
-    acknowledge(c, lab.raft.lastAppended() - 1);
-    assertFalse(lab.guarded().propose(new byte[1], 1));
-    assertTrue(lab.raft.isLeader());
+    node.guarded().change(new MembershipChange(ChangeType.TRANSFER, "c"));
+    assertTrue(node.guarded().propose(new byte[1], 1));
+    acknowledge(c, node.raft.lastAppended() - 1);
+    assertFalse(node.guarded().propose(new byte[1], 1));
+    assertTrue(node.raft.isLeader());
     acknowledge(c);
-    signal(c, vote(lab.raft.lastAppended(), lab.guarded().configurations.votersHash()));
-    assertEquals(c, lab.raft.leader());
+    signal(c, vote(node.raft.lastAppended(), node.guarded().configurations.votersHash()));
+    assertEquals(c, node.raft.leader());
   }
 
   private RAFT stock() throws Exception {
-    lab = Lab.stock(a, "a", FOUNDERS);
-    lab.view(1, a, b, c, d);
-    return lab.raft;
+    node = RaftHarness.stock(a, "a", FOUNDERS);
+    node.view(1, a, b, c, d);
+    return node.raft;
   }
 
   private void open(Configuration members, boolean abstaining) throws Exception {
-    lab =
-        Lab.guarded(
-            Lab.log(directory),
+    node =
+        RaftHarness.guarded(
+            RaftHarness.log(directory),
             Abstention.inMemory(abstaining),
             a,
             "a",
@@ -284,7 +285,7 @@ class ReconfigurationTest {
             stored -> {},
             () -> now,
             (leader, term) -> {});
-    lab.view(1, a, b, c, d);
+    node.view(1, a, b, c, d);
   }
 
   private void start(Configuration members) throws Exception {
@@ -294,29 +295,29 @@ class ReconfigurationTest {
 
   private void lead(Configuration members) throws Exception {
     start(members);
-    signal(b, new RaftSignal(RaftSignal.Kind.VOTE_REQUEST, 1));
-    signal(b, new RaftSignal(RaftSignal.Kind.LEADER_ELECTED, 1).leader(a));
-    assertTrue(lab.raft.isLeader());
+    signal(b, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, 1));
+    signal(b, new RaftSignal(RaftSignal.SignalType.LEADER_ELECTED, 1).leader(a));
+    assertTrue(node.raft.isLeader());
   }
 
   private Configuration latest() {
-    return lab.guarded().status().configuration();
+    return node.guarded().status().configuration();
   }
 
   private static RaftSignal vote(long index, long votersHash) {
-    return new RaftSignal(RaftSignal.Kind.VOTE, 2).entry(index, 1).part(votersHash, 1);
+    return new RaftSignal(RaftSignal.SignalType.VOTE, 2).entry(index, 1).part(votersHash, 1);
   }
 
   private void passCatchUpTime() {
-    now += Election.SILENCE_NANOS;
-    lab.guarded().post(() -> {});
+    now += Election.TIMEOUT_NANOS;
+    node.guarded().post(() -> {});
   }
 
   private void ping(Address from, Configuration committed, Configuration latest) {
     receive(
         from,
         new BytesMessage(null, new Announcement(committed, latest, null).encode()),
-        new RaftSignal(RaftSignal.Kind.PING, 0));
+        new RaftSignal(RaftSignal.SignalType.PING, 0));
   }
 
   private void append(Address leader, long term, long commit, LogEntry first) {
@@ -327,12 +328,12 @@ class ReconfigurationTest {
   }
 
   private void acknowledge(Address from) {
-    acknowledge(from, lab.raft.lastAppended());
+    acknowledge(from, node.raft.lastAppended());
   }
 
   private void acknowledge(Address from, long index) {
     signal(from, new AppendEntriesResponse(1, new AppendResult(AppendResult.Result.OK, index)));
-    if (lab.raft instanceof GuardedRaft guarded) {
+    if (node.raft instanceof GuardedRaft guarded) {
       guarded.post(() -> {});
     }
   }
@@ -342,7 +343,7 @@ class ReconfigurationTest {
   }
 
   private void receive(Address from, Message message, RaftHeader header) {
-    lab.receive(from, message.putHeader(RAFT.RAFT_ID, header));
+    node.receive(from, message.putHeader(RAFT.RAFT_ID, header));
   }
 
   private static void assertRejected(Reason reason, CompletableFuture<?> request) {

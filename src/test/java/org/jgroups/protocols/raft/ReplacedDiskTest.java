@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.store.raft.Halt;
-import dev.muster.store.raft.RaftStatus;
 import dev.muster.store.raft.membership.Configuration;
 import dev.muster.store.raft.membership.MembershipChange;
+import dev.muster.store.raft.spi.Halt;
+import dev.muster.store.raft.spi.RaftStatus;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,13 +59,13 @@ class ReplacedDiskTest {
     a = a.restart();
     commit("acknowledged", b, replacement);
     run(10_000, a, original);
-    assertNull(a.lab.raft.leader(), "neither has the acknowledged entry");
+    assertNull(a.harness.raft.leader(), "neither has the acknowledged entry");
 
     replacement.stop();
     original = original.restart();
     awaitVoters(a, b, original);
     commit("later", a, original);
-    assertEquals(List.of("acknowledged", "later"), original.lab.journal.texts());
+    assertEquals(List.of("acknowledged", "later"), original.harness.machine.texts());
   }
 
   @Test
@@ -76,28 +76,30 @@ class ReplacedDiskTest {
     Node d = new Node("d", FIVE);
     Node e = new Node("e", FIVE);
     awaitVoters(a, b, c, d, e);
-    var unused = a.lab.guarded().change(new MembershipChange(MembershipChange.Kind.TRANSFER, "b"));
+    var unused =
+        a.harness.guarded().change(new MembershipChange(MembershipChange.ChangeType.TRANSFER, "b"));
     run(1_000, a, b, c, d, e);
     assertTrue(b.status().leader());
 
     // a holds an election. It has the vote of c, and its request to d is still in flight.
     delays =
         message ->
-            d.lab.getAddress().equals(message.dest()) && is(RaftSignal.Kind.VOTE_REQUEST, message);
+            d.harness.getAddress().equals(message.dest())
+                && is(RaftSignal.SignalType.VOTE_REQUEST, message);
     runUntil(() -> !delayed.isEmpty(), a, c, d);
     c.stop();
     Node emptied = new Node("c", FIVE);
     awaitVoters(b, emptied, d, e);
     commit("acknowledged", b, emptied, e);
 
-    d.lab.receive(a.lab.getAddress(), delayed.get(0));
+    d.harness.receive(a.harness.getAddress(), delayed.get(0));
     deliver(a, d);
     assertEquals(a.status().term(), d.status().term());
-    assertNull(a.lab.raft.leader(), "neither a nor d has the acknowledged entry");
+    assertNull(a.harness.raft.leader(), "neither a nor d has the acknowledged entry");
 
     a = a.restart();
     commit("later", a, b, emptied, d, e);
-    assertEquals(List.of("acknowledged", "later"), a.lab.journal.texts());
+    assertEquals(List.of("acknowledged", "later"), a.harness.machine.texts());
   }
 
   @Test
@@ -141,7 +143,7 @@ class ReplacedDiskTest {
     run(8_000, emptied);
     assertFalse(emptied.status().leader(), "discovery takes up to 8 s");
     awaitVoters(emptied, grown[1], grown[2]);
-    assertEquals(List.of("before"), emptied.lab.journal.texts());
+    assertEquals(List.of("before"), emptied.harness.machine.texts());
   }
 
   @Test
@@ -149,11 +151,11 @@ class ReplacedDiskTest {
     Node[] grown = growFromOneNode();
     Node emptied = new Node("a", founders("a"));
     commit("in the second cluster", emptied);
-    runUntil(() -> !emptied.lab.halts.isEmpty(), emptied, grown[1], grown[2]);
-    assertEquals(List.of(Halt.Reason.DIVERGED), emptied.lab.halts);
-    emptied.lab.halts.clear();
+    runUntil(() -> !emptied.harness.halts.isEmpty(), emptied, grown[1], grown[2]);
+    assertEquals(List.of(Halt.Reason.DIVERGED), emptied.harness.halts);
+    emptied.harness.halts.clear();
     commit("after", grown[1], grown[2]);
-    assertEquals(List.of("before", "after"), grown[1].lab.journal.texts());
+    assertEquals(List.of("before", "after"), grown[1].harness.machine.texts());
   }
 
   @Test
@@ -165,17 +167,17 @@ class ReplacedDiskTest {
     a.stop();
     Node emptied = new Node("a", founders("a"));
     awaitVoters(emptied, b, c);
-    assertEquals(List.of("before"), emptied.lab.journal.texts());
+    assertEquals(List.of("before"), emptied.harness.machine.texts());
   }
 
   @Test
   void aRestoredSingleNodeIgnoresMembersOfTheClusterItReplaces() throws Exception {
     Node[] grown = growFromOneNode();
     Node restored = new Node("a", founders("a"));
-    restored.lab.guarded().adoptTerm(Lineage.firstTerm(1));
+    restored.harness.guarded().adoptTerm(Lineage.firstTerm(1));
     commit("restored", restored);
     run(10_000, restored, grown[1], grown[2]);
-    assertEquals(List.of(), restored.lab.halts);
+    assertEquals(List.of(), restored.harness.halts);
     assertTrue(restored.status().leader());
   }
 
@@ -187,10 +189,10 @@ class ReplacedDiskTest {
     byte[] foreign = new Announcement(THREE, THREE, Map.of("a", 1L << 40)).encode();
     for (long term : List.of(0L, a.status().term())) {
       assertTrue(a.status().leader());
-      a.lab.receive(
-          c.lab.getAddress(),
+      a.harness.receive(
+          c.harness.getAddress(),
           new BytesMessage(null, foreign)
-              .putHeader(RAFT.RAFT_ID, new RaftSignal(RaftSignal.Kind.PING, term)));
+              .putHeader(RAFT.RAFT_ID, new RaftSignal(RaftSignal.SignalType.PING, term)));
     }
     assertFalse(a.status().leader(), "the same report from the current term does");
     assertTrue(a.restart().status().abstaining());
@@ -201,9 +203,10 @@ class ReplacedDiskTest {
     Node a = new Node("a", founders("a"));
     commit("before", a);
     Node[] all = {a, new Node("b", Configuration.NONE), new Node("c", Configuration.NONE)};
-    for (var kind : List.of(MembershipChange.Kind.ADD_LEARNER, MembershipChange.Kind.PROMOTE)) {
+    for (var type :
+        List.of(MembershipChange.ChangeType.ADD_LEARNER, MembershipChange.ChangeType.PROMOTE)) {
       for (String name : List.of("b", "c")) {
-        var change = a.lab.guarded().change(new MembershipChange(kind, name, name + ":1"));
+        var change = a.harness.guarded().change(new MembershipChange(type, name, name + ":1"));
         runUntil(change::isDone, all);
         change.join();
         run(2_000, all);
@@ -215,19 +218,19 @@ class ReplacedDiskTest {
 
   /** Returns the message as a version without generations would send it. */
   private static Message withoutGenerations(Message message) {
-    if (!(message instanceof BytesMessage) || is(RaftSignal.Kind.SNAPSHOT_CHUNK, message)) {
+    if (!(message instanceof BytesMessage) || is(RaftSignal.SignalType.SNAPSHOT_CHUNK, message)) {
       return message;
     }
     String[] lines = new String(message.getArray(), UTF_8).split("\n", -1);
     Message older =
-        is(RaftSignal.Kind.PING, message)
+        is(RaftSignal.SignalType.PING, message)
             ? new BytesMessage(null, (lines[0] + "\n" + lines[1]).getBytes(UTF_8))
             : new EmptyMessage();
     return older.putHeader(RAFT.RAFT_ID, message.getHeader(RAFT.RAFT_ID));
   }
 
-  private static boolean is(RaftSignal.Kind kind, Message message) {
-    return message.getHeader(RAFT.RAFT_ID) instanceof RaftSignal signal && signal.kind == kind;
+  private static boolean is(RaftSignal.SignalType type, Message message) {
+    return message.getHeader(RAFT.RAFT_ID) instanceof RaftSignal signal && signal.type == type;
   }
 
   private static Configuration founders(String... names) {
@@ -244,10 +247,11 @@ class ReplacedDiskTest {
         () ->
             Arrays.stream(group)
                 .anyMatch(
-                    node -> node.lab.guarded().propose(text.getBytes(UTF_8), node.status().term())),
+                    node ->
+                        node.harness.guarded().propose(text.getBytes(UTF_8), node.status().term())),
         group);
     runUntil(
-        () -> Arrays.stream(group).allMatch(node -> node.lab.journal.texts().contains(text)),
+        () -> Arrays.stream(group).allMatch(node -> node.harness.machine.texts().contains(text)),
         group);
   }
 
@@ -263,24 +267,24 @@ class ReplacedDiskTest {
     for (long elapsed = 0; elapsed < millis; elapsed += 50) {
       for (Node node : group) {
         node.nanos += TimeUnit.MILLISECONDS.toNanos(50);
-        node.lab.guarded().post(() -> {});
+        node.harness.guarded().post(() -> {});
       }
       deliver(group);
     }
   }
 
   private void deliver(Node... group) {
-    while (Arrays.stream(group).anyMatch(node -> !node.lab.sent.isEmpty())) {
+    while (Arrays.stream(group).anyMatch(node -> !node.harness.sent.isEmpty())) {
       for (Node sender : group) {
-        List<Message> sent = List.copyOf(sender.lab.sent);
-        sender.lab.sent.clear();
+        List<Message> sent = List.copyOf(sender.harness.sent);
+        sender.harness.sent.clear();
         for (Message message : sent) {
           if (delays.test(message)) {
             delayed.add(message);
           } else {
             Arrays.stream(group)
-                .filter(node -> node.lab.getAddress().equals(message.dest()))
-                .forEach(node -> node.lab.receive(message.src(), wire.apply(message)));
+                .filter(node -> node.harness.getAddress().equals(message.dest()))
+                .forEach(node -> node.harness.receive(message.src(), wire.apply(message)));
           }
         }
       }
@@ -290,7 +294,7 @@ class ReplacedDiskTest {
   /** One process of a member. */
   private final class Node {
     final Path disk;
-    final Lab lab;
+    final RaftHarness harness;
     Configuration stored;
     long nanos;
 
@@ -302,36 +306,38 @@ class ReplacedDiskTest {
     private Node(String name, Configuration members, Path disk) throws Exception {
       this.disk = disk;
       stored = members;
-      Abstention abstention = Abstention.in(disk, disk.resolve("log"));
-      lab =
-          Lab.guarded(
-              Lab.log(disk.resolve("log")),
+      Abstention abstention = Abstention.load(disk, disk.resolve("log"));
+      harness =
+          RaftHarness.guarded(
+              RaftHarness.log(disk.resolve("log")),
               abstention,
-              Lab.address(name, ++started),
+              RaftHarness.address(name, ++started),
               name,
               members,
               next -> stored = next,
               () -> nanos,
               (leader, term) -> {});
-      lab.discovered =
-          () -> nodes.stream().collect(Collectors.toMap(node -> node.lab.getAddress(), node -> ""));
-      lab.view(1, lab.getAddress());
+      harness.discovered =
+          () ->
+              nodes.stream()
+                  .collect(Collectors.toMap(node -> node.harness.getAddress(), node -> ""));
+      harness.view(1, harness.getAddress());
       nodes.add(this);
     }
 
     RaftStatus status() {
-      return lab.guarded().status();
+      return harness.guarded().status();
     }
 
     Node restart() throws Exception {
       stop();
-      return new Node(lab.raft.raftId(), stored, disk);
+      return new Node(harness.raft.raftId(), stored, disk);
     }
 
     void stop() {
       nodes.remove(this);
-      lab.close();
-      assertEquals(List.of(), lab.halts, lab.causes::toString);
+      harness.close();
+      assertEquals(List.of(), harness.halts, harness.causes::toString);
     }
   }
 }

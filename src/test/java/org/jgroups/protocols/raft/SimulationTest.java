@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.store.raft.Journal;
+import dev.muster.store.raft.RecordingStateMachine;
 import dev.muster.store.raft.membership.Configuration;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
@@ -30,82 +30,92 @@ class SimulationTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void membersAgreeWhateverHappens(long seed) throws Exception {
+  void membersAgreeUnderRandomFaults(long seed) throws Exception {
     int members = seed % 4 == 0 ? 5 : 3;
-    try (Simulation run = new Simulation(seed, directory, members)) {
-      run.bootstrap();
+    try (RaftSimulation simulation = new RaftSimulation(seed, directory, members)) {
+      simulation.bootstrap();
       for (int i = 0; i < STEPS; i++) {
-        run.step();
-        run.check();
+        simulation.step();
+        simulation.check();
       }
-      run.heal();
+      simulation.heal();
       String last = "last of " + seed;
       boolean done = false;
       for (int i = 0; i < 40_000 && !done; i++) {
         if (i % 100 == 0) {
-          run.propose(last);
+          simulation.propose(last);
         }
-        run.deliver();
-        done = run.everybodyApplied(last);
+        simulation.deliver();
+        done = simulation.allApplied(last);
       }
-      run.check();
-      assertTrue(done, "a healed cluster must commit: " + run);
-      Journal first = run.journal(0);
+      simulation.check();
+      assertTrue(done, "a healed cluster must commit: " + simulation);
+      RecordingStateMachine first = simulation.machine(0);
       for (int i = 1; i < members; i++) {
-        int shared = Math.min(first.size(), run.journal(i).size());
-        assertEquals(first.lines().subList(0, shared), run.journal(i).lines().subList(0, shared));
+        int shared = Math.min(first.size(), simulation.machine(i).size());
+        assertEquals(
+            first.lines().subList(0, shared), simulation.machine(i).lines().subList(0, shared));
       }
-      assertTrue(run.applied() > 5, "too few entries were committed for a useful run: " + run);
+      assertTrue(
+          simulation.applied() > 5,
+          "too few entries were committed for a useful run: " + simulation);
     }
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void membersAgreeWhileTheMembershipChanges(long seed) throws Exception {
-    try (Simulation run = new Simulation(seed, directory, 5, seed % 2 == 0 ? 1 : 3)) {
-      run.bootstrap();
-      for (int i = 0; run.configuration().version() < 12; i++) {
-        assertTrue(i < 100 * STEPS, () -> "too few changes succeeded: " + run);
+    try (RaftSimulation simulation =
+        new RaftSimulation(seed, directory, 5, seed % 2 == 0 ? 1 : 3)) {
+      simulation.bootstrap();
+      for (int i = 0; simulation.configuration().version() < 12; i++) {
+        assertTrue(i < 100 * STEPS, () -> "too few changes succeeded: " + simulation);
         if (i % 15 == 0) {
-          run.reconfigure();
+          simulation.reconfigure();
         }
-        run.step();
-        run.check();
+        simulation.step();
+        simulation.check();
       }
-      run.heal();
-      for (int i = 0; !run.everybodyApplied("last"); i++) {
-        assertTrue(i < 40_000, () -> "a healed cluster must commit: " + run);
+      simulation.heal();
+      for (int i = 0; !simulation.allApplied("last"); i++) {
+        assertTrue(i < 40_000, () -> "a healed cluster must commit: " + simulation);
         if (i % 100 == 0) {
-          run.propose("last");
+          simulation.propose("last");
         }
-        run.deliver();
-        run.check();
+        simulation.deliver();
+        simulation.check();
       }
-      int shared = run.members().mapToInt(lab -> lab.journal.size()).min().orElseThrow();
+      int shared = simulation.members().mapToInt(node -> node.machine.size()).min().orElseThrow();
       assertEquals(
-          1, run.members().map(lab -> lab.journal.lines().subList(0, shared)).distinct().count());
+          1,
+          simulation
+              .members()
+              .map(node -> node.machine.lines().subList(0, shared))
+              .distinct()
+              .count());
     }
   }
 
   /** The control: removing two voters in one step allows two disjoint majorities. */
   @Test
   void theCheckerDetectsAnUnsafeChange() throws Exception {
-    try (Simulation run = new Simulation(1, directory, 3)) {
-      run.bootstrap();
-      GuardedRaft leader = run.leaders().get(0).guarded();
+    try (RaftSimulation simulation = new RaftSimulation(1, directory, 3)) {
+      simulation.bootstrap();
+      GuardedRaft leader = simulation.leaders().get(0).guarded();
       Configuration alone = Configuration.decode("version=1 VOTER:" + leader.raftId() + "@h:1");
       ((GuardedLeader) leader.impl())
           .appendConfiguration(
-              ConfigurationCommand.entry(leader.currentTerm(), "m0", run.configuration(), alone));
-      run.cutOffTheLeader();
+              ConfigurationCommand.entry(
+                  leader.currentTerm(), "m0", simulation.configuration(), alone));
+      simulation.isolateLeader();
       AssertionError violation =
           assertThrows(
               AssertionError.class,
               () -> {
                 for (int i = 0; i < STEPS; i++) {
-                  run.propose("split " + i);
-                  run.deliver();
-                  run.check();
+                  simulation.propose("split " + i);
+                  simulation.deliver();
+                  simulation.check();
                 }
               });
       assertTrue(

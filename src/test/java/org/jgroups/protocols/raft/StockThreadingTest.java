@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Why the library's threading and lifecycle methods are overridden (faults 10, 11 and 14). */
 class StockThreadingTest {
   private static final List<String> MEMBERS = List.of("a", "b", "c");
-  private final Address a = Lab.address("a");
-  private final Address b = Lab.address("b");
+  private final Address a = RaftHarness.address("a");
+  private final Address b = RaftHarness.address("b");
   @TempDir Path directory;
 
   private static Message message() {
@@ -44,32 +44,32 @@ class StockThreadingTest {
   @Test
   void guardedDropsMessagesWhenItsQueueIsFull() {
     GuardedRaft guarded = new GuardedRaft();
-    for (int i = 0; i <= Inbox.MESSAGES_MAX; i++) {
+    for (int i = 0; i <= RaftInbox.MESSAGES_MAX; i++) {
       guarded.up(message());
     }
     assertEquals(
-        Inbox.MESSAGES_MAX,
+        RaftInbox.MESSAGES_MAX,
         Stream.generate(guarded.inbox::poll).takeWhile(Objects::nonNull).count());
   }
 
   @Test
   void stockChangesReplicationStateOnTheViewThread() throws Exception {
-    try (Lab lab = Lab.stock(a, "a", MEMBERS)) {
-      lab.raft.runner.stop();
-      lab.raft.synchronous(false).setLeaderAndTerm(a, 1);
-      lab.view(1, a, b);
-      assertNotNull(lab.raft.commitTable().get(b));
+    try (RaftHarness node = RaftHarness.stock(a, "a", MEMBERS)) {
+      node.raft.runner.stop();
+      node.raft.synchronous(false).setLeaderAndTerm(a, 1);
+      node.view(1, a, b);
+      assertNotNull(node.raft.commitTable().get(b));
     }
   }
 
   @Test
   void stockWritesASnapshotInsideAnAppendAndGuardedDoesNot() throws Exception {
-    try (Lab stock = Lab.stock(a, "a", MEMBERS);
-        Lab guarded = Lab.guarded(directory, a, "a", MEMBERS)) {
-      for (Lab lab : List.of(stock, guarded)) {
-        lab.raft.append(1, LogEntries.create(new LogEntry(1, new byte[1])));
-        lab.raft.commitLogTo(1, false).maxLogSize(1);
-        lab.raft.append(2, LogEntries.create(new LogEntry(1, new byte[1])));
+    try (RaftHarness stock = RaftHarness.stock(a, "a", MEMBERS);
+        RaftHarness guarded = RaftHarness.guarded(directory, a, "a", MEMBERS)) {
+      for (RaftHarness node : List.of(stock, guarded)) {
+        node.raft.append(1, LogEntries.create(new LogEntry(1, new byte[1])));
+        node.raft.commitLogTo(1, false).maxLogSize(1);
+        node.raft.append(2, LogEntries.create(new LogEntry(1, new byte[1])));
       }
       assertEquals(1, stock.raft.numSnapshots());
       assertEquals(0, guarded.raft.numSnapshots());
@@ -78,9 +78,9 @@ class StockThreadingTest {
 
   @Test
   void onlyGuardedKeepsItsLogOpenForAnotherJoinAttempt() throws Exception {
-    try (Lab stock = Lab.stock(a, "a", MEMBERS);
-        Lab guarded = Lab.guarded(directory.resolve("guarded"), a, "a", MEMBERS)) {
-      DurableLog log = Lab.log(directory.resolve("stock"));
+    try (RaftHarness stock = RaftHarness.stock(a, "a", MEMBERS);
+        RaftHarness guarded = RaftHarness.guarded(directory.resolve("guarded"), a, "a", MEMBERS)) {
+      DurableLog log = RaftHarness.log(directory.resolve("stock"));
       stock.raft.log(log).stop();
       guarded.raft.stop();
       assertFalse(log.isWritable());

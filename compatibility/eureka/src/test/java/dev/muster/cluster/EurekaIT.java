@@ -249,7 +249,7 @@ class EurekaIT {
                 < 300);
   }
 
-  private static MusterClient.Answer instance(String service, String id) throws IOException {
+  private static MusterClient.Response instance(String service, String id) throws IOException {
     return REST.get(node, SERVICES + service + "/instances/" + id + "?consistency=linearizable");
   }
 

@@ -11,7 +11,7 @@ import com.ctrip.framework.apollo.ConfigService;
 import com.ctrip.framework.apollo.core.enums.ConfigFileFormat;
 import com.ctrip.framework.apollo.core.signature.Signature;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;
@@ -176,8 +176,8 @@ class ConfigClientsIT {
   }
 
   private static void assertSameText(String path, Supplier<String> input) throws IOException {
-    Answer expected = HTTP.get(reference, path, "Accept", "text/plain").expect(200, 404);
-    Answer actual = spring(path, "text/plain").expect(expected.status());
+    Response expected = HTTP.get(reference, path, "Accept", "text/plain").expect(200, 404);
+    Response actual = spring(path, "text/plain").expect(expected.status());
     if (expected.status() == 200) {
       assertEquals(expected.text(), actual.text(), input);
     }
@@ -272,7 +272,8 @@ class ConfigClientsIT {
     post("/decrypt", encrypted, "text/plain", muster.createToken("tenant", "tenant")).expect(403);
   }
 
-  private static Answer post(String path, String body, String type, String as) throws IOException {
+  private static Response post(String path, String body, String type, String as)
+      throws IOException {
     return HTTP.send(
         muster.uri(), "POST", "/spring" + path, body, "Content-Type", type, "X-Config-Token", as);
   }
@@ -331,7 +332,7 @@ class ConfigClientsIT {
     assertEquals(parse(path, HTTP.get(reference, path)), parse(path, spring(path, "*/*")));
   }
 
-  private static Object parse(String path, Answer response) throws IOException {
+  private static Object parse(String path, Response response) throws IOException {
     String text = response.expect(200).text();
     if (path.endsWith(".properties")) {
       Properties properties = new Properties();
@@ -475,7 +476,7 @@ class ConfigClientsIT {
     assertEquals(11, spring("/cart-prod.json", "*/*").expect(200).json().at("/shop/limit").asInt());
   }
 
-  private static Answer spring(String path, String type) throws IOException {
+  private static Response spring(String path, String type) throws IOException {
     return HTTP.get(muster.uri(), "/spring" + path, "Accept", type, "X-Config-Token", token);
   }
 
@@ -484,7 +485,7 @@ class ConfigClientsIT {
         muster.urls("/spring"), with(arguments, "--spring.cloud.config.password=" + token));
   }
 
-  private static Answer signed(
+  private static Response signed(
       String path, String signedPath, String key, long skewSeconds, String... headers)
       throws IOException {
     String timestamp = Long.toString(System.currentTimeMillis() + skewSeconds * 1_000);

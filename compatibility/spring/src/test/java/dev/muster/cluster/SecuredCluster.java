@@ -2,7 +2,7 @@ package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterClient.Response;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -71,7 +71,7 @@ final class SecuredCluster implements AutoCloseable {
         .collect(Collectors.joining(","));
   }
 
-  Answer get(String path, String token) throws IOException {
+  Response get(String path, String token) throws IOException {
     return HTTP.get(uri(), path, "Authorization", "Bearer " + token);
   }
 
@@ -123,8 +123,8 @@ final class SecuredCluster implements AutoCloseable {
   }
 
   /** Sends a write, and returns once every running node has applied it. */
-  Answer admin(String method, String path, String body) throws IOException {
-    Answer response =
+  Response admin(String method, String path, String body) throws IOException {
+    Response response =
         HTTP.send(
                 uri(),
                 method,

@@ -33,7 +33,7 @@ public final class AddressPolicy {
   public static final AddressPolicy THIS_MACHINE = new AddressPolicy(List.of(), true);
 
   /** Always denied, whatever the operator allows. So are IPv6 addresses that embed one of these. */
-  private static final List<AddressRange> NEVER =
+  private static final List<AddressRange> DENIED =
       ranges(
           "0.0.0.0/8", // unspecified, "this network"
           "169.254.0.0/16", // link-local; metadata of AWS, Azure, GCP and others
@@ -99,20 +99,20 @@ public final class AddressPolicy {
     for (String range : ranges) {
       try {
         allowed.add(AddressRange.parse(range.strip()));
-      } catch (IllegalArgumentException wrong) {
-        throw new IllegalArgumentException(SETTING + ": " + wrong.getMessage(), wrong);
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(SETTING + ": " + e.getMessage(), e);
       }
     }
     return new AddressPolicy(allowed, false);
   }
 
   /** Returns whether active checks are disabled. */
-  public boolean isNone() {
+  public boolean isDisabled() {
     return allowed.isEmpty() && !local;
   }
 
   public boolean allows(InetAddress address) {
-    return (local ? isOwn(address) : isIn(allowed, address)) && !isNever(address);
+    return (local ? isOwn(address) : isIn(allowed, address)) && !isAlwaysDenied(address);
   }
 
   /** Not cached, because a laptop's addresses change with its network. */
@@ -124,15 +124,15 @@ public final class AddressPolicy {
     }
   }
 
-  private static boolean isNever(InetAddress address) {
-    if (isIn(NEVER, address)) {
+  private static boolean isAlwaysDenied(InetAddress address) {
+    if (isIn(DENIED, address)) {
       return true;
     }
     try {
       for (Embedding embedding : EMBEDDINGS) {
         InetAddress ipv4 = embedding.ipv4(address);
         // ::1 only looks like the IPv4-compatible form of 0.0.0.1.
-        if (ipv4 != null && !address.isLoopbackAddress() && isIn(NEVER, ipv4)) {
+        if (ipv4 != null && !address.isLoopbackAddress() && isIn(DENIED, ipv4)) {
           return true;
         }
       }
@@ -147,8 +147,8 @@ public final class AddressPolicy {
   }
 
   /** Returns a message that explains why the address is not probed. */
-  public static String refusal(InetAddress address) {
-    return isNever(address)
+  public static String rejectionMessage(InetAddress address) {
+    return isAlwaysDenied(address)
         ? address.getHostAddress() + " is never checked, even if " + SETTING + " includes it"
         : address.getHostAddress() + " is not allowed by " + SETTING;
   }
@@ -163,7 +163,7 @@ public final class AddressPolicy {
     if (checks.isEmpty()) {
       return;
     }
-    if (isNone()) {
+    if (isDisabled()) {
       throw new InvalidInstanceException(
           "checks",
           "active checks are off. To enable them, list the allowed addresses in "
@@ -172,16 +172,16 @@ public final class AddressPolicy {
               + VARIABLE
               + ")");
     }
-    checks.forEach(check -> checkTarget(check.terms().port().hostOr(address)));
+    checks.forEach(check -> checkTarget(check.settings().port().hostOr(address)));
   }
 
   private void checkTarget(String address) {
     if (AddressRange.isLiteral(address)) {
       try {
-        InetAddress literal = AddressRange.literal(address);
+        InetAddress literal = AddressRange.parseLiteral(address);
         if (!allows(literal)) {
           throw new InvalidInstanceException(
-              "checks", refusal(literal) + " (" + VARIABLE + "), so it cannot be checked");
+              "checks", rejectionMessage(literal) + " (" + VARIABLE + "), so it cannot be checked");
         }
       } catch (UnknownHostException malformed) {
         throw new InvalidInstanceException("address", "is not an IP address");
@@ -193,9 +193,9 @@ public final class AddressPolicy {
    * Returns the first of a name's addresses, provided that all are allowed, because a client could
    * get any of them. {@link #THIS_MACHINE} picks the first allowed address instead.
    *
-   * @throws AddressRefusedException if an address is not allowed
+   * @throws AddressRejectedException if an address is not allowed
    */
-  public InetAddress judge(List<InetAddress> resolved) throws AddressRefusedException {
+  public InetAddress selectAddress(List<InetAddress> resolved) throws AddressRejectedException {
     if (local) {
       // A machine's own name often resolves to its link-local addresses too.
       Optional<InetAddress> own = resolved.stream().filter(this::allows).findFirst();
@@ -204,7 +204,7 @@ public final class AddressPolicy {
       }
     }
     if (resolved.isEmpty() || resolved.size() > CheckLimits.RESOLVED_ADDRESSES_MAX) {
-      throw new AddressRefusedException(
+      throw new AddressRejectedException(
           "the name has "
               + resolved.size()
               + " addresses; the allowed range is 1 to "
@@ -212,7 +212,7 @@ public final class AddressPolicy {
     }
     for (InetAddress address : resolved) {
       if (!allows(address)) {
-        throw new AddressRefusedException(refusal(address));
+        throw new AddressRejectedException(rejectionMessage(address));
       }
     }
     return resolved.get(0);

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.discovery.StoredInstance;
-import dev.muster.discovery.StoredJson;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.discovery.instance.StoredJson;
 import dev.muster.store.core.Bytes;
 import java.util.List;
 

@@ -9,9 +9,9 @@ import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.muster.discovery.Health;
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.discovery.StoredInstance;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,20 +96,20 @@ public final class CheckJson {
   private CheckJson() {}
 
   public static CheckDocument toDocument(CheckSpec check) {
-    CheckTerms terms = check.terms();
+    CheckSettings settings = check.settings();
     CheckSpec.Http http = check instanceof CheckSpec.Http spec ? spec : null;
-    TlsTerms tls = check.tls();
+    CheckTlsSettings tls = check.tls();
     return new CheckDocument(
-        terms.id(),
+        settings.id(),
         check.type(),
-        terms.port() instanceof TargetPort.Remote remote ? remote.host() : null,
-        portValue(terms.port()),
-        terms.intervalMillis() / 1_000,
-        terms.timeoutMillis(),
-        (long) terms.healthyThreshold(),
-        (long) terms.unhealthyThreshold(),
-        terms.initial().text(),
-        terms.secondOpinion(),
+        settings.port() instanceof TargetPort.Remote remote ? remote.host() : null,
+        portValue(settings.port()),
+        settings.intervalMillis() / 1_000,
+        settings.timeoutMillis(),
+        (long) settings.healthyThreshold(),
+        (long) settings.unhealthyThreshold(),
+        settings.initial().text(),
+        settings.secondOpinion(),
         http == null ? null : tls == null ? "http" : "https",
         http == null ? null : http.path(),
         http == null ? null : http.method(),
@@ -126,7 +126,7 @@ public final class CheckJson {
     if (port instanceof TargetPort.Named named) {
       return named.name();
     }
-    return port instanceof TargetPort.First ? null : port.of(0, Map.of());
+    return port instanceof TargetPort.Main ? null : port.resolve(0, Map.of());
   }
 
   /**
@@ -151,13 +151,13 @@ public final class CheckJson {
     if (!json.isArray()) {
       throw new InvalidInstanceException("checks", "must be an array of checks");
     }
-    Fields.between("checks", json.size(), 0, CheckLimits.CHECKS_MAX, "checks");
+    CheckFields.checkRange("checks", json.size(), 0, CheckLimits.CHECKS_MAX, "checks");
     List<CheckSpec> checks = new ArrayList<>();
     for (JsonNode check : json) {
       try {
         checks.add(toCheck(bind(check)));
       } catch (InvalidInstanceException e) {
-        throw e.within("checks[" + checks.size() + "]");
+        throw e.withPrefix("checks[" + checks.size() + "]");
       }
     }
     return checks;
@@ -214,23 +214,23 @@ public final class CheckJson {
   }
 
   private static CheckSpec toCheck(CheckDocument json) {
-    CheckTerms terms = toTerms(json);
+    CheckSettings settings = toSettings(json);
     return switch (json.type) {
-      case "http" -> toHttp(json, terms);
+      case "http" -> toHttp(json, settings);
       case "grpc" ->
-          new CheckSpec.Grpc(terms, requireNonNullElse(json.service, ""), toTls(json.tls));
-      default -> new CheckSpec.Tcp(terms);
+          new CheckSpec.Grpc(settings, requireNonNullElse(json.service, ""), toTls(json.tls));
+      default -> new CheckSpec.Tcp(settings);
     };
   }
 
-  private static CheckTerms toTerms(CheckDocument json) {
+  private static CheckSettings toSettings(CheckDocument json) {
     if (json.id == null) {
       throw new InvalidInstanceException(
           "id", "is missing: a name that is unique within the instance");
     }
     long seconds =
         requireNonNullElse(json.intervalSeconds, CheckLimits.INTERVAL_MILLIS_DEFAULT / 1_000);
-    Fields.between(
+    CheckFields.checkRange(
         "intervalSeconds",
         seconds,
         CheckLimits.INTERVAL_MILLIS_MIN / 1_000,
@@ -240,7 +240,7 @@ public final class CheckJson {
     if (initial == null) {
       throw new InvalidInstanceException("initial", "must be passing, warning or critical");
     }
-    return new CheckTerms(
+    return new CheckSettings(
         json.id,
         toTarget(json.address, json.port),
         seconds * 1_000,
@@ -270,11 +270,11 @@ public final class CheckJson {
     if (address != null) {
       throw new InvalidInstanceException("address", "requires a port number");
     }
-    return port instanceof String name ? new TargetPort.Named(name) : new TargetPort.First();
+    return port instanceof String name ? new TargetPort.Named(name) : new TargetPort.Main();
   }
 
-  private static CheckSpec.Http toHttp(CheckDocument json, CheckTerms terms) {
-    TlsTerms tls = toTls(json.tls);
+  private static CheckSpec.Http toHttp(CheckDocument json, CheckSettings settings) {
+    CheckTlsSettings tls = toTls(json.tls);
     boolean https = "https".equals(json.scheme);
     if (json.scheme != null && !https && !json.scheme.equals("http")) {
       throw new InvalidInstanceException("scheme", "must be http or https");
@@ -297,7 +297,7 @@ public final class CheckJson {
           });
     }
     return new CheckSpec.Http(
-        terms,
+        settings,
         requireNonNullElse(json.path, "/"),
         requireNonNullElse(json.method, "GET"),
         headers,
@@ -305,14 +305,14 @@ public final class CheckJson {
             ? StatusRanges.SUCCESS
             : StatusRanges.parse(json.expectedStatus),
         json.bodyContains,
-        https && tls == null ? TlsTerms.DEFAULT : tls,
+        https && tls == null ? CheckTlsSettings.DEFAULT : tls,
         json.body,
         requireNonNullElse(json.followRedirects, false));
   }
 
-  private static @Nullable TlsTerms toTls(@Nullable TlsDocument json) {
+  private static @Nullable CheckTlsSettings toTls(@Nullable TlsDocument json) {
     return json == null
         ? null
-        : new TlsTerms(requireNonNullElse(json.verify, true), json.serverName, json.ca);
+        : new CheckTlsSettings(requireNonNullElse(json.verify, true), json.serverName, json.ca);
   }
 }

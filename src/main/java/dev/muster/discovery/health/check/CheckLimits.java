@@ -48,7 +48,7 @@ public final class CheckLimits {
   public static final int RESOLVED_ADDRESSES_MAX = 16;
 
   /** Concurrent probes per node. Further probes wait. */
-  public static final int PROBES_UNDER_WAY_MAX = 512;
+  public static final int PROBES_IN_FLIGHT_MAX = 512;
 
   /**
    * The first probe starts within the interval or this time, whichever is shorter, so that a long

@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The definition of an active health check. Constructors validate it. */
 public sealed interface CheckSpec {
-  CheckTerms terms();
+  CheckSettings settings();
 
   /** Returns the type's name in JSON, such as {@code http}. */
   String type();
 
   /** Returns the TLS settings, or null for plain text. */
-  @Nullable TlsTerms tls();
+  @Nullable CheckTlsSettings tls();
 
   default String id() {
-    return terms().id();
+    return settings().id();
   }
 
   /**
@@ -31,7 +31,7 @@ public sealed interface CheckSpec {
    * read this check.
    */
   default boolean isExtended() {
-    return terms().timeoutMillis() > terms().intervalMillis()
+    return settings().timeoutMillis() > settings().intervalMillis()
         || (this instanceof Http http
             && (http.body != null
                 || http.followRedirects
@@ -49,13 +49,13 @@ public sealed interface CheckSpec {
    * @param followRedirects whether to follow redirects that keep the scheme, host and port
    */
   record Http(
-      CheckTerms terms,
+      CheckSettings settings,
       String path,
       String method,
       SortedMap<String, String> headers,
       StatusRanges expectedStatus,
       @Nullable String bodyContains,
-      @Nullable TlsTerms tls,
+      @Nullable CheckTlsSettings tls,
       @Nullable String body,
       boolean followRedirects)
       implements CheckSpec {
@@ -69,7 +69,7 @@ public sealed interface CheckSpec {
     private static final Pattern HEADER_VALUE = Pattern.compile("[ -~]*");
     private static final Pattern HEADER_NAME = Pattern.compile("[a-z0-9!$%&'*+.^_`|~-]+");
     // Only the prober sets connection and framing headers, to prevent request smuggling.
-    private static final Set<String> HEADERS_REFUSED =
+    private static final Set<String> RESERVED_HEADERS =
         Set.of(
             "connection",
             "content-length",
@@ -83,7 +83,7 @@ public sealed interface CheckSpec {
 
     /** Validates the check, and throws {@link InvalidInstanceException} naming an invalid field. */
     public Http {
-      Fields.utf8AtMost("path", path, 1, CheckLimits.PATH_BYTES_MAX);
+      CheckFields.checkUtf8Length("path", path, 1, CheckLimits.PATH_BYTES_MAX);
       if (!PATH.matcher(path).matches()) {
         throw new InvalidInstanceException(
             "path", "must start with a slash and be ASCII without spaces or a fragment");
@@ -94,10 +94,11 @@ public sealed interface CheckSpec {
       }
       headers = checkHeaders(headers);
       if (body != null) {
-        Fields.utf8AtMost("body", body, 1, CheckLimits.REQUEST_BODY_BYTES_MAX);
+        CheckFields.checkUtf8Length("body", body, 1, CheckLimits.REQUEST_BODY_BYTES_MAX);
       }
       if (bodyContains != null) {
-        Fields.utf8AtMost("bodyContains", bodyContains, 1, CheckLimits.BODY_CONTAINS_BYTES_MAX);
+        CheckFields.checkUtf8Length(
+            "bodyContains", bodyContains, 1, CheckLimits.BODY_CONTAINS_BYTES_MAX);
         if (method.equals("HEAD")) {
           throw new InvalidInstanceException("bodyContains", "cannot be used with HEAD");
         }
@@ -106,20 +107,20 @@ public sealed interface CheckSpec {
 
     /** Creates a check without a request body. */
     public Http(
-        CheckTerms terms,
+        CheckSettings settings,
         String path,
         String method,
         SortedMap<String, String> headers,
         StatusRanges expectedStatus,
         @Nullable String bodyContains,
-        @Nullable TlsTerms tls) {
-      this(terms, path, method, headers, expectedStatus, bodyContains, tls, null, false);
+        @Nullable CheckTlsSettings tls) {
+      this(settings, path, method, headers, expectedStatus, bodyContains, tls, null, false);
     }
 
     /** Returns a GET check that accepts any 2xx status. */
-    public static Http get(CheckTerms terms, String path) {
+    public static Http get(CheckSettings settings, String path) {
       return new Http(
-          terms, path, "GET", Collections.emptySortedMap(), StatusRanges.SUCCESS, null, null);
+          settings, path, "GET", Collections.emptySortedMap(), StatusRanges.SUCCESS, null, null);
     }
 
     @Override
@@ -128,7 +129,7 @@ public sealed interface CheckSpec {
     }
 
     private static SortedMap<String, String> checkHeaders(Map<String, String> headers) {
-      Fields.between("headers", headers.size(), 0, CheckLimits.HEADERS_MAX, "headers");
+      CheckFields.checkRange("headers", headers.size(), 0, CheckLimits.HEADERS_MAX, "headers");
       SortedMap<String, String> checked = new TreeMap<>();
       for (Map.Entry<String, String> header : headers.entrySet()) {
         String name = header.getKey().toLowerCase(Locale.ROOT);
@@ -141,10 +142,10 @@ public sealed interface CheckSpec {
                   + CheckLimits.HEADER_NAME_LENGTH_MAX
                   + " HTTP token characters");
         }
-        if (HEADERS_REFUSED.contains(name) || name.startsWith("proxy-")) {
+        if (RESERVED_HEADERS.contains(name) || name.startsWith("proxy-")) {
           throw new InvalidInstanceException(field, "cannot be set by a check");
         }
-        Fields.plainAtMost(field, header.getValue(), 0, CheckLimits.HEADER_VALUE_BYTES_MAX);
+        CheckFields.checkPrintable(field, header.getValue(), 0, CheckLimits.HEADER_VALUE_BYTES_MAX);
         if (!HEADER_VALUE.matcher(header.getValue()).matches()) {
           throw new InvalidInstanceException(field, "has characters that are not ASCII");
         }
@@ -157,14 +158,14 @@ public sealed interface CheckSpec {
   }
 
   /** Checks that a TCP connection can be opened. */
-  record Tcp(CheckTerms terms) implements CheckSpec {
+  record Tcp(CheckSettings settings) implements CheckSpec {
     @Override
     public String type() {
       return "tcp";
     }
 
     @Override
-    public @Nullable TlsTerms tls() {
+    public @Nullable CheckTlsSettings tls() {
       return null;
     }
   }
@@ -174,9 +175,10 @@ public sealed interface CheckSpec {
    *
    * @param service the service to query, or empty for the whole server
    */
-  record Grpc(CheckTerms terms, String service, @Nullable TlsTerms tls) implements CheckSpec {
+  record Grpc(CheckSettings settings, String service, @Nullable CheckTlsSettings tls)
+      implements CheckSpec {
     public Grpc {
-      Fields.plainAtMost("service", service, 0, CheckLimits.GRPC_SERVICE_BYTES_MAX);
+      CheckFields.checkPrintable("service", service, 0, CheckLimits.GRPC_SERVICE_BYTES_MAX);
     }
 
     @Override
@@ -193,7 +195,7 @@ public sealed interface CheckSpec {
    *     refers to an unknown port
    */
   public static List<CheckSpec> checkAll(List<CheckSpec> checks, Set<String> ports) {
-    Fields.between("checks", checks.size(), 0, CheckLimits.CHECKS_MAX, "checks");
+    CheckFields.checkRange("checks", checks.size(), 0, CheckLimits.CHECKS_MAX, "checks");
     Set<String> ids = new HashSet<>();
     for (int i = 0; i < checks.size(); i++) {
       CheckSpec check = checks.get(i);
@@ -201,7 +203,8 @@ public sealed interface CheckSpec {
         throw new InvalidInstanceException(
             "checks[" + i + "].id", "'" + check.id() + "' appears twice");
       }
-      if (check.terms().port() instanceof TargetPort.Named named && !ports.contains(named.name())) {
+      if (check.settings().port() instanceof TargetPort.Named named
+          && !ports.contains(named.name())) {
         throw new InvalidInstanceException(
             "checks[" + i + "].port", "the instance has no port named '" + named.name() + "'");
       }

@@ -30,7 +30,7 @@ public record StatusRanges(List<Range> ranges) {
   }
 
   public StatusRanges {
-    Fields.between(FIELD, ranges.size(), 1, CheckLimits.STATUS_RANGES_MAX, "ranges");
+    CheckFields.checkRange(FIELD, ranges.size(), 1, CheckLimits.STATUS_RANGES_MAX, "ranges");
     ranges = List.copyOf(ranges);
   }
 

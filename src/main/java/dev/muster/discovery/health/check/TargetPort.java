@@ -1,27 +1,27 @@
 package dev.muster.discovery.health.check;
 
-import dev.muster.discovery.Instance;
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.discovery.Port;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.Port;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /** The port that a check probes. */
 public sealed interface TargetPort {
   /** The instance's main port. */
-  record First() implements TargetPort {}
+  record Main() implements TargetPort {}
 
   /** Any port at the instance's address, such as a management port that it did not register. */
   record Numbered(int port) implements TargetPort {
     public Numbered {
-      Fields.between("port", port, 1, 65_535, "");
+      CheckFields.checkRange("port", port, 1, 65_535, "");
     }
   }
 
   /** A port at another address than the instance's, such as a management interface. */
   record Remote(String host, int port) implements TargetPort {
     public Remote {
-      Fields.between("port", port, 1, 65_535, "");
+      CheckFields.checkRange("port", port, 1, 65_535, "");
       Instance.of(host, port); // Validates the address.
     }
   }
@@ -45,25 +45,25 @@ public sealed interface TargetPort {
   /**
    * Returns the port number.
    *
-   * @param first the instance's main port
+   * @param mainPort the instance's main port
    * @param named the instance's named ports
    * @throws InvalidInstanceException if the instance has no port of this name
    */
-  default int of(int first, Map<String, Integer> named) {
+  default int resolve(int mainPort, Map<String, Integer> named) {
     if (this instanceof Numbered number) {
       return number.port();
     }
     if (this instanceof Remote remote) {
       return remote.port();
     }
-    if (this instanceof Named wanted) {
-      Integer port = named.get(wanted.name());
+    if (this instanceof Named target) {
+      Integer port = named.get(target.name());
       if (port == null) {
         throw new InvalidInstanceException(
-            "port", "the instance has no port named '" + wanted.name() + "'");
+            "port", "the instance has no port named '" + target.name() + "'");
       }
       return port;
     }
-    return first;
+    return mainPort;
   }
 }

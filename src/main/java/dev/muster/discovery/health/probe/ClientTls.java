@@ -1,6 +1,6 @@
 package dev.muster.discovery.health.probe;
 
-import dev.muster.discovery.health.check.TlsTerms;
+import dev.muster.discovery.health.check.CheckTlsSettings;
 import io.vertx.core.net.ClientOptionsBase;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
@@ -14,22 +14,22 @@ import org.jspecify.annotations.Nullable;
 /** Configures TLS and the trusted certificates for probes. */
 final class ClientTls {
   /** The JVM's trust store. It is loaded once, because that takes tens of milliseconds. */
-  private static final TrustManagerFactory JAVAS = factory(null);
+  private static final TrustManagerFactory JVM_TRUST = factory(null);
 
   private ClientTls() {}
 
   /** Applies a check's TLS settings. The caller configures host name verification. */
-  static void configure(ClientOptionsBase options, TlsTerms tls, int timeoutMillis) {
+  static void configure(ClientOptionsBase options, CheckTlsSettings tls, int timeoutMillis) {
     options.setSsl(true);
     options.setTrustAll(!tls.verify());
     options.setSslHandshakeTimeout(timeoutMillis);
     options.setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
     if (tls.verify()) {
-      options.setTrustOptions(TrustOptions.wrap(tls.ca() == null ? JAVAS : own(tls)));
+      options.setTrustOptions(TrustOptions.wrap(tls.ca() == null ? JVM_TRUST : customTrust(tls)));
     }
   }
 
-  private static TrustManagerFactory own(TlsTerms tls) {
+  private static TrustManagerFactory customTrust(CheckTlsSettings tls) {
     try {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
@@ -50,8 +50,8 @@ final class ClientTls {
           TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
       factory.init(store);
       return factory;
-    } catch (GeneralSecurityException broken) {
-      throw new IllegalStateException("Cannot load the JVM's default trust store.", broken);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("Cannot load the JVM's default trust store.", e);
     }
   }
 }

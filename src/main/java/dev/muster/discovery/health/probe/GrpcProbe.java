@@ -3,10 +3,9 @@ package dev.muster.discovery.health.probe;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
-import dev.muster.discovery.StatusWording;
 import dev.muster.discovery.health.check.CheckSpec;
-import dev.muster.discovery.health.check.ProbeResult;
-import dev.muster.discovery.health.check.TlsTerms;
+import dev.muster.discovery.health.check.CheckTlsSettings;
+import dev.muster.discovery.instance.StatusWording;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpVersion;
@@ -35,87 +34,89 @@ final class GrpcProbe {
 
   private static final int MESSAGE_BYTES_MAX = 1 << 10;
 
-  private final Attempt attempt;
+  private final RunningProbe probe;
   private final CheckSpec.Grpc spec;
 
   /** Confined to one event loop. */
-  private byte @Nullable [] answer;
+  private byte @Nullable [] responseMessage;
 
-  private GrpcProbe(Attempt attempt, CheckSpec.Grpc spec) {
-    this.attempt = attempt;
+  private GrpcProbe(RunningProbe probe, CheckSpec.Grpc spec) {
+    this.probe = probe;
     this.spec = spec;
   }
 
-  static void run(Attempt attempt, CheckSpec.Grpc spec, InetAddress judged) {
-    new GrpcProbe(attempt, spec).run(judged);
+  static void run(RunningProbe probe, CheckSpec.Grpc spec, InetAddress approved) {
+    new GrpcProbe(probe, spec).run(approved);
   }
 
-  private void run(InetAddress judged) {
+  private void run(InetAddress approved) {
     GrpcClient client =
         GrpcClient.client(
-            attempt.vertx(),
+            probe.vertx(),
             new GrpcClientOptions()
                 .setMaxMessageSize(MESSAGE_BYTES_MAX)
                 .setTransportOptions(transport()));
-    attempt.closing(() -> client.close());
+    probe.onFinish(() -> client.close());
     client
-        .request(attempt.socketAddress(judged, attempt.serverName()))
+        .request(probe.socketAddress(approved, probe.serverName()))
         .onSuccess(this::send)
-        .onFailure(attempt::failed);
+        .onFailure(probe::fail);
   }
 
   private HttpClientOptions transport() {
-    TlsTerms tls = spec.tls();
+    CheckTlsSettings tls = spec.tls();
     HttpClientOptions options =
         new HttpClientOptions()
             .setProtocolVersion(HttpVersion.HTTP_2)
             .setHttp2ClearTextUpgrade(false)
             .setHttp2MaxPoolSize(1)
-            .setConnectTimeout(attempt.timeoutMillis())
+            .setConnectTimeout(probe.timeoutMillis())
             .setTracingPolicy(TracingPolicy.IGNORE);
     if (tls != null) {
-      ClientTls.configure(options, tls, attempt.timeoutMillis());
+      ClientTls.configure(options, tls, probe.timeoutMillis());
       options.setUseAlpn(true).setVerifyHost(tls.verify());
     }
     return options;
   }
 
   private void send(GrpcClientRequest<Buffer, Buffer> request) {
-    attempt.stage("waiting for the response");
+    probe.setStage("waiting for the response");
     request.serviceName(HEALTH).methodName("Check");
-    request.exceptionHandler(attempt::failed);
-    request.response().onSuccess(this::answered).onFailure(attempt::failed);
-    request.end(Buffer.buffer(question(spec.service()))).onFailure(attempt::failed);
+    request.exceptionHandler(probe::fail);
+    request.response().onSuccess(this::onResponse).onFailure(probe::fail);
+    request.end(Buffer.buffer(encodeRequest(spec.service()))).onFailure(probe::fail);
   }
 
-  private void answered(GrpcClientResponse<Buffer, Buffer> response) {
-    response.exceptionHandler(attempt::failed);
+  private void onResponse(GrpcClientResponse<Buffer, Buffer> response) {
+    response.exceptionHandler(probe::fail);
     response.errorHandler(
-        error -> attempt.finish(ProbeResult.critical("gRPC error " + error.name())));
-    response.invalidMessageHandler(attempt::failed);
-    response.handler(this::told);
-    response.endHandler(ended -> attempt.finish(judge(response)));
+        error -> probe.finish(ProbeResult.critical("gRPC error " + error.name())));
+    response.invalidMessageHandler(probe::fail);
+    response.handler(this::onMessage);
+    response.endHandler(ended -> probe.finish(toResult(response)));
   }
 
-  private void told(Buffer message) {
-    if (answer != null) {
-      attempt.finish(ProbeResult.critical(StatusWording.GRPC_EXTRA_MESSAGE));
+  private void onMessage(Buffer message) {
+    if (responseMessage != null) {
+      probe.finish(ProbeResult.critical(StatusWording.GRPC_EXTRA_MESSAGE));
     }
-    answer = message.getBytes();
+    responseMessage = message.getBytes();
   }
 
-  private ProbeResult judge(GrpcClientResponse<Buffer, Buffer> response) {
+  private ProbeResult toResult(GrpcClientResponse<Buffer, Buffer> response) {
     GrpcStatus status = response.status();
     if (status == null) {
       return ProbeResult.critical("the response has no gRPC status");
     }
     if (status != GrpcStatus.OK) {
-      String told = response.statusMessage();
+      String statusMessage = response.statusMessage();
       return ProbeResult.critical(
-          "gRPC status " + status.name() + (told == null || told.isEmpty() ? "" : ": " + told));
+          "gRPC status "
+              + status.name()
+              + (statusMessage == null || statusMessage.isEmpty() ? "" : ": " + statusMessage));
     }
     try {
-      int serving = answer == null ? 0 : status(answer);
+      int serving = responseMessage == null ? 0 : decodeStatus(responseMessage);
       String name =
           serving >= 0 && serving < STATUSES.length
               ? STATUSES[serving]
@@ -127,7 +128,7 @@ final class GrpcProbe {
   }
 
   /** {@code message HealthCheckRequest { string service = 1; }} */
-  private static byte[] question(String service) {
+  private static byte[] encodeRequest(String service) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {
       CodedOutputStream message = CodedOutputStream.newInstance(bytes);
@@ -142,7 +143,7 @@ final class GrpcProbe {
   }
 
   /** {@code message HealthCheckResponse { ServingStatus status = 1; }} */
-  private static int status(byte[] bytes) throws IOException {
+  private static int decodeStatus(byte[] bytes) throws IOException {
     CodedInputStream message = CodedInputStream.newInstance(bytes);
     int status = 0;
     for (int tag = message.readTag(); tag != 0; tag = message.readTag()) {

@@ -1,10 +1,9 @@
 package dev.muster.discovery.health.probe;
 
-import dev.muster.discovery.Health;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.check.CheckSpec;
-import dev.muster.discovery.health.check.ProbeResult;
-import dev.muster.discovery.health.check.TlsTerms;
+import dev.muster.discovery.health.check.CheckTlsSettings;
+import dev.muster.discovery.instance.Health;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
@@ -36,44 +35,44 @@ final class HttpProbe {
   private static final int REDIRECTS_MAX = 10;
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
-  private final Attempt attempt;
+  private final RunningProbe probe;
   private final CheckSpec.Http spec;
-  private final InetAddress judged;
+  private final InetAddress approved;
   private final String method;
   private final String path;
   private final int redirects;
 
   private HttpProbe(
-      Attempt attempt,
+      RunningProbe probe,
       CheckSpec.Http spec,
-      InetAddress judged,
+      InetAddress approved,
       String method,
       String path,
       int redirects) {
-    this.attempt = attempt;
+    this.probe = probe;
     this.spec = spec;
-    this.judged = judged;
+    this.approved = approved;
     this.method = method;
     this.path = path;
     this.redirects = redirects;
   }
 
-  static void run(Attempt attempt, CheckSpec.Http spec, InetAddress judged) {
-    new HttpProbe(attempt, spec, judged, spec.method(), spec.path(), 0).run();
+  static void run(RunningProbe probe, CheckSpec.Http spec, InetAddress approved) {
+    new HttpProbe(probe, spec, approved, spec.method(), spec.path(), 0).run();
   }
 
   private void run() {
-    HttpClient client = attempt.vertx().createHttpClient(options());
-    attempt.closing(() -> client.close());
+    HttpClient client = probe.vertx().createHttpClient(options());
+    probe.onFinish(() -> client.close());
     RequestOptions request =
         new RequestOptions()
-            .setServer(attempt.socketAddress(judged, attempt.serverName()))
-            .setHost(attempt.serverName())
-            .setPort(attempt.target().port())
+            .setServer(probe.socketAddress(approved, probe.serverName()))
+            .setHost(probe.serverName())
+            .setPort(probe.target().port())
             .setMethod(HttpMethod.valueOf(method))
             .setURI(path)
             .setFollowRedirects(false);
-    client.request(request).onSuccess(this::send).onFailure(attempt::failed);
+    client.request(request).onSuccess(this::send).onFailure(probe::fail);
   }
 
   private HttpClientOptions options() {
@@ -82,50 +81,50 @@ final class HttpProbe {
             .setProtocolVersion(HttpVersion.HTTP_1_1)
             .setKeepAlive(false)
             .setMaxPoolSize(1)
-            .setConnectTimeout(attempt.timeoutMillis())
+            .setConnectTimeout(probe.timeoutMillis())
             .setMaxHeaderSize(HEADER_BYTES_MAX)
             .setTracingPolicy(TracingPolicy.IGNORE);
-    TlsTerms tls = spec.tls();
+    CheckTlsSettings tls = spec.tls();
     if (tls != null) {
-      ClientTls.configure(options, tls, attempt.timeoutMillis());
+      ClientTls.configure(options, tls, probe.timeoutMillis());
       options.setVerifyHost(tls.verify());
     }
     return options;
   }
 
   private void send(HttpClientRequest request) {
-    attempt.stage("waiting for the response");
+    probe.setStage("waiting for the response");
     request.putHeader("user-agent", "muster-check");
-    String address = attempt.serverName();
+    String address = probe.serverName();
     if (address.indexOf(':') >= 0) {
-      request.putHeader("host", "[" + address + "]:" + attempt.target().port()); // RFC 3986, 3.2.2
+      request.putHeader("host", "[" + address + "]:" + probe.target().port()); // RFC 3986, 3.2.2
     }
     for (Map.Entry<String, String> header : spec.headers().entrySet()) {
       request.putHeader(header.getKey(), header.getValue());
     }
-    request.exceptionHandler(attempt::failed);
+    request.exceptionHandler(probe::fail);
     String body = method.equals(spec.method()) ? spec.body() : null;
     (body == null ? request.send() : request.send(body))
-        .onSuccess(this::answered)
-        .onFailure(attempt::failed);
+        .onSuccess(this::onResponse)
+        .onFailure(probe::fail);
   }
 
-  private void answered(HttpClientResponse response) {
+  private void onResponse(HttpClientResponse response) {
     int status = response.statusCode();
-    String told = "HTTP " + status + " " + response.statusMessage();
-    response.exceptionHandler(attempt::failed);
+    String statusLine = "HTTP " + status + " " + response.statusMessage();
+    response.exceptionHandler(probe::fail);
     String next = redirectedPath(response);
     if (next != null) {
       String nextMethod = status >= 307 || method.equals("HEAD") ? method : "GET";
-      new HttpProbe(attempt, spec, judged, nextMethod, next, redirects + 1).run();
+      new HttpProbe(probe, spec, approved, nextMethod, next, redirects + 1).run();
     } else if (!spec.expectedStatus().contains(status)) {
       Health health = status == TOO_MANY_REQUESTS ? Health.WARNING : Health.CRITICAL;
-      quote(response, health, told);
+      finishWithExcerpt(response, health, statusLine);
     } else if (spec.bodyContains() == null) {
-      attempt.finish(ProbeResult.passing(told));
+      probe.finish(ProbeResult.passing(statusLine));
     } else {
-      attempt.stage(told + ", reading its body");
-      search(response, told, spec.bodyContains());
+      probe.setStage(statusLine + ", reading its body");
+      searchBody(response, statusLine, spec.bodyContains());
     }
   }
 
@@ -140,9 +139,9 @@ final class HttpProbe {
     }
     try {
       String scheme = spec.tls() == null ? "http" : "https";
-      String host = attempt.serverName();
+      String host = probe.serverName();
       String authority =
-          (host.contains(":") ? "[" + host + "]" : host) + ":" + attempt.target().port();
+          (host.contains(":") ? "[" + host + "]" : host) + ":" + probe.target().port();
       URI from = new URI(scheme + "://" + spec.headers().getOrDefault("host", authority) + path);
       URI to = new URI(from.resolve(new URI(location)).toASCIIString());
       return origin(to).equalsIgnoreCase(origin(from))
@@ -162,17 +161,17 @@ final class HttpProbe {
   /**
    * Reports an unexpected status, with the start of the body if that arrives before the timeout.
    */
-  private void quote(HttpClientResponse response, Health health, String told) {
-    attempt.known(new ProbeResult.Found(health, told));
+  private void finishWithExcerpt(HttpClientResponse response, Health health, String statusLine) {
+    probe.setFallback(new ProbeResult.Completed(health, statusLine));
     ByteArrayOutputStream excerpt = new ByteArrayOutputStream();
     Runnable end =
         () ->
-            attempt.finish(
-                new ProbeResult.Found(
+            probe.finish(
+                new ProbeResult.Completed(
                     health,
                     excerpt.size() == 0
-                        ? told
-                        : told + ": " + excerpt.toString(StandardCharsets.UTF_8).strip()));
+                        ? statusLine
+                        : statusLine + ": " + excerpt.toString(StandardCharsets.UTF_8).strip()));
     response.handler(
         chunk -> {
           int length = Math.min(chunk.length(), EXCERPT_BYTES_MAX - excerpt.size());
@@ -184,16 +183,16 @@ final class HttpProbe {
     response.endHandler(ended -> end.run());
   }
 
-  private void search(HttpClientResponse response, String told, String text) {
+  private void searchBody(HttpClientResponse response, String statusLine, String text) {
     TextSearch search = new TextSearch(text.getBytes(StandardCharsets.UTF_8));
     response.handler(
         chunk -> {
-          if (search.found(chunk.getBytes(), CheckLimits.BODY_BYTES_MAX)) {
-            attempt.finish(ProbeResult.passing(told));
+          if (search.feed(chunk.getBytes(), CheckLimits.BODY_BYTES_MAX)) {
+            probe.finish(ProbeResult.passing(statusLine));
           } else if (search.searched() >= CheckLimits.BODY_BYTES_MAX) {
-            attempt.finish(
+            probe.finish(
                 ProbeResult.critical(
-                    told
+                    statusLine
                         + ", but the first "
                         + (CheckLimits.BODY_BYTES_MAX >> 10)
                         + " KiB of its body lack the text that is expected"));
@@ -201,7 +200,8 @@ final class HttpProbe {
         });
     response.endHandler(
         ended ->
-            attempt.finish(
-                ProbeResult.critical(told + ", but its body lacks the text that is expected")));
+            probe.finish(
+                ProbeResult.critical(
+                    statusLine + ", but its body lacks the text that is expected")));
   }
 }

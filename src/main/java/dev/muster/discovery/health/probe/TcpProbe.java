@@ -1,6 +1,5 @@
 package dev.muster.discovery.health.probe;
 
-import dev.muster.discovery.health.check.ProbeResult;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import java.net.InetAddress;
@@ -9,15 +8,15 @@ import java.net.InetAddress;
 final class TcpProbe {
   private TcpProbe() {}
 
-  static void run(Attempt attempt, InetAddress judged) {
+  static void run(RunningProbe probe, InetAddress approved) {
     NetClient client =
-        attempt
+        probe
             .vertx()
-            .createNetClient(new NetClientOptions().setConnectTimeout(attempt.timeoutMillis()));
-    attempt.closing(() -> client.close());
+            .createNetClient(new NetClientOptions().setConnectTimeout(probe.timeoutMillis()));
+    probe.onFinish(() -> client.close());
     client
-        .connect(attempt.socketAddress(judged, attempt.target().address()))
-        .onSuccess(socket -> attempt.finish(ProbeResult.passing("connected")))
-        .onFailure(attempt::failed);
+        .connect(probe.socketAddress(approved, probe.target().address()))
+        .onSuccess(socket -> probe.finish(ProbeResult.passing("connected")))
+        .onFailure(probe::fail);
   }
 }

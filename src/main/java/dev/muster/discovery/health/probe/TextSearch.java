@@ -32,8 +32,8 @@ final class TextSearch {
    * Consumes a chunk, and returns whether a match ends in it within the stream's first {@code
    * bytesMax}.
    */
-  boolean found(byte[] part, long bytesMax) {
-    for (byte next : part) {
+  boolean feed(byte[] chunk, long bytesMax) {
+    for (byte next : chunk) {
       if (searched >= bytesMax) {
         return false;
       }

@@ -1,11 +1,9 @@
 package dev.muster.discovery.health.probe;
 
 import dev.muster.discovery.health.check.AddressPolicy;
-import dev.muster.discovery.health.check.AddressRefusedException;
+import dev.muster.discovery.health.check.AddressRejectedException;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.check.CheckSpec;
-import dev.muster.discovery.health.check.ProbeResult;
-import dev.muster.discovery.health.check.Prober;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -25,7 +23,7 @@ import java.util.regex.Pattern;
  */
 public final class VertxProber implements Prober, AutoCloseable {
   private static final int EVENT_LOOPS = 2;
-  private static final int LOOKUPS_AT_ONCE_MAX = 8;
+  private static final int CONCURRENT_LOOKUPS_MAX = 8;
   private static final Pattern NUMERIC = Pattern.compile("[0-9.]+|.*:.*");
 
   private final AddressPolicy policy;
@@ -53,11 +51,11 @@ public final class VertxProber implements Prober, AutoCloseable {
                         .setClassPathResolvingEnabled(false)));
     this.lookups =
         new ThreadPoolExecutor(
-            LOOKUPS_AT_ONCE_MAX,
-            LOOKUPS_AT_ONCE_MAX,
+            CONCURRENT_LOOKUPS_MAX,
+            CONCURRENT_LOOKUPS_MAX,
             30,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(2 * CheckLimits.PROBES_UNDER_WAY_MAX),
+            new ArrayBlockingQueue<>(2 * CheckLimits.PROBES_IN_FLIGHT_MAX),
             task -> {
               Thread thread = new Thread(task, "muster-check-lookup");
               thread.setDaemon(true);
@@ -68,42 +66,43 @@ public final class VertxProber implements Prober, AutoCloseable {
 
   @Override
   public CompletableFuture<ProbeResult> probe(Target target, CheckSpec spec) {
-    Attempt attempt = new Attempt(vertx, target, spec);
+    RunningProbe probe = new RunningProbe(vertx, target, spec);
     if (NUMERIC.matcher(target.address()).matches()) {
-      lookUp(attempt, NameResolver.SYSTEM); // A numeric address is parsed without a DNS query.
-      return attempt.result();
+      lookUp(probe, NameResolver.SYSTEM); // A numeric address is parsed without a DNS query.
+      return probe.result();
     }
     try {
-      lookups.execute(() -> lookUp(attempt, resolver));
+      lookups.execute(() -> lookUp(probe, resolver));
     } catch (RejectedExecutionException full) {
-      attempt.finish(new ProbeResult.NotAsked("too many DNS lookups are in progress"));
+      probe.finish(new ProbeResult.Skipped("too many DNS lookups are in progress"));
     }
-    return attempt.result();
+    return probe.result();
   }
 
-  private void lookUp(Attempt attempt, NameResolver by) {
-    if (attempt.isOver()) {
+  private void lookUp(RunningProbe probe, NameResolver nameResolver) {
+    if (probe.isDone()) {
       return;
     }
-    String name = attempt.target().address();
+    String name = probe.target().address();
     // A slow DNS server is not a failure of the instance.
-    attempt.known(new ProbeResult.NotAsked("the DNS lookup of " + name + " timed out"));
+    probe.setFallback(new ProbeResult.Skipped("the DNS lookup of " + name + " timed out"));
     try {
-      List<InetAddress> resolved = by.resolve(name);
-      InetAddress judged = policy.judge(resolved);
-      if (!attempt.isOver()) {
-        attempt.begun("connecting to " + judged.getHostAddress() + ":" + attempt.target().port());
-        start(attempt, judged);
+      List<InetAddress> resolved = nameResolver.resolve(name);
+      InetAddress approved = policy.selectAddress(resolved);
+      if (!probe.isDone()) {
+        probe.markStarted(
+            "connecting to " + approved.getHostAddress() + ":" + probe.target().port());
+        start(probe, approved);
       }
     } catch (UnknownHostException unknown) {
-      attempt.finish(
-          isNameServersFault(name, unknown)
-              ? new ProbeResult.NotAsked("no DNS server responded for " + name)
+      probe.finish(
+          isDnsServerFailure(name, unknown)
+              ? new ProbeResult.Skipped("no DNS server responded for " + name)
               : ProbeResult.critical("the host name " + name + " is not known"));
-    } catch (AddressRefusedException refused) {
-      attempt.finish(ProbeResult.critical(Attempt.describe(refused)));
+    } catch (AddressRejectedException rejected) {
+      probe.finish(ProbeResult.critical(RunningProbe.describe(rejected)));
     } catch (RuntimeException unexpected) {
-      attempt.failed(unexpected);
+      probe.fail(unexpected);
     }
   }
 
@@ -112,7 +111,7 @@ public final class VertxProber implements Prober, AutoCloseable {
    * EAI_AGAIN from EAI_NONAME only by the C library's message (glibc, musl). A cached failure has
    * only the name as its message, and could be either.
    */
-  private static boolean isNameServersFault(String name, UnknownHostException unknown) {
+  private static boolean isDnsServerFailure(String name, UnknownHostException unknown) {
     String message = unknown.getMessage();
     return message == null
         || message.equals(name)
@@ -120,14 +119,14 @@ public final class VertxProber implements Prober, AutoCloseable {
         || message.endsWith("Try again");
   }
 
-  private static void start(Attempt attempt, InetAddress judged) {
-    CheckSpec spec = attempt.spec();
+  private static void start(RunningProbe probe, InetAddress approved) {
+    CheckSpec spec = probe.spec();
     if (spec instanceof CheckSpec.Http http) {
-      HttpProbe.run(attempt, http, judged);
+      HttpProbe.run(probe, http, approved);
     } else if (spec instanceof CheckSpec.Grpc grpc) {
-      GrpcProbe.run(attempt, grpc, judged);
+      GrpcProbe.run(probe, grpc, approved);
     } else {
-      TcpProbe.run(attempt, judged);
+      TcpProbe.run(probe, approved);
     }
   }
 

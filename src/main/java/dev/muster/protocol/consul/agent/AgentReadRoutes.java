@@ -1,24 +1,24 @@
 package dev.muster.protocol.consul.agent;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.discovery.Health;
+import dev.muster.discovery.instance.Health;
 import dev.muster.protocol.consul.ConsulAdapter;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
-import dev.muster.protocol.consul.catalog.Documents;
+import dev.muster.protocol.consul.catalog.ConsulDocuments;
 import dev.muster.protocol.consul.filter.FilterParser;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Versioned;
+import dev.muster.service.agent.AgentService;
 import dev.muster.service.agent.HealthCheck;
 import dev.muster.service.agent.InstanceIds;
 import dev.muster.service.agent.NodeView;
 import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.cluster.ReplicaStatus;
-import dev.muster.service.discovery.AgentService;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -46,10 +46,10 @@ class AgentReadRoutes implements ConsulRoutes {
   private static final int MEMBER_ALIVE = 1;
 
   private final AgentService agents;
-  private final Documents documents;
+  private final ConsulDocuments documents;
   private final ReplicaStatus replica;
 
-  AgentReadRoutes(AgentService agents, Documents documents, ReplicaStatus replica) {
+  AgentReadRoutes(AgentService agents, ConsulDocuments documents, ReplicaStatus replica) {
     this.replica = replica;
     this.agents = agents;
     this.documents = documents;
@@ -59,17 +59,20 @@ class AgentReadRoutes implements ConsulRoutes {
   public void addTo(Routes routes) {
     routes
         .get("agent/self", Action.BROWSE, this::self)
-        .get("agent/members", Action.BROWSE, reading(this::members))
-        .get("agent/services", Action.BROWSE, reading(this::services))
-        .get("agent/checks", Action.BROWSE, reading(this::checks))
+        .get("agent/members", Action.BROWSE, linearizableRead(this::members))
+        .get("agent/services", Action.BROWSE, linearizableRead(this::services))
+        .get("agent/checks", Action.BROWSE, linearizableRead(this::checks))
         .get("agent/service/{*id}", Action.BROWSE, this::service)
-        .get("agent/health/service/id/{*id}", Action.BROWSE, reading(this::healthById))
-        .get("agent/health/service/name/{name}", Action.BROWSE, reading(this::healthByName));
+        .get("agent/health/service/id/{*id}", Action.BROWSE, linearizableRead(this::healthById))
+        .get(
+            "agent/health/service/name/{name}",
+            Action.BROWSE,
+            linearizableRead(this::healthByName));
   }
 
   private Uni<HttpResult> self(Exchange exchange) {
     String node = NodeAgent.nodeOf(exchange);
-    ObjectNode json = Documents.object();
+    ObjectNode json = ConsulDocuments.object();
     ObjectNode config =
         json.putObject("Config")
             .put("Datacenter", documents.datacenter())
@@ -104,7 +107,7 @@ class AgentReadRoutes implements ConsulRoutes {
   /** Encodes a member. Muster has no gossip, but clients require the gossip protocol versions. */
   private ObjectNode member(String node) {
     ObjectNode json =
-        Documents.object()
+        ConsulDocuments.object()
             .put("Name", node)
             .put("Addr", node)
             .put("Port", 0)
@@ -124,7 +127,8 @@ class AgentReadRoutes implements ConsulRoutes {
   }
 
   private HttpResult services(Exchange exchange, NamespaceView view) {
-    return filtered(exchange, "ID", local(exchange, view, null).map(documents::agentService));
+    return filteredResponse(
+        exchange, "ID", localServices(exchange, view, null).map(documents::agentService));
   }
 
   private HttpResult checks(Exchange exchange, NamespaceView view) {
@@ -134,7 +138,7 @@ class AgentReadRoutes implements ConsulRoutes {
         Stream.concat(
             Stream.ofNullable(view.callerMaintenance()).map(HealthCheck::nodeMaintenance),
             node.nodeChecks());
-    return filtered(
+    return filteredResponse(
         exchange,
         "CheckID",
         Stream.concat(
@@ -181,7 +185,8 @@ class AgentReadRoutes implements ConsulRoutes {
 
   private HttpResult healthByName(Exchange exchange, NamespaceView view) {
     String name = exchange.path("name");
-    var entries = local(exchange, view, null).filter(entry -> entry.name().equals(name)).toList();
+    var entries =
+        localServices(exchange, view, null).filter(entry -> entry.name().equals(name)).toList();
     return entries.isEmpty()
         ? ConsulJson.respond(404, List.of())
         : health(exchange, entries, entries.stream().map(this::summary).toList());
@@ -190,7 +195,7 @@ class AgentReadRoutes implements ConsulRoutes {
   /** Reports the worst health in the status code, for load balancers. */
   private static HttpResult health(Exchange exchange, List<ServiceEntry> entries, Object json) {
     int status =
-        switch (worst(entries)) {
+        switch (worstHealth(entries)) {
           case PASSING -> 200;
           case WARNING -> 429;
           case CRITICAL -> 503;
@@ -198,28 +203,31 @@ class AgentReadRoutes implements ConsulRoutes {
     boolean text =
         exchange.parameter("format", "").equals("text")
             || exchange.header("Accept").startsWith("text/plain");
-    return text ? ConsulAdapter.text(status, aggregate(entries)) : ConsulJson.respond(status, json);
+    return text
+        ? ConsulAdapter.text(status, aggregateStatus(entries))
+        : ConsulJson.respond(status, json);
   }
 
   private ObjectNode summary(ServiceEntry entry) {
-    ObjectNode json = Documents.object().put("AggregatedStatus", aggregate(List.of(entry)));
+    ObjectNode json =
+        ConsulDocuments.object().put("AggregatedStatus", aggregateStatus(List.of(entry)));
     json.set("Service", documents.agentService(entry));
     documents.serviceChecks(entry).forEach(json.putArray("Checks")::add);
     return json;
   }
 
-  private static String aggregate(List<ServiceEntry> entries) {
+  private static String aggregateStatus(List<ServiceEntry> entries) {
     return entries.stream().anyMatch(ServiceEntry::isInMaintenance)
         ? HealthCheck.MAINTENANCE_TYPE
-        : worst(entries).text();
+        : worstHealth(entries).text();
   }
 
-  private static Health worst(List<ServiceEntry> entries) {
-    return entries.stream().map(ServiceEntry::health).reduce(Health.PASSING, Health::or);
+  private static Health worstHealth(List<ServiceEntry> entries) {
+    return entries.stream().map(ServiceEntry::health).reduce(Health.PASSING, Health::worse);
   }
 
   /** Reads linearizably, because a real agent always shows the client's own writes. */
-  private Routes.Handler reading(BiFunction<Exchange, NamespaceView, HttpResult> render) {
+  private Routes.Handler linearizableRead(BiFunction<Exchange, NamespaceView, HttpResult> render) {
     return exchange ->
         agents
             .browse(
@@ -234,20 +242,20 @@ class AgentReadRoutes implements ConsulRoutes {
 
   private static ServiceEntry byId(Exchange exchange, NamespaceView view) {
     String id = exchange.path("id");
-    return local(exchange, view, id)
+    return localServices(exchange, view, id)
         .findFirst()
-        .orElseThrow(() -> NodeAgent.unknown("service", id, NodeAgent.nodeOf(exchange)));
+        .orElseThrow(() -> NodeAgent.unknownIdError("service", id, NodeAgent.nodeOf(exchange)));
   }
 
-  private static Stream<ServiceEntry> local(
+  private static Stream<ServiceEntry> localServices(
       Exchange exchange, NamespaceView view, @Nullable String id) {
     return ServiceEntry.registeredOn(view, NodeAgent.nodeOf(exchange), id);
   }
 
-  private static HttpResult filtered(
+  private static HttpResult filteredResponse(
       Exchange exchange, String idField, Stream<ObjectNode> objects) {
     return ConsulJson.ok(
-        Documents.keyedBy(
+        ConsulDocuments.keyedBy(
             idField, objects.filter(FilterParser.parse(exchange.parameter("filter", "")))));
   }
 }

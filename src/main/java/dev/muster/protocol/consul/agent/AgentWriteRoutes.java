@@ -1,10 +1,10 @@
 package dev.muster.protocol.consul.agent;
 
-import static dev.muster.protocol.consul.agent.Fields.or;
+import static dev.muster.protocol.consul.agent.GoFields.or;
 
-import dev.muster.discovery.Health;
-import dev.muster.discovery.LeaseReports;
+import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.health.check.CheckLimits;
+import dev.muster.discovery.instance.Health;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulJson;
@@ -79,7 +79,8 @@ class AgentWriteRoutes implements ConsulRoutes {
           "check/" + status + "/{*id}",
           Action.INSTANCE_PUT,
           exchange ->
-              heartbeat(exchange, LeaseReports.Told.of(status, exchange.parameter("note", ""))));
+              heartbeat(
+                  exchange, HealthReports.HealthReport.of(status, exchange.parameter("note", ""))));
     }
   }
 
@@ -108,7 +109,7 @@ class AgentWriteRoutes implements ConsulRoutes {
     return agent
         .register(
             service, NodeAgent.nodeOf(exchange), extras -> {}, new CheckBatch(byId, false, replace))
-        .call(agent::settle);
+        .call(agent::propagateChecks);
   }
 
   private Uni<?> deregister(Exchange exchange) {
@@ -122,47 +123,50 @@ class AgentWriteRoutes implements ConsulRoutes {
                     view,
                     view.service(id)
                         .orElseThrow(
-                            () -> NodeAgent.unknown("service", id, NodeAgent.nodeOf(exchange)))))
-        .call(agent::settle);
+                            () ->
+                                NodeAgent.unknownIdError(
+                                    "service", id, NodeAgent.nodeOf(exchange)))))
+        .call(agent::propagateChecks);
   }
 
   private Uni<?> registerCheck(Exchange exchange, CheckDefinition check) {
-    CheckBatch batch = CheckBatch.of(check.idOr(Fields.required("Name", check.name())), check);
+    CheckBatch batch = CheckBatch.of(check.idOr(GoFields.required("Name", check.name())), check);
     String serviceId = or(check.serviceId(), "");
     NodeAgent agent = agents.local(exchange);
     Uni<Void> written =
         serviceId.isEmpty()
             ? agent.putNodeChecks(batch)
             : agent.service(serviceId).chain(service -> agent.putChecks(service, batch));
-    return written.call(agent::settle);
+    return written.call(agent::propagateChecks);
   }
 
   private Uni<?> deregisterCheck(Exchange exchange) {
     String id = exchange.path("id");
     NodeAgent agent = agents.local(exchange);
     return agent
-        .holderOf(id)
+        .findCheckHolder(id)
         .call(
-            holder ->
-                id.equals(HealthCheck.SERVICE_MAINTENANCE + holder.id())
-                    ? setMaintenance(exchange, holder, "")
-                    : agent.removeCheck(holder, id))
-        .call(agent::settle);
+            checkHolder ->
+                id.equals(HealthCheck.SERVICE_MAINTENANCE + checkHolder.id())
+                    ? setMaintenance(exchange, checkHolder, "")
+                    : agent.removeCheck(checkHolder, id))
+        .call(agent::propagateChecks);
   }
 
   private Uni<?> updateCheck(Exchange exchange) {
     return ConsulJson.read(exchange, CheckUpdate.class)
         .map(
             update ->
-                new LeaseReports.Told(Fields.status(or(update.status, "")), or(update.output, "")))
+                new HealthReports.HealthReport(
+                    GoFields.status(or(update.status, "")), or(update.output, "")))
         .call(report -> heartbeat(exchange, report));
   }
 
-  private Uni<?> heartbeat(Exchange exchange, LeaseReports.Told report) {
+  private Uni<?> heartbeat(Exchange exchange, HealthReports.HealthReport report) {
     String id = exchange.path("id");
     NodeAgent agent = agents.local(exchange);
     return agent
-        .holderOf(id)
+        .findCheckHolder(id)
         .call(
             entry -> {
               HealthCheck check = entry.check(id).orElseThrow();
@@ -176,7 +180,7 @@ class AgentWriteRoutes implements ConsulRoutes {
                   report.health() == Health.PASSING && check.status() == Health.PASSING;
               return routine
                   ? agent.renew(entry, null)
-                  : agent.renew(entry, report).call(agent::settle);
+                  : agent.renew(entry, report).call(agent::propagateChecks);
             });
   }
 

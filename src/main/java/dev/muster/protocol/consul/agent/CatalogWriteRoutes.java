@@ -1,6 +1,6 @@
 package dev.muster.protocol.consul.agent;
 
-import static dev.muster.protocol.consul.agent.Fields.or;
+import static dev.muster.protocol.consul.agent.GoFields.or;
 
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulRoutes;
@@ -65,77 +65,79 @@ class CatalogWriteRoutes implements ConsulRoutes {
   }
 
   private Uni<?> register(Exchange exchange, Register body) {
-    NodeAgent agent = agents.named(exchange, Fields.required("Node", body.node));
+    NodeAgent agent = agents.named(exchange, GoFields.required("Node", body.node));
     String serviceId = body.service == null ? "" : body.service.serviceId();
-    boolean touchesOthers =
-        serviceId.isEmpty() || !List.of("", serviceId).containsAll(byService(body, "").keySet());
+    boolean affectsOtherServices =
+        serviceId.isEmpty()
+            || !List.of("", serviceId).containsAll(groupChecksByService(body, "").keySet());
     return agent
-        .view(touchesOthers ? null : serviceId)
+        .view(affectsOtherServices ? null : serviceId)
         .call(view -> register(agent, view, body))
-        .call(agent::settle);
+        .call(agent::propagateChecks);
   }
 
   private static Uni<Void> register(NodeAgent agent, NodeView view, Register body) {
     ServiceDefinition service = body.service;
-    Optional<String> known = view.address().filter(any -> body.skipNodeUpdate);
-    String address = known.orElseGet(() -> Fields.required("Address", body.address));
+    Optional<String> existingAddress = view.address().filter(any -> body.skipNodeUpdate);
+    String address = existingAddress.orElseGet(() -> GoFields.required("Address", body.address));
     Consumer<Extras> describeNode =
         extras -> {
           extras.put(Extras.Key.NODE_ADDRESS, address);
           extras.put(Extras.Key.NODE_ID, or(body.id, ""));
-          extras.putJson(Extras.Key.NODE_META, Fields.map(body.nodeMeta), Map.of());
+          extras.putJson(Extras.Key.NODE_META, GoFields.map(body.nodeMeta), Map.of());
         };
     // If the node record cannot be stored, the caller can still register a service. The service
     // then carries the node's fields.
     boolean storesNode = view.extended() && agent.mayRegisterNodes();
     String serviceId = service == null ? "" : service.serviceId();
-    Map<String, Map<String, CheckDefinition>> checks = byService(body, storesNode ? "" : serviceId);
+    Map<String, Map<String, CheckDefinition>> checks =
+        groupChecksByService(body, storesNode ? "" : serviceId);
     for (String owner : checks.keySet()) {
       if (!owner.isEmpty() && !owner.equals(serviceId) && view.service(owner).isEmpty()) {
-        throw NodeAgent.unknown("service", owner, or(body.node, ""));
+        throw NodeAgent.unknownIdError("service", owner, or(body.node, ""));
       }
     }
 
-    Uni<Void> done = Uni.createFrom().voidItem();
-    if (known.isEmpty() && (storesNode || (service == null && checks.isEmpty()))) {
-      done = done.chain(() -> agent.putNode(view, address, describeNode));
+    Uni<Void> writes = Uni.createFrom().voidItem();
+    if (existingAddress.isEmpty() && (storesNode || (service == null && checks.isEmpty()))) {
+      writes = writes.chain(() -> agent.putNode(view, address, describeNode));
     }
     if (service != null) {
-      var own =
+      var serviceChecks =
           new CheckBatch(
               Objects.requireNonNullElse(checks.remove(serviceId), Map.of()), true, false);
-      done = done.chain(() -> agent.register(service, address, describeNode, own));
+      writes = writes.chain(() -> agent.register(service, address, describeNode, serviceChecks));
     }
-    for (var others : checks.entrySet()) {
-      var batch = new CheckBatch(others.getValue(), true, false);
-      done =
-          done.chain(
+    for (var ownerChecks : checks.entrySet()) {
+      var batch = new CheckBatch(ownerChecks.getValue(), true, false);
+      writes =
+          writes.chain(
               () ->
-                  others.getKey().isEmpty()
+                  ownerChecks.getKey().isEmpty()
                       ? agent.putNodeChecks(batch)
-                      : agent.putChecks(view.service(others.getKey()).orElseThrow(), batch));
+                      : agent.putChecks(view.service(ownerChecks.getKey()).orElseThrow(), batch));
     }
-    return done;
+    return writes;
   }
 
   /** Validates the checks and groups them by service ID. Node checks have an empty service ID. */
-  private static Map<String, Map<String, CheckDefinition>> byService(
-      Register body, String otherwise) {
+  private static Map<String, Map<String, CheckDefinition>> groupChecksByService(
+      Register body, String defaultServiceId) {
     List<CheckDefinition> all = CheckDefinition.all(body.check, body.checks);
     Limits.atMost("node.checks", all.size(), NodeRecords.PER_NODE_MAX, "checks");
     Map<String, Map<String, CheckDefinition>> checks = new TreeMap<>();
     for (CheckDefinition check : all) {
       check.initialStatus(); // Rejects an invalid status before anything is written.
       checks
-          .computeIfAbsent(or(check.serviceId(), otherwise), owner -> new LinkedHashMap<>())
-          .put(Fields.required("CheckID", check.idOr(or(check.name(), ""))), check);
+          .computeIfAbsent(or(check.serviceId(), defaultServiceId), owner -> new LinkedHashMap<>())
+          .put(GoFields.required("CheckID", check.idOr(or(check.name(), ""))), check);
     }
     return checks;
   }
 
   /** Removes a service, or else a check, or else the whole node. */
   private Uni<?> deregister(Exchange exchange, Deregister body) {
-    NodeAgent agent = agents.named(exchange, Fields.required("Node", body.node));
+    NodeAgent agent = agents.named(exchange, GoFields.required("Node", body.node));
     String serviceId = or(body.serviceId, "");
     String checkId = or(body.checkId, "");
     return agent
@@ -153,6 +155,6 @@ class CatalogWriteRoutes implements ConsulRoutes {
                       view.holdersOf(checkId).toList(),
                       holder -> agent.removeCheck(holder, checkId));
             })
-        .call(agent::settle);
+        .call(agent::propagateChecks);
   }
 }

@@ -1,16 +1,16 @@
 package dev.muster.protocol.consul.agent;
 
-import static dev.muster.protocol.consul.agent.Fields.or;
+import static dev.muster.protocol.consul.agent.GoFields.or;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.discovery.Health;
 import dev.muster.discovery.health.check.CheckLimits;
+import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
-import dev.muster.discovery.health.check.CheckTerms;
+import dev.muster.discovery.health.check.CheckTlsSettings;
 import dev.muster.discovery.health.check.StatusRanges;
 import dev.muster.discovery.health.check.TargetPort;
-import dev.muster.discovery.health.check.TlsTerms;
+import dev.muster.discovery.instance.Health;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Query;
 import java.nio.charset.StandardCharsets;
@@ -71,38 +71,38 @@ record CheckDefinition(
 
   /** Joins the fields {@code Check} and {@code Checks}. */
   static List<CheckDefinition> all(
-      @Nullable CheckDefinition one, @Nullable List<CheckDefinition> more) {
-    return Stream.concat(Stream.ofNullable(one), Fields.list(more).stream()).toList();
+      @Nullable CheckDefinition check, @Nullable List<CheckDefinition> checks) {
+    return Stream.concat(Stream.ofNullable(check), GoFields.list(checks).stream()).toList();
   }
 
   /** Returns whether this is the empty object that some clients send for no check. */
   boolean isBlank() {
     return ttlMillis() == 0
-        && Fields.millis("Interval", interval) == 0
-        && Fields.list(args).isEmpty()
-        && Stream.of(http, tcp, grpc, aliasService, aliasNode).noneMatch(Fields::isSet);
+        && GoFields.millis("Interval", interval) == 0
+        && GoFields.list(args).isEmpty()
+        && Stream.of(http, tcp, grpc, aliasService, aliasNode).noneMatch(GoFields::isSet);
   }
 
-  String idOr(String otherwise) {
-    return or(checkId, or(id, otherwise));
+  String idOr(String defaultId) {
+    return or(checkId, or(id, defaultId));
   }
 
   Health initialStatus() {
-    return Fields.status(or(status, Health.CRITICAL.text()));
+    return GoFields.status(or(status, Health.CRITICAL.text()));
   }
 
   long ttlMillis() {
-    return Fields.millis("TTL", ttl);
+    return GoFields.millis("TTL", ttl);
   }
 
   /** Returns how long the check may stay critical, or 0 for no limit. */
   long deregisterMillis() {
-    long millis = Fields.millis("DeregisterCriticalServiceAfter", deregisterCriticalServiceAfter);
+    long millis = GoFields.millis("DeregisterCriticalServiceAfter", deregisterCriticalServiceAfter);
     return millis == 0 ? 0 : Math.max(millis, DEREGISTER_MILLIS_MIN);
   }
 
   void requireSupported() {
-    if (Stream.of(http, tcp, grpc).filter(Fields::isSet).count() != (ttlMillis() == 0 ? 1 : 0)) {
+    if (Stream.of(http, tcp, grpc).filter(GoFields::isSet).count() != (ttlMillis() == 0 ? 1 : 0)) {
       throw MusterException.invalidField(
           "Check",
           "must have exactly one of TTL, HTTP, TCP and GRPC. Other types are not supported");
@@ -121,23 +121,23 @@ record CheckDefinition(
       throw MusterException.invalidField(
           "Check", "must target an http or https URL, a path, or host:port");
     }
-    CheckTerms terms = terms(specId, port(target, address), extended);
+    CheckSettings settings = settings(specId, port(target, address), extended);
     String path = or(target.group("path"), "/");
-    if (Fields.isSet(tcp)) {
-      return new CheckSpec.Tcp(terms);
+    if (GoFields.isSet(tcp)) {
+      return new CheckSpec.Tcp(settings);
     }
-    if (Fields.isSet(grpc)) {
-      return new CheckSpec.Grpc(terms, path.substring(1), grpcUseTls ? tls() : null);
+    if (GoFields.isSet(grpc)) {
+      return new CheckSpec.Grpc(settings, path.substring(1), grpcUseTls ? tls() : null);
     }
     return new CheckSpec.Http(
-        terms,
+        settings,
         path.startsWith("/") ? path : "/" + path,
         or(method, "GET").toUpperCase(Locale.ROOT),
         headers(target.group("user")),
         StatusRanges.SUCCESS,
         null,
         isHttps(target) ? tls() : null,
-        Fields.isSet(body) ? body : null,
+        GoFields.isSet(body) ? body : null,
         extended);
   }
 
@@ -151,7 +151,7 @@ record CheckDefinition(
       if (!host.isEmpty()) {
         throw MusterException.invalidField("Check", "needs a port after '" + host + "'");
       }
-      return new TargetPort.First();
+      return new TargetPort.Main();
     }
     int port = Integer.parseInt(or(target.group("port"), isHttps(target) ? "443" : "80"));
     return AGENT_HOSTS.contains(host) || host.equalsIgnoreCase(address)
@@ -159,17 +159,17 @@ record CheckDefinition(
         : new TargetPort.Remote(host, port);
   }
 
-  private CheckTerms terms(String specId, TargetPort port, boolean extended) {
-    long intervalMillis = (Fields.millis("Interval", interval) + 999) / 1_000 * 1_000;
+  private CheckSettings settings(String specId, TargetPort port, boolean extended) {
+    long intervalMillis = (GoFields.millis("Interval", interval) + 999) / 1_000 * 1_000;
     if (intervalMillis == 0) {
       throw MusterException.invalidField("Interval", "is required in HTTP, TCP and GRPC checks");
     }
-    long requested = Fields.millis("Timeout", timeout);
+    long requested = GoFields.millis("Timeout", timeout);
     long timeoutMillis =
         requested == 0
             ? TIMEOUT_MILLIS_DEFAULT
             : Math.max(requested, CheckLimits.TIMEOUT_MILLIS_MIN);
-    return new CheckTerms(
+    return new CheckSettings(
         specId,
         port,
         intervalMillis,
@@ -190,12 +190,14 @@ record CheckDefinition(
       headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
     }
     if (header != null) {
-      header.forEach((field, values) -> headers.put(field, String.join(", ", Fields.list(values))));
+      header.forEach(
+          (field, values) -> headers.put(field, String.join(", ", GoFields.list(values))));
     }
     return headers;
   }
 
-  private TlsTerms tls() {
-    return new TlsTerms(!tlsSkipVerify, Fields.isSet(tlsServerName) ? tlsServerName : null, null);
+  private CheckTlsSettings tls() {
+    return new CheckTlsSettings(
+        !tlsSkipVerify, GoFields.isSet(tlsServerName) ? tlsServerName : null, null);
   }
 }

@@ -1,26 +1,26 @@
 package dev.muster.protocol.consul.agent;
 
-import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.LeaseReports;
-import dev.muster.discovery.Presence;
-import dev.muster.discovery.Registration;
-import dev.muster.discovery.Safeguards;
+import dev.muster.discovery.health.HealthReports;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.Safeguards;
+import dev.muster.discovery.registration.Presence;
+import dev.muster.discovery.registration.Registration;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulConfig;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
+import dev.muster.service.agent.AgentService;
 import dev.muster.service.agent.Extras;
 import dev.muster.service.agent.InstanceIds;
 import dev.muster.service.agent.NodeRecords;
 import dev.muster.service.agent.NodeView;
 import dev.muster.service.agent.ServiceEntry;
-import dev.muster.service.discovery.AgentService;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.kv.KvSessionService;
 import dev.muster.service.watch.ReadOptions;
@@ -75,7 +75,7 @@ final class NodeAgent {
     return exchange.call().caller().address();
   }
 
-  static MusterException unknown(String kind, String id, String node) {
+  static MusterException unknownIdError(String kind, String id, String node) {
     return new MusterException(
         ErrorCode.UNKNOWN_INSTANCE, "Unknown " + kind + " ID \"" + id + "\" on node " + node + ".");
   }
@@ -91,14 +91,15 @@ final class NodeAgent {
   }
 
   Uni<ServiceEntry> service(String id) {
-    return view(id).map(view -> view.service(id).orElseThrow(() -> unknown("service", id, node)));
+    return view(id)
+        .map(view -> view.service(id).orElseThrow(() -> unknownIdError("service", id, node)));
   }
 
   /**
    * Finds the instance or record that stores a check. Heartbeats call this, so it reads locally
    * first.
    */
-  Uni<ServiceEntry> holderOf(String checkId) {
+  Uni<ServiceEntry> findCheckHolder(String checkId) {
     String likelyService =
         checkId.substring(
             checkId.startsWith(DEFAULT_CHECK_PREFIX) ? DEFAULT_CHECK_PREFIX.length() : 0);
@@ -114,7 +115,7 @@ final class NodeAgent {
                 found.isPresent()
                     ? Uni.createFrom().item(found)
                     : locate(ReadOptions.LINEARIZABLE, search))
-        .map(found -> found.orElseThrow(() -> unknown("check", checkId, node)));
+        .map(found -> found.orElseThrow(() -> unknownIdError("check", checkId, node)));
   }
 
   boolean mayRegisterNodes() {
@@ -183,13 +184,13 @@ final class NodeAgent {
                     current -> {
                       Registration base = current == null ? initial : current;
                       if (base == null) {
-                        throw unknown("service", id, node);
+                        throw unknownIdError("service", id, node);
                       }
                       var editor =
                           new RegistrationEditor(key.service(), id, base, before.extended());
                       edit.accept(editor);
                       standalone.clear();
-                      standalone.putAll(place(checks, editor, before));
+                      standalone.putAll(assignChecks(checks, editor, before));
                       for (String check : checks.byId().keySet()) {
                         // Searching the node for duplicates is slow, so it is skipped for generated
                         // IDs, which no other service can have.
@@ -240,7 +241,7 @@ final class NodeAgent {
    * Adds the checks that fit into the instance, and returns the others, which need their own
    * records.
    */
-  private static Map<String, CheckDefinition> place(
+  private static Map<String, CheckDefinition> assignChecks(
       CheckBatch checks, RegistrationEditor editor, NodeView node) {
     editor.removeChecks(label -> checks.replace());
     Map<String, CheckDefinition> standalone = new TreeMap<>();
@@ -274,7 +275,7 @@ final class NodeAgent {
   /** Stores standalone checks of a service, or of the node if the owner is null. */
   private Uni<Void> putRecords(NodeView view, @Nullable ServiceEntry owner, CheckBatch checks) {
     String nodeAddress = view.address().orElse(node);
-    String target = owner == null ? nodeAddress : Fields.or(owner.address(), nodeAddress);
+    String target = owner == null ? nodeAddress : GoFields.or(owner.address(), nodeAddress);
     return inSequence(
         List.copyOf(checks.byId().entrySet()),
         check ->
@@ -392,7 +393,7 @@ final class NodeAgent {
     return holder.isRecord() ? remove(holder) : update(holder, editor -> editor.removeCheck(id));
   }
 
-  Uni<Void> renew(ServiceEntry holder, LeaseReports.@Nullable Told report) {
+  Uni<Void> renew(ServiceEntry holder, HealthReports.@Nullable HealthReport report) {
     return services.agents.renew(call, holder, report).replaceWithVoid();
   }
 
@@ -424,7 +425,7 @@ final class NodeAgent {
    * effects of its write immediately. Failures are ignored, because leader tasks do the same work
    * later.
    */
-  Uni<Void> settle() {
+  Uni<Void> propagateChecks() {
     return services
         .sessions
         .endFailedOn(namespace, node)

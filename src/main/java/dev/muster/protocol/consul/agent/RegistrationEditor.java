@@ -1,16 +1,16 @@
 package dev.muster.protocol.consul.agent;
 
-import static dev.muster.protocol.consul.agent.Fields.or;
+import static dev.muster.protocol.consul.agent.GoFields.or;
 
-import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
-import dev.muster.discovery.Health;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceStatus;
-import dev.muster.discovery.Presence;
-import dev.muster.discovery.Registration;
 import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.registration.Presence;
+import dev.muster.discovery.registration.Registration;
 import dev.muster.error.MusterException;
 import dev.muster.service.agent.CheckLabel;
 import dev.muster.service.agent.Extras;
@@ -127,7 +127,7 @@ final class RegistrationEditor {
     String component;
     if (check.ttlMillis() > 0) {
       component = InstanceStatus.HEARTBEAT;
-      lease(check);
+      setLease(check);
     } else {
       CheckSpec spec = check.toSpec("consul-" + InstanceIds.hash(id), instance.address(), extended);
       component = InstanceStatus.CHECK + spec.id();
@@ -147,7 +147,7 @@ final class RegistrationEditor {
             ""));
   }
 
-  private void lease(CheckDefinition check) {
+  private void setLease(CheckDefinition check) {
     if (isLeased()) {
       throw MusterException.invalidField(
           "TTL", "is supported in only one check of a service until all members are upgraded");
@@ -181,8 +181,8 @@ final class RegistrationEditor {
     removeChecks(label -> label.id().equals(id));
   }
 
-  void removeChecks(Predicate<CheckLabel> test) {
-    for (CheckLabel label : labels.values().stream().filter(test).toList()) {
+  void removeChecks(Predicate<CheckLabel> filter) {
+    for (CheckLabel label : labels.values().stream().filter(filter).toList()) {
       labels.remove(label.id());
       specs.remove(label.component());
       removeAfterMillis.remove(label.component());
@@ -202,7 +202,7 @@ final class RegistrationEditor {
             ? initialTtlStatus
             : labels.values().stream()
                 .map(CheckLabel::catalogHealth)
-                .reduce(Health.PASSING, Health::or);
+                .reduce(Health.PASSING, Health::worse);
     extras.putJson(Extras.Key.CHECKS, List.copyOf(labels.values()), defaultLabels());
     return new Registration(
         new Instance(

@@ -1,11 +1,11 @@
 package dev.muster.protocol.consul.agent;
 
-import static dev.muster.protocol.consul.agent.Fields.or;
+import static dev.muster.protocol.consul.agent.GoFields.or;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
-import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.Instance;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.Instance;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.agent.Extras;
@@ -48,7 +48,7 @@ record ServiceDefinition(
   record Connect(@JsonAlias("sidecar_service") @Nullable Map<String, Object> sidecarService) {}
 
   String serviceName() {
-    return Fields.required("Name", or(name, or(service, "")));
+    return GoFields.required("Name", or(name, or(service, "")));
   }
 
   String serviceId() {
@@ -64,7 +64,7 @@ record ServiceDefinition(
     if (serviceName().equals(AgentOptions.NODES_SERVICE)) {
       throw MusterException.invalidField("Name", "is reserved");
     }
-    SortedMap<String, String> userMeta = Fields.map(meta);
+    SortedMap<String, String> userMeta = GoFields.map(meta);
     if (userMeta.keySet().stream().anyMatch(key -> key.startsWith(Extras.PREFIX))) {
       throw MusterException.invalidField(
           "Meta", "must not have keys that start with '" + Extras.PREFIX + "'");
@@ -77,7 +77,7 @@ record ServiceDefinition(
           "Weights", "needs Passing of at least 1 and Warning of at least 0");
     }
     SortedSet<String> plainTags =
-        Fields.list(tags).stream()
+        GoFields.list(tags).stream()
             .filter(tag -> fits(tag, DiscoveryLimits.TAG_BYTES_MAX) && !tag.contains(","))
             .limit(DiscoveryLimits.TAGS_MAX)
             .collect(Collectors.toCollection(TreeSet::new));
@@ -86,9 +86,9 @@ record ServiceDefinition(
     extras.put(Extras.Key.NODE, node);
     extras.put(
         Extras.Key.ID, InstanceIds.escape(serviceId()).equals(serviceId()) ? "" : serviceId());
-    extras.putJson(Extras.Key.NO_ADDRESS, !Fields.isSet(address), false);
+    extras.putJson(Extras.Key.NO_ADDRESS, !GoFields.isSet(address), false);
     extras.putJson(Extras.Key.NO_PORT, port == 0, false);
-    extras.putJson(Extras.Key.TAGS, Fields.list(tags), List.copyOf(plainTags));
+    extras.putJson(Extras.Key.TAGS, GoFields.list(tags), List.copyOf(plainTags));
     extras.putJson(Extras.Key.TAG_OVERRIDE, enableTagOverride, false);
     extras.putJson(Extras.Key.TAGGED_ADDRESSES, taggedAddresses, Map.of());
     extras.putJson(Extras.Key.WARNING_WEIGHT, effective.warning, 1);
@@ -98,8 +98,8 @@ record ServiceDefinition(
         port == 0 ? PORT_PLACEHOLDER : port,
         List.of(),
         effective.passing,
-        place(userMeta.get("zone")),
-        place(userMeta.get("region")),
+        validLocality(userMeta.get("zone")),
+        validLocality(userMeta.get("region")),
         fits(version, DiscoveryLimits.VERSION_BYTES_MAX) ? version : null,
         plainTags,
         extras.metadata());
@@ -109,7 +109,7 @@ record ServiceDefinition(
     return !text.isEmpty() && text.getBytes(StandardCharsets.UTF_8).length <= bytesMax;
   }
 
-  private static @Nullable String place(@Nullable String name) {
-    return name != null && Instance.isPlace(name) ? name : null;
+  private static @Nullable String validLocality(@Nullable String name) {
+    return name != null && Instance.isLocality(name) ? name : null;
   }
 }

@@ -8,9 +8,9 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Versioned;
+import dev.muster.service.agent.AgentService;
 import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.cluster.ReplicaStatus;
-import dev.muster.service.discovery.AgentService;
 import dev.muster.service.discovery.CatalogService;
 import dev.muster.service.discovery.CatalogView;
 import dev.muster.service.discovery.NamespaceView;
@@ -56,16 +56,16 @@ class CatalogQueries {
   Uni<HttpResult> service(
       Exchange exchange,
       boolean tracked,
-      BiFunction<Stream<ServiceEntry>, Criteria, Stream<ObjectNode>> render) {
+      BiFunction<Stream<ServiceEntry>, CatalogCriteria, Stream<ObjectNode>> render) {
     String name = ForeignNames.escape(exchange.path("service"));
-    Criteria criteria = Criteria.of(exchange);
+    CatalogCriteria criteria = CatalogCriteria.of(exchange);
     Function<Stream<ServiceView>, Object> response =
         services -> criteria.filter(render.apply(criteria.select(services), criteria));
-    List<String> spellings = agents.spellings(exchange.namespace(), name);
-    if (spellings.size() != 1) {
-      return anySpelling(exchange, name, criteria, response);
+    List<String> caseVariants = agents.namesIgnoringCase(exchange.namespace(), name);
+    if (caseVariants.size() != 1) {
+      return watchIgnoringCase(exchange, name, criteria, response);
     }
-    var service = new ServiceKey(exchange.namespace(), spellings.get(0));
+    var service = new ServiceKey(exchange.namespace(), caseVariants.get(0));
     String key = cacheKey(exchange, criteria);
     Function<ServiceView, Observation<byte[]>> observe =
         view ->
@@ -90,10 +90,10 @@ class CatalogQueries {
    * Watches the whole namespace for a service that does not exist yet, or whose name exists in
    * several letter cases.
    */
-  private Uni<HttpResult> anySpelling(
+  private Uni<HttpResult> watchIgnoringCase(
       Exchange exchange,
       String name,
-      Criteria criteria,
+      CatalogCriteria criteria,
       Function<Stream<ServiceView>, Object> response) {
     Function<NamespaceView, Observation<byte[]>> observe =
         view -> {
@@ -115,8 +115,9 @@ class CatalogQueries {
   }
 
   /** Queries all readable services. The index is the latest change to any service. */
-  Uni<HttpResult> namespace(Exchange exchange, BiFunction<NamespaceView, Criteria, Object> render) {
-    Criteria criteria = Criteria.of(exchange);
+  Uni<HttpResult> namespace(
+      Exchange exchange, BiFunction<NamespaceView, CatalogCriteria, Object> render) {
+    CatalogCriteria criteria = CatalogCriteria.of(exchange);
     String key = cacheKey(exchange, criteria);
     Function<NamespaceView, Observation<byte[]>> observe =
         view ->
@@ -135,11 +136,11 @@ class CatalogQueries {
       CatalogView view,
       long index,
       @Nullable String key,
-      Criteria criteria,
+      CatalogCriteria criteria,
       Supplier<Object> response) {
     Supplier<byte[]> encode = () -> ConsulJson.encode(response.get());
     Supplier<byte[]> json = key == null ? encode : () -> cache.bytes(key, view.identity(), encode);
-    boolean cached = key != null && cache.knows(key, view.identity());
+    boolean cached = key != null && cache.contains(key, view.identity());
     return Observation.of(index, json)
         .withFingerprint(json)
         .slowIf(!cached && (view.isLarge() || !criteria.expression().isEmpty()));
@@ -150,7 +151,7 @@ class CatalogQueries {
     return ConsulQuery.of(exchange, replica).run(read, json -> HttpResult.of(200).withJson(json));
   }
 
-  private static String cacheKey(Exchange exchange, Criteria criteria) {
+  private static String cacheKey(Exchange exchange, CatalogCriteria criteria) {
     return new String(
         ConsulJson.encode(
             List.of(exchange.namespace(), exchange.context().request().path(), criteria)),

@@ -34,7 +34,7 @@ class CatalogRoutes implements ConsulRoutes {
   private static final int OBJECT_OVERHEAD_BYTES = 64;
 
   private final CatalogQueries queries;
-  private final Documents documents;
+  private final ConsulDocuments documents;
 
   /**
    * Tags by service. Most clients watch the service list, so a change must not decode the unchanged
@@ -51,7 +51,7 @@ class CatalogRoutes implements ConsulRoutes {
                       + tags.stream().mapToInt(String::length).sum())
           .build();
 
-  CatalogRoutes(CatalogQueries queries, Documents documents) {
+  CatalogRoutes(CatalogQueries queries, ConsulDocuments documents) {
     this.queries = queries;
     this.documents = documents;
   }
@@ -75,7 +75,7 @@ class CatalogRoutes implements ConsulRoutes {
         ConsulQuery.withIndex(ConsulJson.ok(List.of(documents.datacenter())), Versioned.ABSENT));
   }
 
-  private Map<String, List<String>> services(NamespaceView namespace, Criteria criteria) {
+  private Map<String, List<String>> services(NamespaceView namespace, CatalogCriteria criteria) {
     Predicate<JsonNode> filter = FilterParser.parse(criteria.expression());
     Map<String, List<String>> services = new LinkedHashMap<>();
     for (ServiceView service : namespace.services().toList()) {
@@ -106,7 +106,7 @@ class CatalogRoutes implements ConsulRoutes {
         exchange, false, (entries, criteria) -> entries.map(documents::catalogService));
   }
 
-  private List<ObjectNode> nodes(NamespaceView namespace, Criteria criteria) {
+  private List<ObjectNode> nodes(NamespaceView namespace, CatalogCriteria criteria) {
     Map<String, ObjectNode> nodes = new TreeMap<>();
     criteria
         .select(namespace)
@@ -127,15 +127,16 @@ class CatalogRoutes implements ConsulRoutes {
           if (entries.isEmpty()) {
             return keyedById
                 ? NullNode.getInstance()
-                : Documents.object().putNull("Node").putNull("Services");
+                : ConsulDocuments.object().putNull("Node").putNull("Services");
           }
           List<ObjectNode> services =
               criteria.filter(
                   entries.stream().filter(entry -> !entry.isRecord()).map(documents::service));
-          return Documents.object()
+          return ConsulDocuments.object()
               .putPOJO("Node", documents.node(entries.get(0)))
               .putPOJO(
-                  "Services", keyedById ? Documents.keyedBy("ID", services.stream()) : services);
+                  "Services",
+                  keyedById ? ConsulDocuments.keyedBy("ID", services.stream()) : services);
         });
   }
 }

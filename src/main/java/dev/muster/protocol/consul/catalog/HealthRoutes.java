@@ -1,7 +1,7 @@
 package dev.muster.protocol.consul.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.discovery.Health;
+import dev.muster.discovery.instance.Health;
 import dev.muster.protocol.consul.ConsulRoutes;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
@@ -22,9 +22,9 @@ class HealthRoutes implements ConsulRoutes {
           .thenComparing(check -> check.path("CheckID").asText());
 
   private final CatalogQueries queries;
-  private final Documents documents;
+  private final ConsulDocuments documents;
 
-  HealthRoutes(CatalogQueries queries, Documents documents) {
+  HealthRoutes(CatalogQueries queries, ConsulDocuments documents) {
     this.queries = queries;
     this.documents = documents;
   }

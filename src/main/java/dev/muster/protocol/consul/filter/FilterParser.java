@@ -94,28 +94,28 @@ public final class FilterParser {
     return group;
   }
 
-  private Match match() {
+  private FilterMatch match() {
     List<String> left = path();
     if (accept("==")) {
-      return new Match(left, false, Match.equalTo(value()));
+      return new FilterMatch(left, false, FilterMatch.equalTo(value()));
     }
     if (accept("!=")) {
-      return new Match(left, true, Match.equalTo(value()));
+      return new FilterMatch(left, true, FilterMatch.equalTo(value()));
     }
     if (accept("is")) {
       boolean nonEmpty = accept("not");
       expect("empty");
-      return new Match(left, !nonEmpty, Match::isNotEmpty);
+      return new FilterMatch(left, !nonEmpty, FilterMatch::isNotEmpty);
     }
     boolean negated = accept("not");
     if (accept("in")) {
-      return new Match(path(), negated, Match.containing(String.join(".", left)));
+      return new FilterMatch(path(), negated, FilterMatch.containing(String.join(".", left)));
     }
     if (accept("contains")) {
-      return new Match(left, negated, Match.containing(value()));
+      return new FilterMatch(left, negated, FilterMatch.containing(value()));
     }
     if (accept("matches")) {
-      return new Match(left, negated, Match.matching(pattern()));
+      return new FilterMatch(left, negated, FilterMatch.matching(pattern()));
     }
     throw expected("an operator");
   }
@@ -182,8 +182,11 @@ public final class FilterParser {
     }
   }
 
-  private MusterException expected(String what) {
+  private MusterException expected(String expectation) {
     return invalid(
-        "expected " + what + " at " + (tokens.isEmpty() ? "the end" : "'" + tokens.peek() + "'"));
+        "expected "
+            + expectation
+            + " at "
+            + (tokens.isEmpty() ? "the end" : "'" + tokens.peek() + "'"));
   }
 }

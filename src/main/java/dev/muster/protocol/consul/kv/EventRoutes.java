@@ -8,16 +8,16 @@ import dev.muster.format.schema.Patterns;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
-import dev.muster.protocol.consul.catalog.Documents;
+import dev.muster.protocol.consul.catalog.ConsulDocuments;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Versioned;
+import dev.muster.service.agent.AgentService;
 import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.cluster.ReplicaStatus;
-import dev.muster.service.discovery.AgentService;
 import dev.muster.service.kv.EventService;
 import dev.muster.service.kv.EventService.Message;
 import dev.muster.service.kv.EventService.UserEvent;
@@ -95,7 +95,7 @@ class EventRoutes implements ConsulRoutes {
   }
 
   private Uni<List<ServiceEntry>> servicesOn(Exchange exchange, String node) {
-    if (!exchange.call().may(null, Addresses.services(exchange.namespace()))) {
+    if (!exchange.call().isAllowed(null, Addresses.services(exchange.namespace()))) {
       return Uni.createFrom().item(List.of());
     }
     return agents
@@ -125,7 +125,7 @@ class EventRoutes implements ConsulRoutes {
 
   private static ObjectNode json(UserEvent event) {
     Message message = event.message();
-    return Documents.object()
+    return ConsulDocuments.object()
         .put("ID", event.id().toString())
         .put("Name", message.name())
         .put("Payload", KvJson.base64(message.payload()))

@@ -1,7 +1,7 @@
 package dev.muster.protocol.consul.kv;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.protocol.consul.catalog.Documents;
+import dev.muster.protocol.consul.catalog.ConsulDocuments;
 import dev.muster.service.kv.KvEntry;
 import dev.muster.store.core.Bytes;
 import java.math.BigInteger;
@@ -14,7 +14,7 @@ final class KvJson {
 
   static ObjectNode entry(KvEntry entry) {
     ObjectNode json =
-        Documents.object()
+        ConsulDocuments.object()
             .put("LockIndex", entry.lockIndex())
             .put("Key", entry.key())
             .put("Flags", new BigInteger(Long.toUnsignedString(entry.flags())))

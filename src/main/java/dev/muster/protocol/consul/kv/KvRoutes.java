@@ -15,7 +15,7 @@ import dev.muster.service.RequestLimits;
 import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.kv.KvEntry;
 import dev.muster.service.kv.KvOperation;
-import dev.muster.service.kv.KvOperation.Kind;
+import dev.muster.service.kv.KvOperation.KvVerb;
 import dev.muster.service.kv.KvService;
 import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
@@ -65,7 +65,10 @@ class KvRoutes implements ConsulRoutes {
               keys.isEmpty() && !prefix.isEmpty()
                   ? HttpResult.of(404)
                   : ConsulJson.ok(
-                      keys.stream().map(key -> cut(key, prefix, separator)).distinct().toList()));
+                      keys.stream()
+                          .map(key -> truncateKey(key, prefix, separator))
+                          .distinct()
+                          .toList()));
     }
     if (exchange.has("recurse")) {
       return query.run(options -> kv.list(call, namespace, prefix, options), KvRoutes::entries);
@@ -80,9 +83,9 @@ class KvRoutes implements ConsulRoutes {
   }
 
   /** Cuts a key after the first separator that follows the prefix. */
-  private static String cut(String key, String prefix, String separator) {
-    int at = separator.isEmpty() ? -1 : key.indexOf(separator, prefix.length());
-    return at < 0 ? key : key.substring(0, at + separator.length());
+  private static String truncateKey(String key, String prefix, String separator) {
+    int separatorIndex = separator.isEmpty() ? -1 : key.indexOf(separator, prefix.length());
+    return separatorIndex < 0 ? key : key.substring(0, separatorIndex + separator.length());
   }
 
   private static HttpResult entries(List<KvEntry> entries) {
@@ -93,15 +96,15 @@ class KvRoutes implements ConsulRoutes {
 
   private Uni<HttpResult> put(Exchange exchange) {
     String key = requireKey(exchange);
-    Kind kind =
+    KvVerb verb =
         switch (oneOf(exchange, "cas", "acquire", "release")) {
-          case "cas" -> Kind.CAS;
-          case "acquire" -> Kind.LOCK;
-          case "release" -> Kind.UNLOCK;
-          default -> Kind.SET;
+          case "cas" -> KvVerb.CAS;
+          case "acquire" -> KvVerb.LOCK;
+          case "release" -> KvVerb.UNLOCK;
+          default -> KvVerb.SET;
         };
-    long flags = ConsulQuery.unsigned(exchange, "flags");
-    long index = ConsulQuery.unsigned(exchange, "cas");
+    long flags = ConsulQuery.parseUnsigned(exchange, "flags");
+    long index = ConsulQuery.parseUnsigned(exchange, "cas");
     String session = exchange.parameter("acquire", exchange.parameter("release", ""));
     return exchange
         .body(RequestLimits.BODY_BYTES_MAX)
@@ -109,19 +112,19 @@ class KvRoutes implements ConsulRoutes {
             value ->
                 write(
                     exchange,
-                    new KvOperation(kind, key, Bytes.wrap(value), flags, index, session)));
+                    new KvOperation(verb, key, Bytes.wrap(value), flags, index, session)));
   }
 
   private Uni<HttpResult> delete(Exchange exchange) {
-    Kind kind =
+    KvVerb verb =
         switch (oneOf(exchange, "recurse", "cas")) {
-          case "recurse" -> Kind.DELETE_TREE;
-          case "cas" -> Kind.DELETE_CAS;
-          default -> Kind.DELETE;
+          case "recurse" -> KvVerb.DELETE_TREE;
+          case "cas" -> KvVerb.DELETE_CAS;
+          default -> KvVerb.DELETE;
         };
-    String key = kind.isTree() ? exchange.path("key") : requireKey(exchange);
-    long index = ConsulQuery.unsigned(exchange, "cas");
-    return write(exchange, new KvOperation(kind, key, Bytes.EMPTY, 0, index, ""));
+    String key = verb.isTree() ? exchange.path("key") : requireKey(exchange);
+    long index = ConsulQuery.parseUnsigned(exchange, "cas");
+    return write(exchange, new KvOperation(verb, key, Bytes.EMPTY, 0, index, ""));
   }
 
   /** Responds with whether the operation's condition held. */

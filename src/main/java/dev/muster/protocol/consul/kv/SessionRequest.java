@@ -1,7 +1,7 @@
 package dev.muster.protocol.consul.kv;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.GoDuration;
 import dev.muster.service.agent.HealthCheck;
@@ -35,8 +35,8 @@ record SessionRequest(
 
   record ServiceCheck(@Nullable String id) {}
 
-  String nodeOr(String caller) {
-    return node == null || node.isEmpty() ? caller : node;
+  String nodeOr(String callerAddress) {
+    return node == null || node.isEmpty() ? callerAddress : node;
   }
 
   Duration parseTtl() {
@@ -52,11 +52,11 @@ record SessionRequest(
         .toList();
   }
 
-  KvSession.Spec toSpec(String caller, Map<String, InstanceKey> instances) {
+  KvSession.Spec toSpec(String callerAddress, Map<String, InstanceKey> instances) {
     boolean serf = checkIds().contains(SERF_HEALTH) && !instances.containsKey(SERF_HEALTH);
     return new KvSession.Spec(
         Objects.requireNonNullElse(name, ""),
-        nodeOr(caller),
+        nodeOr(callerAddress),
         parseLockDelay(),
         switch (Objects.requireNonNullElse(behavior, "")) {
           case "", "release" -> false;
@@ -70,14 +70,14 @@ record SessionRequest(
 
   private Stream<String> allChecks() {
     return Stream.of(
-            present(checks),
-            present(nodeChecks),
-            present(serviceChecks).map(check -> Objects.requireNonNullElse(check.id(), "")))
+            nonNull(checks),
+            nonNull(nodeChecks),
+            nonNull(serviceChecks).map(check -> Objects.requireNonNullElse(check.id(), "")))
         .flatMap(ids -> ids)
         .distinct();
   }
 
-  private static <T> Stream<T> present(@Nullable List<@Nullable T> list) {
+  private static <T> Stream<T> nonNull(@Nullable List<@Nullable T> list) {
     return list == null ? Stream.empty() : list.stream().filter(Objects::nonNull);
   }
 

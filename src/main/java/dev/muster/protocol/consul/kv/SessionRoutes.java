@@ -2,14 +2,14 @@ package dev.muster.protocol.consul.kv;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.discovery.AgentOptions;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
-import dev.muster.protocol.consul.catalog.Documents;
+import dev.muster.protocol.consul.catalog.ConsulDocuments;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
@@ -17,9 +17,9 @@ import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
+import dev.muster.service.agent.AgentService;
 import dev.muster.service.agent.NodeView;
 import dev.muster.service.cluster.ReplicaStatus;
-import dev.muster.service.discovery.AgentService;
 import dev.muster.service.kv.KvSession;
 import dev.muster.service.kv.KvSessionService;
 import dev.muster.service.watch.ReadOptions;
@@ -76,7 +76,7 @@ class SessionRoutes implements ConsulRoutes {
     Call call = exchange.call();
     if (checks.stream().allMatch(SessionRequest.SERF_HEALTH::equals)
         && (node.equals(call.caller().address())
-            || !call.may(null, Addresses.services(exchange.namespace())))) {
+            || !call.isAllowed(null, Addresses.services(exchange.namespace())))) {
       return Uni.createFrom().item(Map.of());
     }
     return agents
@@ -139,7 +139,7 @@ class SessionRoutes implements ConsulRoutes {
   private static ObjectNode json(KvSession session) {
     KvSession.Spec spec = session.spec();
     ObjectNode json =
-        Documents.object()
+        ConsulDocuments.object()
             .put("ID", session.id())
             .put("Name", spec.name())
             .put("Node", spec.node())

@@ -6,7 +6,7 @@ import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
-import dev.muster.protocol.consul.catalog.Documents;
+import dev.muster.protocol.consul.catalog.ConsulDocuments;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
@@ -16,7 +16,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.kv.KvEntry;
 import dev.muster.service.kv.KvOperation;
-import dev.muster.service.kv.KvOperation.Kind;
+import dev.muster.service.kv.KvOperation.KvVerb;
 import dev.muster.service.kv.KvService;
 import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 /** The {@code /v1/txn} endpoint. */
 @Singleton
 class TxnRoutes implements ConsulRoutes {
-  private static final Map<String, Kind> VERBS =
-      Arrays.stream(Kind.values())
+  private static final Map<String, KvVerb> VERBS =
+      Arrays.stream(KvVerb.values())
           .collect(
               Collectors.toUnmodifiableMap(
-                  kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), kind -> kind));
+                  verb -> verb.name().toLowerCase(Locale.ROOT).replace('_', '-'), verb -> verb));
 
   private final KvService kv;
 
@@ -78,17 +78,17 @@ class TxnRoutes implements ConsulRoutes {
       throw MusterException.invalidField(
           "KV", "is required: transactions cannot change nodes, services or checks");
     }
-    Kind kind = VERBS.get(Objects.requireNonNullElse(fields.verb(), ""));
-    if (kind == null) {
+    KvVerb verb = VERBS.get(Objects.requireNonNullElse(fields.verb(), ""));
+    if (verb == null) {
       throw MusterException.invalidField(
           "Verb", "must be one of " + String.join(", ", new TreeSet<>(VERBS.keySet())));
     }
     String key = Objects.requireNonNullElse(fields.key(), "");
-    if (key.isEmpty() && !kind.isTree()) {
+    if (key.isEmpty() && !verb.isTree()) {
       throw MusterException.invalidField("Key", "is required");
     }
     return new KvOperation(
-        kind,
+        verb,
         key,
         value(Objects.requireNonNullElse(fields.value(), "")),
         unsigned("Flags", fields.flags()),
@@ -112,14 +112,14 @@ class TxnRoutes implements ConsulRoutes {
   }
 
   private static HttpResult committed(Versioned<List<KvEntry>> done) {
-    ObjectNode json = Documents.object();
+    ObjectNode json = ConsulDocuments.object();
     ArrayNode results = json.putArray("Results");
     done.get().forEach(entry -> results.addObject().set("KV", KvJson.entry(entry)));
     return ConsulQuery.withIndex(ConsulJson.ok(json.putNull("Errors")), done.revision());
   }
 
   private static HttpResult rolledBack(List<KvService.Failure> failures) {
-    ObjectNode json = Documents.object().putNull("Results");
+    ObjectNode json = ConsulDocuments.object().putNull("Results");
     ArrayNode errors = json.putArray("Errors");
     for (KvService.Failure failure : failures) {
       errors.addObject().put("OpIndex", failure.operation()).put("What", failure.reason());

@@ -77,9 +77,9 @@ public final class Exchange {
   }
 
   /** Returns a parameter's first value, or the default if it is absent or empty. */
-  public String parameter(String name, String otherwise) {
+  public String parameter(String name, String defaultValue) {
     List<String> values = parameters(name);
-    return values.isEmpty() || values.get(0).isEmpty() ? otherwise : values.get(0);
+    return values.isEmpty() || values.get(0).isEmpty() ? defaultValue : values.get(0);
   }
 
   /** Returns a parameter's first value, and fails if it is absent or empty. */
@@ -92,10 +92,10 @@ public final class Exchange {
   }
 
   /** Parses an integer parameter. */
-  public long number(String name, long otherwise) {
+  public long number(String name, long defaultValue) {
     String value = parameter(name, "");
     try {
-      return value.isEmpty() ? otherwise : Long.parseLong(value);
+      return value.isEmpty() ? defaultValue : Long.parseLong(value);
     } catch (NumberFormatException malformed) {
       throw MusterException.invalidParameter(name, "must be an integer");
     }

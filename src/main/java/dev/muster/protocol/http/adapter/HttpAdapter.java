@@ -1,7 +1,7 @@
 package dev.muster.protocol.http.adapter;
 
-import dev.muster.access.Address;
-import dev.muster.access.Identity;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Address;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Authenticator;
@@ -154,7 +154,7 @@ public abstract class HttpAdapter implements HttpProtocol {
   public final HttpResult reject(RoutingContext context, MusterException error) {
     Exchange exchange = context.get(EXCHANGE);
     if (exchange != null && exchange.call().operation() == null) {
-      Call call = exchange.call().about(new Address(List.of(name)));
+      Call call = exchange.call().withAuditSubject(new Address(List.of(name)));
       HttpResultWriter.holdUntil(context, call.reject(exchange.route().action(), error));
     }
     HttpResult result =

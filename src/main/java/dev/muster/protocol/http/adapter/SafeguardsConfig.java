@@ -1,6 +1,6 @@
 package dev.muster.protocol.http.adapter;
 
-import dev.muster.discovery.Safeguards;
+import dev.muster.discovery.instance.Safeguards;
 import io.smallrye.config.WithDefault;
 
 /**

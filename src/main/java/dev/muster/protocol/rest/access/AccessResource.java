@@ -4,8 +4,8 @@ import static dev.muster.error.MusterException.invalidParameter;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
-import dev.muster.access.Address;
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Cookies;
@@ -97,7 +97,7 @@ public class AccessResource {
     Verb parsed =
         Optional.ofNullable(verb)
             .flatMap(Verb::of)
-            .orElseThrow(() -> invalidParameter("verb", "must be one of " + Verb.known()));
+            .orElseThrow(() -> invalidParameter("verb", "must be one of " + Verb.names()));
     Address address = Address.parse(on == null ? "" : on);
     if (token != null && user != null) {
       throw invalidParameter("user", "cannot be combined with 'token'");

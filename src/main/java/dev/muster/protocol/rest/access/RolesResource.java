@@ -4,11 +4,11 @@ import static dev.muster.error.MusterException.invalidField;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
-import dev.muster.access.Address;
-import dev.muster.access.Grant;
-import dev.muster.access.Holder;
-import dev.muster.access.Role;
-import dev.muster.access.Verb;
+import dev.muster.access.identity.Principal;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Grant;
+import dev.muster.access.permission.Verb;
+import dev.muster.access.role.Role;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
@@ -61,7 +61,7 @@ public class RolesResource {
           parsed,
           holders == null
               ? List.of()
-              : holders.stream().map(holder -> Holder.parse(String.valueOf(holder))).toList());
+              : holders.stream().map(holder -> Principal.parse(String.valueOf(holder))).toList());
     }
   }
 
@@ -102,12 +102,12 @@ public class RolesResource {
       throw invalidField(field + ".on", "must be a resource address, for example /namespaces/shop");
     }
     if (grant.verbs == null || grant.verbs.isEmpty()) {
-      throw invalidField(field + ".verbs", "must contain at least one of " + Verb.known());
+      throw invalidField(field + ".verbs", "must contain at least one of " + Verb.names());
     }
     List<Verb> verbs =
         grant.verbs.stream().flatMap(verb -> Verb.of(String.valueOf(verb)).stream()).toList();
     if (verbs.size() < grant.verbs.size()) {
-      throw invalidField(field + ".verbs", "must contain only " + Verb.known());
+      throw invalidField(field + ".verbs", "must contain only " + Verb.names());
     }
     return Grant.of(verbs, Address.parse(grant.on));
   }

@@ -2,7 +2,7 @@ package dev.muster.protocol.rest.access;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
-import dev.muster.access.Tokens;
+import dev.muster.access.token.Tokens;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
@@ -53,7 +53,7 @@ public class TokensResource {
   public Uni<Versioned<NewToken>> create(TokenBody body) {
     return tokens.create(
         call(),
-        new Tokens.Wish(body.name, RolesResource.roleNames(body.roles), body.expiresInSeconds));
+        new Tokens.Spec(body.name, RolesResource.roleNames(body.roles), body.expiresInSeconds));
   }
 
   @DELETE

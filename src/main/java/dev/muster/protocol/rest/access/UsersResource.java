@@ -3,7 +3,7 @@ package dev.muster.protocol.rest.access;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
-import dev.muster.access.Users;
+import dev.muster.access.user.Users;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -47,9 +47,9 @@ public class UsersResource {
       @Nullable Boolean disabled,
       @Nullable String password,
       @Nullable Boolean drawPassword) {
-    Users.Wish toSpec(String name) {
+    Users.Spec toSpec(String name) {
       boolean generate = Boolean.TRUE.equals(drawPassword);
-      return new Users.Wish(name, RolesResource.roleNames(roles), disabled, password, generate);
+      return new Users.Spec(name, RolesResource.roleNames(roles), disabled, password, generate);
     }
 
     @Override

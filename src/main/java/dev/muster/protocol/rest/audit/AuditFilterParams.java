@@ -2,10 +2,10 @@ package dev.muster.protocol.rest.audit;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
-import dev.muster.access.Identity;
+import dev.muster.access.identity.Identity;
+import dev.muster.audit.AuditFilter;
 import dev.muster.audit.AuditLimits;
-import dev.muster.audit.Filter;
-import dev.muster.audit.Outcome;
+import dev.muster.audit.AuditOutcome;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.rest.binding.RequestBinder;
@@ -58,19 +58,19 @@ public record AuditFilterParams(
           .map(Identity.Kind::text)
           .toList();
   private static final List<String> OUTCOMES =
-      Stream.of(Outcome.values()).map(Outcome::text).toList();
+      Stream.of(AuditOutcome.values()).map(AuditOutcome::text).toList();
 
-  Filter toFilter() {
+  AuditFilter toFilter() {
     Map<String, String> fields = new TreeMap<>();
-    add(fields, Filter.WHO, who);
-    add(fields, Filter.KIND, oneOf(KINDS, Filter.KIND, kind));
-    add(fields, Filter.AUTHOR, author);
-    add(fields, Filter.FROM, from);
-    add(fields, Filter.ACTION, action);
-    add(fields, Filter.SUBJECT, subject == null ? null : subject.replaceFirst("^/", ""));
-    add(fields, Filter.OUTCOME, oneOf(OUTCOMES, Filter.OUTCOME, outcome));
+    add(fields, AuditFilter.WHO, who);
+    add(fields, AuditFilter.KIND, oneOf(KINDS, AuditFilter.KIND, kind));
+    add(fields, AuditFilter.AUTHOR, author);
+    add(fields, AuditFilter.FROM, from);
+    add(fields, AuditFilter.ACTION, action);
+    add(fields, AuditFilter.SUBJECT, subject == null ? null : subject.replaceFirst("^/", ""));
+    add(fields, AuditFilter.OUTCOME, oneOf(OUTCOMES, AuditFilter.OUTCOME, outcome));
     Query query = RequestBinder.query(context());
-    return new Filter(
+    return new AuditFilter(
         since == null || since.isEmpty() ? 0 : query.millis("since"),
         until == null || until.isEmpty() ? Long.MAX_VALUE : query.millis("until"),
         fields);

@@ -50,9 +50,9 @@ public class NamespaceRestoreResource {
           @RestQuery
           @Nullable String prefix,
       @BeanParam TransferParams transfer,
-      @BeanParam Attribution by) {
+      @BeanParam Attribution attribution) {
     return restores.restore(
-        by.call(),
+        attribution.call(),
         namespace,
         Objects.requireNonNullElse(prefix, ""),
         Bodies.bytes(context(), TransferLimits.ARCHIVE_BYTES_MAX),

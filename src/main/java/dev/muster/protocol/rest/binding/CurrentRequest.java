@@ -3,7 +3,7 @@ package dev.muster.protocol.rest.binding;
 import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.service.Call;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.vertx.ext.web.RoutingContext;
 import org.jboss.resteasy.reactive.server.core.CurrentRequestManager;
 import org.jboss.resteasy.reactive.server.vertx.VertxResteasyReactiveRequestContext;

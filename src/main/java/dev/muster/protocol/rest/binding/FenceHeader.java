@@ -2,8 +2,8 @@ package dev.muster.protocol.rest.binding;
 
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Fence;
-import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.SyncKey;
+import dev.muster.coordination.sync.SyncKind;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Numbers;
@@ -27,9 +27,11 @@ final class FenceHeader {
     List<Fence> fences = new ArrayList<>();
     for (String header : sent) {
       for (String each : header.split(",", -1)) {
-        if (fences.size() == CoordinationLimits.FENCES_MAX) {
+        if (fences.size() == CoordinationLimits.FENCES_PER_WRITE_MAX) {
           throw invalid(
-              "A write can have at most " + CoordinationLimits.FENCES_MAX + " fencing tokens.");
+              "A write can have at most "
+                  + CoordinationLimits.FENCES_PER_WRITE_MAX
+                  + " fencing tokens.");
         }
         fences.add(fence(each.trim(), namespace));
       }
@@ -39,36 +41,36 @@ final class FenceHeader {
 
   private static Fence fence(String text, @Nullable String namespace) {
     int equals = text.indexOf('=');
-    long token = equals < 0 ? -1 : Numbers.whole(text.substring(equals + 1));
+    long token = equals < 0 ? -1 : Numbers.parseNonNegative(text.substring(equals + 1));
     if (token < 0) {
       throw invalid("Send a lock name and its token, for example 'orders=4711'.");
     }
     String[] parts = text.substring(0, equals).split("/", -1);
-    String of = parts.length == 3 ? parts[0] : namespace;
+    String lockNamespace = parts.length == 3 ? parts[0] : namespace;
     if (parts.length > 3) {
       throw invalid("A lock must be written as 'name', 'kind/name' or 'namespace/kind/name'.");
     }
-    if (of == null) {
+    if (lockNamespace == null) {
       throw invalid(
           "This request requires the lock's namespace, for example 'shop/locks/orders=4711'.");
     }
-    if (!NamespaceNodes.isName(of)) {
+    if (!NamespaceNodes.isName(lockNamespace)) {
       throw invalid("A namespace name must be " + NamespaceNodes.NAME_RULE + ".");
     }
-    Kind kind = parts.length == 1 ? Kind.LOCK : Kind.of(parts[parts.length - 2]);
+    SyncKind kind = parts.length == 1 ? SyncKind.LOCK : SyncKind.of(parts[parts.length - 2]);
     if (kind == null) {
       throw invalid("The kind must be 'locks', 'elections' or 'semaphores'.");
     }
     try {
-      return new Fence(new SyncKey(of, kind, parts[parts.length - 1]), token);
-    } catch (MusterException noName) {
-      throw invalid(String.valueOf(noName.getMessage()));
+      return new Fence(new SyncKey(lockNamespace, kind, parts[parts.length - 1]), token);
+    } catch (MusterException invalidName) {
+      throw invalid(String.valueOf(invalidName.getMessage()));
     }
   }
 
-  private static MusterException invalid(String what) {
+  private static MusterException invalid(String problem) {
     return new MusterException(
-            ErrorCode.INVALID_FENCE, "The " + HEADER + " header is invalid. " + what)
+            ErrorCode.INVALID_FENCE, "The " + HEADER + " header is invalid. " + problem)
         .with("header", HEADER);
   }
 

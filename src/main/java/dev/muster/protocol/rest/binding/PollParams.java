@@ -29,7 +29,7 @@ public record PollParams(
   private ReadOptions options(int waitSeconds) {
     return new ReadParams(consistency)
         .options()
-        .waitingFor(EntityTag.known(context()), Duration.ofSeconds(waitSeconds));
+        .waitingFor(EntityTag.cachedRevisions(context()), Duration.ofSeconds(waitSeconds));
   }
 
   /** Returns the options, and fails if the wait exceeds the limit. */

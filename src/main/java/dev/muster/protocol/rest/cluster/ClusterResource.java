@@ -3,7 +3,7 @@ package dev.muster.protocol.rest.cluster;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
-import dev.muster.access.ClusterSettings;
+import dev.muster.access.ratelimit.ClusterSettings;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
@@ -53,13 +53,13 @@ public class ClusterResource {
               maximum = "" + Limits.DATA_BUDGET_BYTES_MAX)
           @Nullable Long dataBudgetBytes,
       @Nullable RequestsPerSecond requestsPerSecond) {
-    ClusterSettings.Wish toUpdate() {
+    ClusterSettings.Update toUpdate() {
       if (dataBudgetBytes == null && requestsPerSecond == null) {
         throw new MusterException(
                 ErrorCode.MISSING_FIELD, "Send 'dataBudgetBytes', 'requestsPerSecond', or both.")
             .with("field", "dataBudgetBytes");
       }
-      return new ClusterSettings.Wish(
+      return new ClusterSettings.Update(
           dataBudgetBytes, requestsPerSecond == null ? Map.of() : requestsPerSecond.toMap());
     }
   }

@@ -37,7 +37,7 @@ import dev.muster.service.config.PublishService;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -163,7 +163,10 @@ public class ConfigItemResource {
     ReadOptions read = new ReadParams(poll.consistency()).options();
     ReadOptions options =
         new ReadOptions(
-            read.linearizable(), read.minRevision(), EntityTag.known(context()), Duration.ZERO);
+            read.linearizable(),
+            read.minRevision(),
+            EntityTag.cachedRevisions(context()),
+            Duration.ZERO);
     return (release != null
             ? configs.release(call(), path.key(), release, options)
             : configs.releaseAt(

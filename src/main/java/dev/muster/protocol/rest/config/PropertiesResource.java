@@ -7,8 +7,8 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 import dev.muster.config.ConfigLimits;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.format.Encoding;
 import dev.muster.format.FormatException;
+import dev.muster.format.TextEncoding;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.MediaTypes;
 import dev.muster.protocol.rest.binding.Accepts;
@@ -24,7 +24,7 @@ import dev.muster.service.config.ConfigService;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishService;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
@@ -136,7 +136,7 @@ public class PropertiesResource {
 
   private static String text(String type, byte[] body) {
     try {
-      return Encoding.decode(body, Encoding.charset(type, body));
+      return TextEncoding.decode(body, TextEncoding.charset(type, body));
     } catch (FormatException e) {
       throw new MusterException(ErrorCode.INVALID_CONTENT, "Invalid value. " + e.getMessage());
     }

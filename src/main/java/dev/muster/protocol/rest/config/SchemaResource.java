@@ -26,7 +26,7 @@ import dev.muster.service.config.schema.SchemaService.SchemaDocument;
 import dev.muster.service.config.schema.SchemaService.SchemaPage;
 import dev.muster.service.config.schema.SchemaService.SchemaWritten;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;

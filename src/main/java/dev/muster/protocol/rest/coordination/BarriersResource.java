@@ -2,7 +2,7 @@ package dev.muster.protocol.rest.coordination;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -36,8 +36,8 @@ public class BarriersResource {
   }
 
   public record BarrierPath(@RestPath String namespace, @RestPath String barrier) {
-    Place place() {
-      return BarrierService.place(NamespaceChecks.requireName(namespace), barrier);
+    PrimitiveKey key() {
+      return BarrierService.key(NamespaceChecks.requireName(namespace), barrier);
     }
   }
 
@@ -63,8 +63,8 @@ public class BarriersResource {
       @BeanParam BarrierPath path, @BeanParam PollParams poll) {
     ReadOptions options = poll.strictOptions();
     return options.known().isEmpty() && !options.timeout().isZero()
-        ? barriers.awaitLifted(call(), path.place(), options)
-        : barriers.get(call(), path.place(), options);
+        ? barriers.awaitLifted(call(), path.key(), options)
+        : barriers.get(call(), path.key(), options);
   }
 
   @PUT
@@ -74,7 +74,7 @@ public class BarriersResource {
   @Accepts(ApiHeader.FENCE)
   @Statuses(201)
   public Uni<Versioned<BarrierStatus>> raise(@BeanParam BarrierPath path) {
-    return barriers.raise(call(), path.place());
+    return barriers.raise(call(), path.key());
   }
 
   @DELETE
@@ -85,6 +85,6 @@ public class BarriersResource {
   @Performs(Action.BARRIER_DELETE)
   @Accepts(ApiHeader.FENCE)
   public Uni<Versioned<BarrierStatus>> lift(@BeanParam BarrierPath path) {
-    return barriers.lift(call(), path.place());
+    return barriers.lift(call(), path.key());
   }
 }

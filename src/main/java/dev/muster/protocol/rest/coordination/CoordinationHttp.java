@@ -5,7 +5,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Claim;
-import dev.muster.coordination.sync.Standing;
+import dev.muster.coordination.sync.ClaimStatus;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Headers;
@@ -43,12 +43,12 @@ public final class CoordinationHttp {
       @RestPath String session,
       @Parameter(description = "Keeps the session in the queue after the request ends") @RestQuery
           boolean stay) {
-    Uni<Versioned<Standing>> acquire(ClaimService claims, Map<SyncKey, Claim> wanted) {
+    Uni<Versioned<ClaimStatus>> acquire(ClaimService claims, Map<SyncKey, Claim> requested) {
       RoutingContext context = context();
       Consumer<Runnable> onDisconnect =
           task -> context.addEndHandler().onFailure(closed -> task.run());
       return claims.acquire(
-          call(), wanted, participant(session), new ClaimOptions(timeout(), stay, onDisconnect));
+          call(), requested, participant(session), new ClaimOptions(timeout(), stay, onDisconnect));
     }
   }
 
@@ -59,11 +59,11 @@ public final class CoordinationHttp {
       @Parameter(description = "Releases without the session's secret. Requires `admin`") @RestQuery
           boolean force) {
     Uni<Versioned<ClaimsReleased>> release(
-        ClaimService claims, List<SyncKey> keys, Attribution by) {
+        ClaimService claims, List<SyncKey> keys, Attribution attribution) {
       if (force) {
-        return claims.forceRelease(by.call(), keys, SessionSecrets.id(session), token);
+        return claims.forceRelease(attribution.call(), keys, SessionSecrets.id(session), token);
       }
-      if (by.author() != null || by.message() != null) {
+      if (attribution.author() != null || attribution.message() != null) {
         throw MusterException.invalidParameter(
             "author", "and the parameter 'message' require 'force=true'");
       }
@@ -92,11 +92,11 @@ public final class CoordinationHttp {
   }
 
   /** Returns the token of a claim on a single object, or null. */
-  static @Nullable Long token(Standing claim) {
+  static @Nullable Long token(ClaimStatus claim) {
     return claim.tokens().size() == 1 ? claim.tokens().get(claim.tokens().firstKey()) : null;
   }
 
-  static @Nullable Long position(Standing claim) {
+  static @Nullable Long position(ClaimStatus claim) {
     return claim.isHeld() ? null : Long.valueOf(claim.position());
   }
 }

@@ -3,7 +3,7 @@ package dev.muster.protocol.rest.coordination;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.Counters;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -21,7 +21,7 @@ import dev.muster.service.coordination.CounterService.CounterChanged;
 import dev.muster.service.coordination.CounterService.CounterDeleted;
 import dev.muster.service.coordination.CounterService.CounterPage;
 import dev.muster.service.coordination.CounterService.CounterValue;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
@@ -43,8 +43,8 @@ public class CountersResource {
   }
 
   public record CounterPath(@RestPath String namespace, @RestPath String counter) {
-    Place place() {
-      return Counters.place(NamespaceChecks.requireName(namespace), counter);
+    PrimitiveKey key() {
+      return Counters.key(NamespaceChecks.requireName(namespace), counter);
     }
   }
 
@@ -63,7 +63,7 @@ public class CountersResource {
   @Path("/{counter}")
   @Operation(operationId = "getCounter", summary = "Read a counter, which is 0 if it is not set")
   public Uni<Versioned<CounterValue>> get(@BeanParam CounterPath path, @BeanParam PollParams poll) {
-    return counters.get(call(), path.place(), poll.strictOptions());
+    return counters.get(call(), path.key(), poll.strictOptions());
   }
 
   @POST
@@ -72,7 +72,7 @@ public class CountersResource {
   @Performs(Action.COUNTER_CREATE)
   @Accepts(ApiHeader.FENCE)
   public Uni<Versioned<CounterChanged>> add(@BeanParam CounterPath path, Addition body) {
-    return counters.add(call(), path.place(), body.add());
+    return counters.add(call(), path.key(), body.add());
   }
 
   @PUT
@@ -82,7 +82,7 @@ public class CountersResource {
   @Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH, ApiHeader.IF_ABSENT})
   @Statuses(201)
   public Uni<Versioned<CounterChanged>> put(@BeanParam CounterPath path, CounterBody body) {
-    return counters.set(call(), path.place(), body.value(), precondition());
+    return counters.set(call(), path.key(), body.value(), precondition());
   }
 
   @DELETE
@@ -96,6 +96,6 @@ public class CountersResource {
       throw new MusterException(
           ErrorCode.INVALID_HEADER, "'If-None-Match: *' cannot be used with DELETE.");
     }
-    return counters.delete(call(), path.place(), precondition);
+    return counters.delete(call(), path.key(), precondition);
   }
 }

@@ -6,7 +6,7 @@ import static dev.muster.protocol.rest.coordination.CoordinationHttp.participant
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.timeout;
 
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.DoubleBarriers;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.Accepts;
@@ -49,8 +49,8 @@ public class DoubleBarriersResource {
   }
 
   public record DoubleBarrierPath(@RestPath String namespace, @RestPath String barrier) {
-    Place place() {
-      return DoubleBarriers.place(NamespaceChecks.requireName(namespace), barrier);
+    PrimitiveKey key() {
+      return DoubleBarriers.key(NamespaceChecks.requireName(namespace), barrier);
     }
   }
 
@@ -78,7 +78,7 @@ public class DoubleBarriersResource {
       summary = "Returns a double barrier's members and whether it is open (supports long polling)")
   public Uni<Versioned<DoubleBarrierDetail>> get(
       @BeanParam DoubleBarrierPath path, @BeanParam PollParams poll) {
-    return barriers.get(call(), path.place(), poll.strictOptions());
+    return barriers.get(call(), path.key(), poll.strictOptions());
   }
 
   @PUT
@@ -96,7 +96,7 @@ public class DoubleBarriersResource {
   public Uni<HttpResult> enter(
       @BeanParam DoubleBarrierPath path, @RestPath String session, EnterBody body) {
     return barriers
-        .enter(call(), path.place(), participant(session), body.members(), timeout())
+        .enter(call(), path.key(), participant(session), body.members(), timeout())
         .map(result -> okIf(result.get().open(), result));
   }
 
@@ -114,6 +114,6 @@ public class DoubleBarriersResource {
       @Parameter(description = "The round to wait for after leaving. Defaults to the open round")
           @RestQuery
           long round) {
-    return barriers.leave(call(), path.place(), participant(session), round, timeout());
+    return barriers.leave(call(), path.key(), participant(session), round, timeout());
   }
 }

@@ -8,9 +8,9 @@ import static dev.muster.protocol.rest.coordination.CoordinationHttp.token;
 
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.coordination.sync.Claim;
-import dev.muster.coordination.sync.Kind;
-import dev.muster.coordination.sync.Standing;
+import dev.muster.coordination.sync.ClaimStatus;
 import dev.muster.coordination.sync.SyncKey;
+import dev.muster.coordination.sync.SyncKind;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Json;
 import dev.muster.protocol.http.JsonText;
@@ -74,7 +74,7 @@ public class ElectionsResource {
 
   public record ElectionPath(@RestPath String namespace, @RestPath String election) {
     SyncKey key() {
-      return new SyncKey(NamespaceChecks.requireName(namespace), Kind.ELECTION, election);
+      return new SyncKey(NamespaceChecks.requireName(namespace), SyncKind.ELECTION, election);
     }
   }
 
@@ -159,8 +159,8 @@ public class ElectionsResource {
   @Statuses(202)
   public Uni<HttpResult> campaign(
       @BeanParam ElectionPath path, @BeanParam AcquireParams params, @Nullable Proclamation body) {
-    Map<SyncKey, Claim> wanted = Map.of(path.key(), body == null ? Claim.of(1) : body.claim());
-    return params.acquire(claims, wanted).map(result -> respond(params.session(), result));
+    Map<SyncKey, Claim> requested = Map.of(path.key(), body == null ? Claim.of(1) : body.claim());
+    return params.acquire(claims, requested).map(result -> respond(params.session(), result));
   }
 
   @GET
@@ -187,8 +187,10 @@ public class ElectionsResource {
       unless = @Variant(query = "force", action = Action.ELECTION_FORCE_RELEASE))
   @Statuses(412)
   public Uni<Versioned<ClaimsReleased>> resign(
-      @BeanParam ElectionPath path, @BeanParam ReleaseParams params, @BeanParam Attribution by) {
-    return params.release(claims, List.of(path.key()), by);
+      @BeanParam ElectionPath path,
+      @BeanParam ReleaseParams params,
+      @BeanParam Attribution attribution) {
+    return params.release(claims, List.of(path.key()), attribution);
   }
 
   @PUT
@@ -205,8 +207,8 @@ public class ElectionsResource {
     return claims.proclaim(call(), path.key(), participant(session), token, body.claim());
   }
 
-  private static HttpResult respond(String session, Versioned<Standing> result) {
-    Standing claim = result.get();
+  private static HttpResult respond(String session, Versioned<ClaimStatus> result) {
+    ClaimStatus claim = result.get();
     var status =
         new CandidateStatus(
             session, claim.isHeld(), token(claim), position(claim), claim.revision());

@@ -5,7 +5,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.participant;
 
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.Groups;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.JsonText;
@@ -54,8 +54,8 @@ public class GroupsResource {
   }
 
   public record GroupPath(@RestPath String namespace, @RestPath String group) {
-    Place place() {
-      return Groups.place(NamespaceChecks.requireName(namespace), group);
+    PrimitiveKey key() {
+      return Groups.key(NamespaceChecks.requireName(namespace), group);
     }
   }
 
@@ -91,11 +91,10 @@ public class GroupsResource {
       @BeanParam StreamParams stream) {
     return stream.isRequested()
         ? groups
-            .watch(
-                call(), path.place(), new ReadParams(poll.consistency()).options(), stream.after())
+            .watch(call(), path.key(), new ReadParams(poll.consistency()).options(), stream.after())
             .map(HttpResult::events)
         : groups
-            .get(call(), path.place(), page.cursor(), poll.strictOptions())
+            .get(call(), path.key(), page.cursor(), poll.strictOptions())
             .flatMap(HttpResult::json);
   }
 
@@ -104,7 +103,7 @@ public class GroupsResource {
   @Operation(operationId = "getMember", summary = "Returns a group member (supports long polling)")
   public Uni<Versioned<GroupMember>> getMember(
       @BeanParam GroupPath path, @RestPath String id, @BeanParam PollParams poll) {
-    return groups.getMember(call(), path.place(), id, poll.strictOptions());
+    return groups.getMember(call(), path.key(), id, poll.strictOptions());
   }
 
   @PUT
@@ -118,7 +117,7 @@ public class GroupsResource {
   public Uni<Versioned<MemberJoined>> join(
       @BeanParam GroupPath path, @RestPath String id, MemberBody body) {
     String data = Objects.requireNonNullElse(body.data(), JsonText.NULL).text();
-    return groups.join(call(), path.place(), id, participant(body.session()), data);
+    return groups.join(call(), path.key(), id, participant(body.session()), data);
   }
 
   @DELETE
@@ -129,6 +128,6 @@ public class GroupsResource {
   @Performs(Action.GROUP_DELETE)
   @Accepts(ApiHeader.SESSION_SECRET)
   public Uni<Versioned<MemberLeft>> leave(@BeanParam GroupPath path, @RestPath String id) {
-    return groups.leave(call(), path.place(), id, SessionSecrets.of(context()));
+    return groups.leave(call(), path.key(), id, SessionSecrets.of(context()));
   }
 }

@@ -7,9 +7,9 @@ import static dev.muster.protocol.rest.coordination.CoordinationHttp.token;
 
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Claim;
-import dev.muster.coordination.sync.Kind;
-import dev.muster.coordination.sync.Standing;
+import dev.muster.coordination.sync.ClaimStatus;
 import dev.muster.coordination.sync.SyncKey;
+import dev.muster.coordination.sync.SyncKind;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
@@ -71,7 +71,7 @@ public class LocksResource {
 
   public record LockPath(@RestPath String namespace, @RestPath String lock) {
     SyncKey key() {
-      return new SyncKey(NamespaceChecks.requireName(namespace), Kind.LOCK, lock);
+      return new SyncKey(NamespaceChecks.requireName(namespace), SyncKind.LOCK, lock);
     }
   }
 
@@ -104,8 +104,9 @@ public class LocksResource {
       }
       Map<SyncKey, Claim> claims = new TreeMap<>();
       for (SyncKey key : keys) {
-        String own = overrides.get(key.name());
-        int permits = own == null ? permits("mode", mode) : permits("modes." + key.name(), own);
+        String override = overrides.get(key.name());
+        int permits =
+            override == null ? permits("mode", mode) : permits("modes." + key.name(), override);
         claims.put(key, new Claim(permits, note == null ? "" : note, Bytes.EMPTY));
       }
       return claims;
@@ -188,9 +189,9 @@ public class LocksResource {
   @Statuses(202)
   public Uni<HttpResult> acquireLock(
       @BeanParam LocksPath path, @BeanParam AcquireParams params, @Nullable LockClaim body) {
-    Map<SyncKey, Claim> wanted =
+    Map<SyncKey, Claim> requested =
         (body == null ? new LockClaim(null, null, null) : body).claims(path.keys());
-    return params.acquire(claims, wanted).map(result -> respond(params.session(), result));
+    return params.acquire(claims, requested).map(result -> respond(params.session(), result));
   }
 
   @GET
@@ -220,12 +221,14 @@ public class LocksResource {
       unless = @Variant(query = "force", action = Action.LOCK_FORCE_RELEASE))
   @Statuses(412)
   public Uni<Versioned<ClaimsReleased>> releaseLock(
-      @BeanParam LocksPath path, @BeanParam ReleaseParams params, @BeanParam Attribution by) {
-    return params.release(claims, path.keys(), by);
+      @BeanParam LocksPath path,
+      @BeanParam ReleaseParams params,
+      @BeanParam Attribution attribution) {
+    return params.release(claims, path.keys(), attribution);
   }
 
-  private static HttpResult respond(String session, Versioned<Standing> result) {
-    Standing claim = result.get();
+  private static HttpResult respond(String session, Versioned<ClaimStatus> result) {
+    ClaimStatus claim = result.get();
     Map<String, Long> tokens = new TreeMap<>();
     claim.tokens().forEach((key, token) -> tokens.put(key.name(), token));
     var status =

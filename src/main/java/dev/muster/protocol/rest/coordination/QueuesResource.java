@@ -6,7 +6,7 @@ import static dev.muster.protocol.rest.coordination.CoordinationHttp.participant
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.timeout;
 
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.coordination.Place;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.Queues;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Bodies;
@@ -59,8 +59,8 @@ public class QueuesResource {
   }
 
   public record QueuePath(@RestPath String namespace, @RestPath String queue) {
-    Place place() {
-      return Queues.place(NamespaceChecks.requireName(namespace), queue);
+    PrimitiveKey key() {
+      return Queues.key(NamespaceChecks.requireName(namespace), queue);
     }
   }
 
@@ -78,7 +78,7 @@ public class QueuesResource {
       summary = "Lists a queue's items and their holders, oldest first (supports long polling)")
   public Uni<Versioned<QueueDetail>> get(
       @BeanParam QueuePath path, @BeanParam PageParams page, @BeanParam PollParams poll) {
-    return queues.get(call(), path.place(), page.cursor(), poll.strictOptions());
+    return queues.get(call(), path.key(), page.cursor(), poll.strictOptions());
   }
 
   @POST
@@ -90,10 +90,10 @@ public class QueuesResource {
   @APIResponseSchema(value = ItemAdded.class, responseCode = "201")
   public Uni<Versioned<ItemAdded>> add(@BeanParam QueuePath path) {
     Call call = call();
-    Place place = path.place();
+    PrimitiveKey key = path.key();
     String type = MediaTypes.ofBody(Headers.single(context(), HttpHeaders.CONTENT_TYPE));
     return Bodies.bytes(context(), CoordinationLimits.QUEUE_ITEM_BYTES_MAX)
-        .flatMap(bytes -> queues.add(call, place, Bytes.wrap(bytes), type));
+        .flatMap(bytes -> queues.add(call, key, Bytes.wrap(bytes), type));
   }
 
   @PUT
@@ -109,7 +109,7 @@ public class QueuesResource {
   @Performs(Action.QUEUE_PUT)
   @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.PREFER})
   public Uni<Versioned<ItemTaken>> take(@BeanParam QueuePath path, @RestPath String session) {
-    return queues.take(call(), path.place(), participant(session), timeout());
+    return queues.take(call(), path.key(), participant(session), timeout());
   }
 
   @DELETE
@@ -132,6 +132,6 @@ public class QueuesResource {
       throw MusterException.invalidParameter(
           "token", "is required. Send the token returned with the item");
     }
-    return queues.acknowledge(call(), path.place(), participant(session), token, requeue);
+    return queues.acknowledge(call(), path.key(), participant(session), token, requeue);
   }
 }

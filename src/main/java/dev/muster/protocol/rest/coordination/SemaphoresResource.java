@@ -7,9 +7,9 @@ import static dev.muster.protocol.rest.coordination.CoordinationHttp.token;
 
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Claim;
-import dev.muster.coordination.sync.Kind;
-import dev.muster.coordination.sync.Standing;
+import dev.muster.coordination.sync.ClaimStatus;
 import dev.muster.coordination.sync.SyncKey;
+import dev.muster.coordination.sync.SyncKind;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -64,7 +64,7 @@ public class SemaphoresResource {
 
   public record SemaphorePath(@RestPath String namespace, @RestPath String semaphore) {
     SyncKey key() {
-      return new SyncKey(NamespaceChecks.requireName(namespace), Kind.SEMAPHORE, semaphore);
+      return new SyncKey(NamespaceChecks.requireName(namespace), SyncKind.SEMAPHORE, semaphore);
     }
   }
 
@@ -143,8 +143,8 @@ public class SemaphoresResource {
       @BeanParam SemaphorePath path,
       @BeanParam AcquireParams params,
       @Nullable SemaphoreClaim body) {
-    Map<SyncKey, Claim> wanted = Map.of(path.key(), body == null ? Claim.of(1) : body.claim());
-    return params.acquire(claims, wanted).map(result -> respond(params.session(), result));
+    Map<SyncKey, Claim> requested = Map.of(path.key(), body == null ? Claim.of(1) : body.claim());
+    return params.acquire(claims, requested).map(result -> respond(params.session(), result));
   }
 
   @GET
@@ -171,12 +171,14 @@ public class SemaphoresResource {
       unless = @Variant(query = "force", action = Action.SEMAPHORE_FORCE_RELEASE))
   @Statuses(412)
   public Uni<Versioned<ClaimsReleased>> releasePermits(
-      @BeanParam SemaphorePath path, @BeanParam ReleaseParams params, @BeanParam Attribution by) {
-    return params.release(claims, List.of(path.key()), by);
+      @BeanParam SemaphorePath path,
+      @BeanParam ReleaseParams params,
+      @BeanParam Attribution attribution) {
+    return params.release(claims, List.of(path.key()), attribution);
   }
 
-  private static HttpResult respond(String session, Versioned<Standing> result) {
-    Standing claim = result.get();
+  private static HttpResult respond(String session, Versioned<ClaimStatus> result) {
+    ClaimStatus claim = result.get();
     var status =
         new PermitStatus(session, claim.isHeld(), token(claim), position(claim), claim.revision());
     return okIf(claim.isHeld(), Versioned.at(result.revision(), status));

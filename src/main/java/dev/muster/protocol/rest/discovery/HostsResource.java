@@ -3,7 +3,7 @@ package dev.muster.protocol.rest.discovery;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.Hosts.MaintenanceChanged;
+import dev.muster.discovery.registration.HostMaintenance.MaintenanceChanged;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;

@@ -4,12 +4,12 @@ import static dev.muster.error.MusterException.invalidField;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.Port;
-import dev.muster.discovery.Presence;
-import dev.muster.discovery.Registration;
 import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckLimits;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.Port;
+import dev.muster.discovery.registration.Presence;
+import dev.muster.discovery.registration.Registration;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.session.SessionSecrets;
@@ -40,8 +40,8 @@ public record InstanceBody(
     @Schema(maxItems = DiscoveryLimits.PORTS_MAX) @Nullable List<PortBody> ports,
     @Schema(implementation = int.class, minimum = "0", maximum = "" + DiscoveryLimits.WEIGHT_MAX)
         @Nullable Double weight,
-    @Schema(maxLength = DiscoveryLimits.PLACE_LENGTH_MAX) @Nullable String zone,
-    @Schema(maxLength = DiscoveryLimits.PLACE_LENGTH_MAX) @Nullable String region,
+    @Schema(maxLength = DiscoveryLimits.LOCALITY_LENGTH_MAX) @Nullable String zone,
+    @Schema(maxLength = DiscoveryLimits.LOCALITY_LENGTH_MAX) @Nullable String region,
     @Schema(maxLength = DiscoveryLimits.VERSION_BYTES_MAX) @Nullable String version,
     @Schema(
             implementation = InstanceSchemas.InstanceTag[].class,

@@ -3,8 +3,8 @@ package dev.muster.protocol.rest.discovery;
 import static dev.muster.error.MusterException.invalidParameter;
 
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.Health;
-import dev.muster.discovery.Selection;
+import dev.muster.discovery.catalog.Selection;
+import dev.muster.discovery.instance.Health;
 import dev.muster.format.selector.Selector;
 import dev.muster.format.selector.SelectorException;
 import dev.muster.service.RequestLimits;
@@ -60,9 +60,9 @@ public record InstanceFilter(
           int subset,
       @Parameter(description = "The consumer's name, which determines its `subset`") @RestQuery
           @Nullable String client) {
-    private Selection.@Nullable Place place() {
+    private Selection.@Nullable Locality place() {
       if (zone != null || region != null) {
-        return new Selection.Place(notEmpty("zone", zone), notEmpty("region", region));
+        return new Selection.Locality(notEmpty("zone", zone), notEmpty("region", region));
       }
       if (spillBelow > 0) {
         throw invalidParameter("spillBelow", "requires 'zone' or 'region'");

@@ -1,10 +1,10 @@
 package dev.muster.protocol.rest.discovery;
 
-import dev.muster.discovery.FlapDamping;
-import dev.muster.discovery.Instance;
-import dev.muster.discovery.InstanceStatus;
-import dev.muster.discovery.Selection;
-import dev.muster.discovery.StoredInstance;
+import dev.muster.discovery.catalog.Selection;
+import dev.muster.discovery.health.FlapDamping;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.protocol.http.Json;
 import dev.muster.service.Cursor;
 import dev.muster.service.Seconds;
@@ -93,7 +93,7 @@ final class InstanceJson {
     }
     raw(",\"health\":\"" + instance.health().text() + "\"");
     field("reason", instance.reason());
-    InstanceStatus.Kept protection = instance.protectedBy();
+    InstanceStatus.ProtectionScope protection = instance.protectedBy();
     if (protection != null) {
       raw(",\"kept\":true,\"keptBy\":\"" + protection.text() + "\"");
     }

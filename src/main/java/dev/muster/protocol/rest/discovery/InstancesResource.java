@@ -5,10 +5,10 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
-import dev.muster.discovery.Health;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.LeaseReports;
-import dev.muster.discovery.Selection;
+import dev.muster.discovery.catalog.Selection;
+import dev.muster.discovery.health.HealthReports;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Headers;
@@ -39,7 +39,7 @@ import dev.muster.service.discovery.RegistrationService.LeaseRenewed;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -228,7 +228,7 @@ public class InstancesResource {
   @Produces(HttpResult.JSON)
   @APIResponseSchema(LeaseRenewed.class)
   public Uni<HttpResult> renew(@BeanParam InstancePath path, @Nullable Heartbeat body) {
-    var health = body == null ? null : LeaseReports.Told.of(body.status(), body.output());
+    var health = body == null ? null : HealthReports.HealthReport.of(body.status(), body.output());
     return registrations
         .renew(call(), path.key(), health)
         .map(result -> withLease(result, result.get().ttlSeconds()));

@@ -2,7 +2,7 @@ package dev.muster.protocol.rest.discovery;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
-import dev.muster.discovery.Selection;
+import dev.muster.discovery.catalog.Selection;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;

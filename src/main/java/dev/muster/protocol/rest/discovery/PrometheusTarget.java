@@ -1,6 +1,6 @@
 package dev.muster.protocol.rest.discovery;
 
-import dev.muster.discovery.Instance;
+import dev.muster.discovery.instance.Instance;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceView;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.muster.protocol.rest.discovery;
 import static dev.muster.error.MusterException.invalidField;
 
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.ServiceSettings;
-import dev.muster.discovery.ServiceSettings.WeightRule;
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.ServiceSettings.WeightRule;
 import dev.muster.format.selector.Selector;
 import dev.muster.format.selector.SelectorException;
 import dev.muster.service.Seconds;

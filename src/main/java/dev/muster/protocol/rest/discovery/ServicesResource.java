@@ -4,7 +4,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.ServiceSettings;
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
@@ -36,7 +36,7 @@ import dev.muster.service.discovery.SubscriberService;
 import dev.muster.service.discovery.SubscriberService.Confirmed;
 import dev.muster.service.discovery.SubscriberService.SubscriberList;
 import dev.muster.service.watch.ReadOptions;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;

@@ -20,7 +20,7 @@ record SharedJson<V extends CatalogView>(
   public Observation<byte[]> apply(V view) {
     return Observation.of(
             view.version(), () -> cache.bytes(key, view.identity(), () -> encode.apply(view)))
-        .slowIf(view.isLarge() && !cache.knows(key, view.identity()));
+        .slowIf(view.isLarge() && !cache.contains(key, view.identity()));
   }
 
   static HttpResult respond(Versioned<byte[]> json) {

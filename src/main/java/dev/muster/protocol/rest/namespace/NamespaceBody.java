@@ -2,9 +2,9 @@ package dev.muster.protocol.rest.namespace;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Namespaces;
-import dev.muster.config.Quota;
+import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.history.Retention;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 public record NamespaceBody(
     @Schema(maxLength = ConfigLimits.DESCRIPTION_BYTES_MAX) @Nullable String description,
     @Nullable HistoryBody history,
-    @Schema(minimum = "0", maximum = "" + Namespaces.INSTANCES_MAX_MAX) @Nullable Long instancesMax,
+    @Schema(minimum = "0", maximum = "" + Namespaces.INSTANCE_QUOTA_MAX)
+        @Nullable Long instancesMax,
     @Schema(minimum = "0", maximum = "" + ConfigLimits.ITEMS_MAX) @Nullable Long itemsMax,
     @Schema(minimum = "0", maximum = "" + Limits.DATA_BUDGET_BYTES_MAX) @Nullable Long bytesMax,
     @Schema(minimum = "0", maximum = "" + ConfigLimits.APPROVALS_MAX) @Nullable Integer approvals,
@@ -29,7 +30,7 @@ public record NamespaceBody(
 
   /** Retention settings. {@code days} is a JSON node to distinguish null from omitted. */
   public record HistoryBody(
-      @Schema(minimum = "1", maximum = "" + ConfigLimits.RELEASES_KEPT_MAX)
+      @Schema(minimum = "1", maximum = "" + ConfigLimits.RETAINED_RELEASES_MAX)
           @Nullable Integer releasesMax,
       @Schema(
               implementation = Integer.class,
@@ -41,14 +42,14 @@ public record NamespaceBody(
       @Schema(minimum = "1", maximum = "" + ConfigLimits.HISTORY_DAYS_MAX)
           @Nullable Integer deletedDays) {}
 
-  Namespaces.Wish toSettings() {
-    return new Namespaces.Wish(
+  Namespaces.NamespaceUpdate toSettings() {
+    return new Namespaces.NamespaceUpdate(
         description,
         history == null
             ? Retention.Update.NONE
             : new Retention.Update(history.releasesMax, days(history.days), history.deletedDays),
         instancesMax,
-        new Quota.Wish(itemsMax, bytesMax),
+        new NamespaceQuota.Update(itemsMax, bytesMax),
         new ChangeRule.Update(
             approvals,
             freezes == null ? null : freezes.stream().map(NamespaceBody::freeze).toList()),

@@ -3,7 +3,7 @@ package dev.muster.protocol.rest.namespace;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
-import dev.muster.config.Namespaces;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -71,7 +71,7 @@ public class NamespacesResource {
   @Statuses(201)
   public Uni<Versioned<NamespaceWritten>> put(
       @RestPath String namespace, @Nullable NamespaceBody body) {
-    var settings = body == null ? Namespaces.Wish.describedAs("") : body.toSettings();
+    var settings = body == null ? Namespaces.NamespaceUpdate.ofDescription("") : body.toSettings();
     return namespaces.put(call(), namespace, settings, precondition());
   }
 

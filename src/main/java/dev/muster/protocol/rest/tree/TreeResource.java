@@ -36,9 +36,9 @@ import dev.muster.service.tree.TreeViews.NodeWritten;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.watch.Scope;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
@@ -84,12 +84,12 @@ public class TreeResource {
           boolean container,
       @Parameter(description = "Creates missing ancestors") @RestQuery boolean parents) {
     CreateOptions options(Precondition precondition) {
-      Life life = life();
+      NodeLifetime lifetime = lifetime();
       String secret = session == null ? "" : SessionSecrets.of(context());
       boolean updates =
           precondition instanceof Precondition.Modified
               || precondition instanceof Precondition.Present;
-      if (updates && (life != null || sequential || parents)) {
+      if (updates && (lifetime != null || sequential || parents)) {
         throw new MusterException(
             ErrorCode.INVALID_PARAMETER,
             "The parameters session, ttlSeconds, container, sequential and parents apply only to"
@@ -100,24 +100,24 @@ public class TreeResource {
             ErrorCode.INVALID_HEADER,
             "If-None-Match cannot be used with a sequential node, which is always new.");
       }
-      return new CreateOptions(life, secret, sequential, parents);
+      return new CreateOptions(lifetime, secret, sequential, parents);
     }
 
-    private @Nullable Life life() {
+    private @Nullable NodeLifetime lifetime() {
       if ((session == null ? 0 : 1) + (ttlSeconds == null ? 0 : 1) + (container ? 1 : 0) > 1) {
         throw new MusterException(
             ErrorCode.INVALID_PARAMETER,
             "Send only one of the parameters session, ttlSeconds and container.");
       }
       if (session != null) {
-        return new Life.Ephemeral(SessionSecrets.id(session));
+        return new NodeLifetime.Ephemeral(SessionSecrets.id(session));
       }
       if (ttlSeconds != null) {
-        return new Life.Ttl(
+        return new NodeLifetime.Ttl(
             Seconds.toMillis(
                 "node.ttl", ttlSeconds, Limits.NODE_TTL_MILLIS_MIN, Limits.NODE_TTL_MILLIS_MAX));
       }
-      return container ? Life.container() : null;
+      return container ? NodeLifetime.container() : null;
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.muster.service.config.delivery;
 
-import dev.muster.access.Address;
+import dev.muster.access.permission.Address;
 import dev.muster.config.item.Configs;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -18,7 +18,7 @@ import dev.muster.subscription.ClientSummary;
 import dev.muster.subscription.ClientSummary.ClientFilter;
 import dev.muster.subscription.ClientSummary.TargetType;
 import dev.muster.subscription.ClientSummary.Watch;
-import dev.muster.subscription.ClusterSubscribers;
+import dev.muster.subscription.ClusterSubscriptions;
 import dev.muster.subscription.ListenerCounts;
 import dev.muster.subscription.ListenerCounts.PageRequest;
 import dev.muster.subscription.ListenerCounts.Target;
@@ -40,9 +40,9 @@ public class ListenerService {
   private static final String ITEM_MARK = "=";
 
   private final ReplicatedStore store;
-  private final ClusterSubscribers cluster;
+  private final ClusterSubscriptions cluster;
 
-  ListenerService(ReplicatedStore store, ClusterSubscribers cluster) {
+  ListenerService(ReplicatedStore store, ClusterSubscriptions cluster) {
     this.store = store;
     this.cluster = cluster;
   }

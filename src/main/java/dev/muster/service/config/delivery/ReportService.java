@@ -14,7 +14,7 @@ import dev.muster.service.Cursor;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
-import dev.muster.service.config.Outcomes;
+import dev.muster.service.config.WriteResults;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -99,7 +99,7 @@ public class ReportService {
           delivery.result() == Result.FAILED ? 1 : 0);
     }
 
-    RevisionCounts and(RevisionCounts other) {
+    RevisionCounts plus(RevisionCounts other) {
       return new RevisionCounts(
           revision, received + other.received, applied + other.applied, failed + other.failed);
     }
@@ -140,10 +140,10 @@ public class ReportService {
     key.path(); // Validates the name.
     return call.perform(Action.REPORT_PUT, key.address())
         .submit(
-            () -> deliveries.said(key.namespace(), key.name(), client, revision, failure),
+            () -> deliveries.recordReport(key.namespace(), key.name(), client, revision, failure),
             outcome ->
                 Versioned.at(
-                    Outcomes.written(outcome).revision(),
+                    WriteResults.written(outcome).revision(),
                     new ReportRecorded(key.name(), client, revision)));
   }
 
@@ -163,16 +163,16 @@ public class ReportService {
                     writtenOrDeleted,
                     Math.max(
                         lastChange(state, reports),
-                        lastChange(state, Rollouts.of(key.namespace()))));
+                        lastChange(state, Rollouts.path(key.namespace()))));
             return Observation.of(version, () -> page(state, key, filter, cursor, version))
-                .slowIf(Deliveries.isMuch(state, key.namespace(), key.name()));
+                .slowIf(Deliveries.isExpensiveToScan(state, key.namespace(), key.name()));
           }
 
           @Override
           public List<WatchPoint> dependencies() {
             return List.of(
                 WatchPoint.node(item),
-                WatchPoint.subtree(Rollouts.of(key.namespace(), key.name())));
+                WatchPoint.subtree(Rollouts.path(key.namespace(), key.name())));
           }
         };
     return call.perform(Action.READ, key.address())
@@ -218,14 +218,14 @@ public class ReportService {
         last.failure,
         last.reported,
         last.revision != current && last.revision != canary,
-        recipient.words().stream().skip(1).map(DeliveryStatus::of).toList());
+        recipient.records().stream().skip(1).map(DeliveryStatus::of).toList());
   }
 
   private static List<RevisionCounts> countByRevision(List<Recipient> all) {
     TreeMap<Long, RevisionCounts> counts = new TreeMap<>(Comparator.reverseOrder());
     for (Recipient recipient : all) {
-      for (DeliveryRecord delivery : recipient.words()) {
-        counts.merge(delivery.revision(), RevisionCounts.of(delivery), RevisionCounts::and);
+      for (DeliveryRecord delivery : recipient.records()) {
+        counts.merge(delivery.revision(), RevisionCounts.of(delivery), RevisionCounts::plus);
       }
     }
     return List.copyOf(counts.values());

@@ -1,8 +1,8 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.access.Verb;
-import dev.muster.config.effective.Client;
-import dev.muster.config.effective.Layers;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.Layers;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.NamespaceChecks;
@@ -13,7 +13,7 @@ import dev.muster.service.NamespaceChecks;
  * @param resolve whether references are resolved
  * @param partial whether secrets that the caller may not reveal are left out, instead of failing
  */
-public record AppQuery(Client client, boolean resolve, boolean partial) {
+public record AppQuery(ClientSpec client, boolean resolve, boolean partial) {
   public AppQuery {
     NamespaceChecks.requireName(client.namespace());
   }

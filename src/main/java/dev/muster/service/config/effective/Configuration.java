@@ -1,13 +1,13 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.config.effective.Client;
-import dev.muster.config.effective.Effective;
-import dev.muster.config.effective.Effective.Overridden;
-import dev.muster.config.effective.Effective.Setting;
-import dev.muster.config.effective.Effective.Unresolved;
-import dev.muster.config.effective.EffectiveDiff.KeyChange;
-import dev.muster.config.effective.Layer;
-import dev.muster.config.effective.Layers;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.Layer;
+import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.merge.EffectiveConfig;
+import dev.muster.config.effective.merge.EffectiveConfig.Overridden;
+import dev.muster.config.effective.merge.EffectiveConfig.Setting;
+import dev.muster.config.effective.merge.EffectiveConfig.Unresolved;
+import dev.muster.config.effective.merge.EffectiveDiff.KeyChange;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,7 +45,7 @@ public record Configuration(
           layer.item(),
           unlessPreviewed(layer.revision(), published),
           layer.contentType(),
-          layer.why(),
+          layer.reason(),
           layer.isSecret() ? true : null,
           layer.isCanary() ? true : null);
     }
@@ -95,13 +95,13 @@ public record Configuration(
     }
   }
 
-  public static Configuration of(Client client, Effective effective) {
+  public static Configuration of(ClientSpec client, EffectiveConfig effective) {
     return of(client, effective, Long.MAX_VALUE, null, null);
   }
 
   static Configuration of(
-      Client client,
-      Effective effective,
+      ClientSpec client,
+      EffectiveConfig effective,
       long published,
       @Nullable List<KeyChange> changes,
       @Nullable String problemBefore) {

@@ -1,13 +1,13 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Verb;
 import dev.muster.config.delivery.Watchlist;
-import dev.muster.config.effective.Effective;
 import dev.muster.config.effective.EffectiveConfigs;
-import dev.muster.config.effective.EffectiveException;
-import dev.muster.config.effective.Layer;
-import dev.muster.config.effective.Layers;
-import dev.muster.config.effective.Viewer;
+import dev.muster.config.effective.layer.EffectiveException;
+import dev.muster.config.effective.layer.Layer;
+import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.layer.Viewer;
+import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
@@ -50,9 +50,9 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   private final DeliveryTracker tracker;
   private final Call call;
   private final AppQuery query;
-  private final List<Long> known;
+  private final List<Long> knownRevisions;
   private final String view;
-  private final Renderer<Effective, R> renderer;
+  private final Renderer<EffectiveConfig, R> renderer;
   private final String namespace;
   private final boolean acceptsCanaries;
   private final boolean tracked;
@@ -68,14 +68,14 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
       Call call,
       AppQuery query,
       boolean withCanaries,
-      List<Long> known,
+      List<Long> knownRevisions,
       Tracking tracking,
-      Renderer<Effective, R> renderer) {
+      Renderer<EffectiveConfig, R> renderer) {
     this.configs = configs;
     this.tracker = tracker;
     this.call = call;
     this.query = query;
-    this.known = known;
+    this.knownRevisions = knownRevisions;
     this.view = tracking.view();
     this.renderer = renderer;
     this.namespace = query.client().namespace();
@@ -95,7 +95,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   @Override
   public boolean receives(Rollout rollout) {
-    boolean receives = acceptsCanaries && rollout.judge(call.caller().recipient()).isIn();
+    boolean receives = acceptsCanaries && rollout.evaluate(call.caller().recipient()).isTargeted();
     if (receives) {
       canaries.put(rollout.item(), rollout);
     }
@@ -106,7 +106,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   public List<WatchPoint> dependencies() {
     WatchPoint settings = WatchPoint.node(NamespaceNodes.path(namespace));
     return acceptsCanaries
-        ? List.of(settings, WatchPoint.subtree(Rollouts.of(namespace)))
+        ? List.of(settings, WatchPoint.subtree(Rollouts.path(namespace)))
         : List.of(settings);
   }
 
@@ -114,7 +114,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   public @Nullable Observation<Resolved<R>> observeInline(State state) {
     begin(state);
     try {
-      Layers layers = configs.layersAtOnce(state, query.client(), this);
+      Layers layers = configs.tryLayersInline(state, query.client(), this);
       return layers == null || !layers.withheld().isEmpty() ? null : observation(state, layers);
     } catch (MusterException e) {
       return null; // Retries on a worker, which checks whether a canary is the cause.
@@ -130,8 +130,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
         reportCanaries(state, ErrorCode.NOT_ALLOWED);
       }
       return observation(state, layers);
-    } catch (SecretException notTheCanary) {
-      throw notTheCanary;
+    } catch (SecretException keyFailure) {
+      throw keyFailure;
     } catch (MusterException e) {
       throw failure(state, e.at(state.revision()));
     }
@@ -146,9 +146,9 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     // The version must also change when a canary is withdrawn, which changes no item.
     Layers layers =
         found
-            .listingIgnored(item -> call.may(Verb.READ, Addresses.item(namespace, item)))
+            .filterIgnored(item -> call.isAllowed(Verb.READ, Addresses.item(namespace, item)))
             .dependingOn(acceptsCanaries ? Rollouts.lastChanged(state, namespace) : 0);
-    if (tracked && known.contains(layers.revision())) {
+    if (tracked && knownRevisions.contains(layers.revision())) {
       subscribe(layers);
     }
     String inputs = layers.revisions() + "\n" + layers.ignored();
@@ -157,7 +157,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
             query.cacheKey() + '\n' + layers.revision() + inputs,
             Objects.requireNonNull(state.tree().find(NamespaceNodes.configs(namespace))));
     return Observation.of(layers.revision(), () -> deliver(state, layers, key))
-        .slowIf((layers.extent().isLong() || !canaries.isEmpty()) && !renderer.isCached(key))
+        .slowIf((layers.size().isLarge() || !canaries.isEmpty()) && !renderer.isCached(key))
         .withFingerprint(() -> inputs.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -165,7 +165,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     boolean secret = layers.layers().stream().anyMatch(Layer::isSecret);
     try {
       R rendered =
-          renderer.render(secret ? null : key, () -> Effective.of(layers, query.resolve()));
+          renderer.render(secret ? null : key, () -> EffectiveConfig.of(layers, query.resolve()));
       if (tracked) {
         layers
             .revisions()
@@ -202,10 +202,10 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   private boolean failsWith(State state, @Nullable String canary) {
     try {
       Layers layers = configs.layers(state, query.client(), new OneCanary(this, canary));
-      Effective.of(layers, query.resolve());
+      EffectiveConfig.of(layers, query.resolve());
       return !layers.withheld().isEmpty();
-    } catch (SecretException notTheCanary) {
-      throw notTheCanary;
+    } catch (SecretException keyFailure) {
+      throw keyFailure;
     } catch (MusterException e) {
       return true;
     }
@@ -225,9 +225,9 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   synchronized void end(@Nullable Versioned<?> result) {
     if (subscription != null) {
       if (result != null) {
-        subscription.told(result.revision());
+        subscription.markSent(result.revision());
       }
-      subscription.leave();
+      subscription.close();
     }
     subscription = Subscription.NONE; // An evaluation that is still running must not subscribe.
   }

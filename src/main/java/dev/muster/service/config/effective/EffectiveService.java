@@ -1,20 +1,20 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.config.Outcome;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.ItemWriter;
 import dev.muster.config.effective.Applications;
-import dev.muster.config.effective.Client;
-import dev.muster.config.effective.Effective;
 import dev.muster.config.effective.EffectiveConfigs;
-import dev.muster.config.effective.EffectiveDiff;
-import dev.muster.config.effective.EffectiveDiff.KeyChange;
-import dev.muster.config.effective.EffectiveException;
-import dev.muster.config.effective.Folders;
-import dev.muster.config.effective.Layers;
 import dev.muster.config.effective.Preview;
-import dev.muster.config.effective.SpringEnvironment;
-import dev.muster.config.effective.Viewer;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.EffectiveException;
+import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.layer.Viewer;
+import dev.muster.config.effective.merge.EffectiveConfig;
+import dev.muster.config.effective.merge.EffectiveDiff;
+import dev.muster.config.effective.merge.EffectiveDiff.KeyChange;
+import dev.muster.config.effective.merge.SpringEnvironment;
+import dev.muster.config.effective.search.Folders;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.item.ItemWriter;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -26,10 +26,10 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemKey;
-import dev.muster.service.config.Outcomes;
 import dev.muster.service.config.Renderer;
 import dev.muster.service.config.SecretAccess;
 import dev.muster.service.config.Tracking;
+import dev.muster.service.config.WriteResults;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -67,7 +67,7 @@ public class EffectiveService {
   /** A configuration, and whether any of its layers is a canary. */
   public record Resolved<R>(R configuration, boolean canary) {}
 
-  public record Previewed(Effective effective, Configuration details) {}
+  public record Previewed(EffectiveConfig effective, Configuration details) {}
 
   public record ApplicationList(
       List<Applications.Application> applications, boolean truncated, long revision) {}
@@ -82,7 +82,7 @@ public class EffectiveService {
       boolean withCanaries,
       ReadOptions options,
       Tracking tracking,
-      Renderer<Effective, R> renderer) {
+      Renderer<EffectiveConfig, R> renderer) {
     String namespace = query.client().namespace();
     var poll =
         new EffectivePoll<>(
@@ -99,8 +99,8 @@ public class EffectiveService {
 
   /** Fills the placeholders in a Spring client's file from its layers. Records no deliveries. */
   public Uni<String> interpolate(
-      Call call, Client client, Map<String, String> overrides, String text) {
-    Renderer<Effective, SpringEnvironment> environment =
+      Call call, ClientSpec client, Map<String, String> overrides, String text) {
+    Renderer<EffectiveConfig, SpringEnvironment> environment =
         (key, merged) -> new SpringEnvironment(merged.get().layers().layers(), overrides);
     return resolve(
             call,
@@ -180,37 +180,37 @@ public class EffectiveService {
       State state, String namespace, List<Preview.Edit> edits, @Nullable Boolean appNamedLayers) {
     NamespaceChecks.requireExists(state, namespace);
     for (Preview.Edit edit : edits) {
-      Outcome.Refused refused =
+      WriteResult.Rejected refused =
           edit.content() == null
               ? null
-              : items.fault(state, namespace, edit.item(), edit.content(), ItemMetadata.NONE);
+              : items.validate(state, namespace, edit.item(), edit.content(), ItemMetadata.NONE);
       if (refused != null) {
-        throw Outcomes.error(refused, edit.item()).at(state.revision());
+        throw WriteResults.error(refused, edit.item()).at(state.revision());
       }
     }
-    Preview.Outcome edited = Preview.of(state, namespace, edits);
-    if (edited.unknown() != null) {
+    Preview.PreviewResult edited = Preview.of(state, namespace, edits);
+    if (edited.missingItem() != null) {
       throw new MusterException(
               ErrorCode.UNKNOWN_ITEM,
-              "Cannot delete item '" + edited.unknown() + "': it does not exist.")
-          .with("item", edited.unknown())
+              "Cannot delete item '" + edited.missingItem() + "': it does not exist.")
+          .with("item", edited.missingItem())
           .at(state.revision());
     }
-    if (edited.refused() == null && appNamedLayers != null) {
+    if (edited.rejection() == null && appNamedLayers != null) {
       edited = Preview.withAppNamedLayers(edited.state(), namespace, appNamedLayers);
     }
-    if (edited.refused() != null) {
-      throw Errors.of(edited.refused()).at(state.revision());
+    if (edited.rejection() != null) {
+      throw Errors.of(edited.rejection()).at(state.revision());
     }
     return edited.state();
   }
 
   private Previewed merge(State state, State edited, AppQuery query, Viewer viewer, boolean diff) {
-    Effective after;
+    EffectiveConfig after;
     try {
       after =
-          Effective.of(
-              query.requireComplete(configs.layersOnce(edited, query.client(), viewer)),
+          EffectiveConfig.of(
+              query.requireComplete(configs.layersUncached(edited, query.client(), viewer)),
               query.resolve());
     } catch (EffectiveException e) {
       throw e.at(state.revision());
@@ -220,7 +220,7 @@ public class EffectiveService {
     if (diff) {
       try {
         Layers before = configs.layers(state, query.client(), viewer);
-        changes = EffectiveDiff.between(Effective.of(before, query.resolve()), after);
+        changes = EffectiveDiff.between(EffectiveConfig.of(before, query.resolve()), after);
       } catch (EffectiveException e) {
         problemBefore = e.detail();
       }

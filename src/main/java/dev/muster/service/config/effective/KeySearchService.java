@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public class KeySearchService {
   private final ConcurrencyLimit searches =
       new ConcurrencyLimit(
-          RequestLimits.KEY_SEARCHES_AT_ONCE_MAX, ErrorCode.TOO_MANY_SEARCHES, "key searches");
+          RequestLimits.CONCURRENT_KEY_SEARCHES_MAX, ErrorCode.TOO_MANY_SEARCHES, "key searches");
   private final EffectiveConfigs configs;
   private final BlockingQueries queries;
 
@@ -71,8 +71,8 @@ public class KeySearchService {
           return new Keys(
               namespace,
               key,
-              uses.places(),
-              uses.users(),
+              uses.definitions(),
+              uses.references(),
               uses.affected(),
               null,
               null,

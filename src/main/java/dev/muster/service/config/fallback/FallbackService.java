@@ -1,8 +1,8 @@
 package dev.muster.service.config.fallback;
 
-import dev.muster.access.Verb;
+import dev.muster.access.permission.Verb;
 import dev.muster.config.delivery.Watchlist;
-import dev.muster.config.effective.EffectiveLimits;
+import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.Rollouts;
@@ -24,8 +24,8 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.subscription.Followed;
 import dev.muster.subscription.Subscription;
+import dev.muster.subscription.WatchTargets;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
@@ -103,13 +103,13 @@ public class FallbackService {
    */
   public Uni<Versioned<Map<String, Long>>> await(
       Call call, String namespace, Map<String, Watch> watches, Duration timeout) {
-    long seen = watches.values().stream().mapToLong(Watch::version).max().orElse(0);
+    long latestSeen = watches.values().stream().mapToLong(Watch::version).max().orElse(0);
     Poll poll = new Poll(call, namespace, watches);
     return call.perform(Action.BROWSE, Addresses.configs(namespace))
         .run(
             () ->
                 Handoff.run(
-                        state(call, ReadOptions.LOCAL.atLeast(seen))
+                        state(call, ReadOptions.LOCAL.atLeast(latestSeen))
                             .map(
                                 caughtUp ->
                                     queries.poll(
@@ -133,8 +133,8 @@ public class FallbackService {
 
   private Versioned<List<SelectedItem>> select(
       Call call, State state, String namespace, List<Fallback> fallbacks) {
-    Selection selection = new Selection(state, namespace, fallbacks);
-    String denied = selection.deniedTo(call);
+    FallbackSelection selection = new FallbackSelection(state, namespace, fallbacks);
+    String denied = selection.findDenied(call);
     if (denied != null) {
       call.require(Verb.READ, Addresses.item(namespace, denied));
     }
@@ -153,7 +153,7 @@ public class FallbackService {
         .withVersion(selection.version())
         .largeIf(
             items.stream().mapToLong(item -> item.content().data().length()).sum()
-                > EffectiveLimits.AT_ONCE_BYTES_MAX);
+                > EffectiveLimits.INLINE_BYTES_MAX);
   }
 
   private final class Poll implements StateQuery<Map<String, Long>> {
@@ -170,7 +170,7 @@ public class FallbackService {
 
     @Override
     public List<WatchPoint> dependencies() {
-      return List.of(WatchPoint.subtree(Rollouts.of(namespace)));
+      return List.of(WatchPoint.subtree(Rollouts.path(namespace)));
     }
 
     @Override
@@ -185,8 +185,9 @@ public class FallbackService {
       StringBuilder fingerprint = new StringBuilder();
       watches.forEach(
           (name, watch) -> {
-            Selection selection = new Selection(state, namespace, watch.fallbacks());
-            if (!selection.items().isEmpty() && selection.deniedTo(call) == null) {
+            FallbackSelection selection =
+                new FallbackSelection(state, namespace, watch.fallbacks());
+            if (!selection.items().isEmpty() && selection.findDenied(call) == null) {
               items.putAll(selection.items());
               fingerprint.append(selection.fingerprint());
               if (selection.version() != watch.version()) {
@@ -211,14 +212,14 @@ public class FallbackService {
                     Configs.path(namespace, name),
                     Rollouts.find(state, namespace, name) == null
                         ? item.stat().modifiedRevision()
-                        : Followed.UNSAID));
+                        : WatchTargets.UNKNOWN_REVISION));
         subscription = tracker.poll(call, "", tracker.share(Watchlist.of(revisions)));
       }
     }
 
     synchronized void end() {
       if (subscription != null) {
-        subscription.leave();
+        subscription.close();
       }
       subscription = Subscription.NONE; // An evaluation that is still running must not subscribe.
     }

@@ -1,12 +1,12 @@
 package dev.muster.service.config.history;
 
+import dev.muster.config.change.ItemWriter;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ContentDiff;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.item.ItemWriter;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.diff.TextDiff;
@@ -55,7 +55,7 @@ public class DiffService {
       return new Side(
           key.name() + " (release " + release.number() + ")",
           ReleaseSummary.of(release),
-          release.action() == Releases.Action.DELETED ? null : release.held());
+          release.action() == Releases.Action.DELETED ? null : release.itemContent());
     }
   }
 
@@ -65,7 +65,7 @@ public class DiffService {
     Function<State, Diff> reader =
         state -> {
           NamespaceChecks.requireExists(state, key.namespace());
-          if (state.tree().find(Releases.of(key.namespace(), key.name())) == null
+          if (state.tree().find(Releases.path(key.namespace(), key.name())) == null
               && Configs.find(state, key.namespace(), key.name()) == null) {
             throw HistoryService.noHistory(key);
           }
@@ -131,6 +131,7 @@ public class DiffService {
         to.release != null || to.content == null
             ? null
             : ValidationError.allOf(
-                configs.fault(state, key.namespace(), key.name(), to.content, ItemMetadata.NONE)));
+                configs.validate(
+                    state, key.namespace(), key.name(), to.content, ItemMetadata.NONE)));
   }
 }

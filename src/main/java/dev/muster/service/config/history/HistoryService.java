@@ -1,9 +1,9 @@
 package dev.muster.service.config.history;
 
+import dev.muster.config.change.ItemWriter;
 import dev.muster.config.history.Histories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
-import dev.muster.config.item.ItemWriter;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -15,8 +15,8 @@ import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
-import dev.muster.service.config.Outcomes;
 import dev.muster.service.config.PublishWarnings;
+import dev.muster.service.config.WriteResults;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
@@ -25,7 +25,7 @@ import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -105,13 +105,13 @@ public class HistoryService {
           return new HistoryPage(namespace, found, next, version);
         };
     return call.perform(Action.READ, Addresses.configs(namespace))
-        .run(() -> lists.poll(call, options, namespace, Releases::of, reader));
+        .run(() -> lists.poll(call, options, namespace, Releases::path, reader));
   }
 
   /** Lists the releases with a number below {@code before}, newest first. */
   public Uni<Versioned<ReleasePage>> releases(
       Call call, ItemKey key, long before, int limit, ReadOptions options) {
-    Path path = Releases.of(key.namespace(), key.name());
+    Path path = Releases.path(key.namespace(), key.name());
     StateQuery<ReleasePage> query =
         state -> {
           NamespaceChecks.requireExists(state, key.namespace());
@@ -140,12 +140,12 @@ public class HistoryService {
         .run(
             () -> {
               var write =
-                  call.fenced(configs, configs::over)
+                  call.fenced(configs, configs::withStore)
                       .rollback(
                           key.namespace(), key.name(), release, call.publication(), precondition);
               return Uni.createFrom()
                   .completionStage(write)
-                  .flatMap(outcome -> warnings.written(call, key, outcome));
+                  .flatMap(result -> warnings.written(call, key, result));
             });
   }
 
@@ -157,7 +157,7 @@ public class HistoryService {
                 Uni.createFrom()
                     .completionStage(
                         configs.purgeHistory(key.namespace(), key.name(), precondition))
-                    .map(outcome -> Outcomes.deleted(outcome, key.name())));
+                    .map(result -> WriteResults.deleted(result, key.name())));
   }
 
   static MusterException noHistory(ItemKey key) {

@@ -1,6 +1,6 @@
 package dev.muster.service.config.history;
 
-import dev.muster.access.Address;
+import dev.muster.access.permission.Address;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.history.RecentChanges;
 import dev.muster.config.item.Publication;
@@ -108,7 +108,7 @@ public class RecentChangeService {
             filter.author == null && filter.search == null ? null : filter::matches,
             decode(cursor.after()),
             cursor.limit(),
-            ConfigLimits.PAGE_LOOKED_AT_MAX);
+            ConfigLimits.PAGE_SCAN_MAX);
     Function<State, RecentChangePage> reader =
         state -> {
           var page = RecentChanges.page(state, selection);
@@ -122,19 +122,19 @@ public class RecentChangeService {
         .run(() -> lists.pollShared(call, options, namespace, branch, cursor, reader));
   }
 
-  private static String encode(RecentChanges.Place place) {
+  private static String encode(RecentChanges.Position place) {
     return place.revision() + "/" + place.release() + "/" + place.namespace() + "/" + place.item();
   }
 
-  private static RecentChanges.@Nullable Place decode(String position) {
+  private static RecentChanges.@Nullable Position decode(String position) {
     if (position.isEmpty()) {
       return null;
     }
     Matcher parts = POSITION.matcher(position);
     if (!parts.matches()) {
-      throw Cursor.foreign();
+      throw Cursor.invalid();
     }
-    return new RecentChanges.Place(
+    return new RecentChanges.Position(
         Long.parseLong(parts.group(1)),
         parts.group(3),
         parts.group(4),

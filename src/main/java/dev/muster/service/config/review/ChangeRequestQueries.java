@@ -1,9 +1,9 @@
 package dev.muster.service.config.review;
 
-import dev.muster.access.Verb;
-import dev.muster.config.Outcome.Refused;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.review.ChangeRequest;
-import dev.muster.config.review.ChangeRequests;
 import dev.muster.config.review.ReviewComment;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -87,7 +87,7 @@ public class ChangeRequestQueries {
           return new RequestPage(namespace, found, page.next(ChangeRequest::number), version);
         };
     return call.perform(Action.READ, Addresses.configs(namespace))
-        .run(() -> lists.poll(call, options, namespace, ChangeRequest::of, reader));
+        .run(() -> lists.poll(call, options, namespace, ChangeRequest::path, reader));
   }
 
   public Uni<Versioned<AllRequestsPage>> listAll(
@@ -95,7 +95,8 @@ public class ChangeRequestQueries {
     NamespaceQueries.EntryReader<NamespacedRequest> reader =
         (namespace, name, node) -> {
           ChangeRequest request = ChangeRequest.read(name, node);
-          return (openOnly && request.ended() != null) || (missedOnly && request.missed().isEmpty())
+          return (openOnly && request.resolution() != null)
+                  || (missedOnly && request.scheduleFailure().isEmpty())
               ? null
               : new NamespacedRequest(namespace, RequestSummary.of(request));
         };
@@ -126,15 +127,15 @@ public class ChangeRequestQueries {
     request
         .items()
         .forEach(item -> call.require(Verb.READ, Addresses.item(namespace, item.name())));
-    boolean open = request.ended() == null;
+    boolean open = request.resolution() == null;
     List<RequestedItem> changes = new ArrayList<>();
     for (ChangeRequest.Item item : request.items()) {
-      Refused rejection = open ? requests.fault(state, namespace, item) : null;
+      Rejected rejection = open ? requests.findBlocker(state, namespace, item) : null;
       changes.add(RequestedItem.of(state, namespace, item, open, rejection));
     }
-    Refused blocked = open ? requests.fault(state, namespace, request) : null;
+    Rejected blocked = open ? requests.findBlocker(state, namespace, request) : null;
     if (open && blocked == null) {
-      blocked = ChangeRequests.frozen(state, namespace);
+      blocked = ChangeRequests.findFreeze(state, namespace);
     }
     return new RequestDetail(
         namespace,

@@ -1,24 +1,24 @@
 package dev.muster.service.config.review;
 
-import dev.muster.access.Address;
-import dev.muster.access.Identity;
-import dev.muster.access.TreeAddresses;
-import dev.muster.access.Verb;
-import dev.muster.audit.Act;
-import dev.muster.config.Outcome;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.TreeAddresses;
+import dev.muster.access.permission.Verb;
+import dev.muster.audit.AuditedOperation;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.change.request.ChangeRequests.Actor;
+import dev.muster.config.change.request.ChangeRequests.Proposal;
+import dev.muster.config.change.request.ChangeReviews;
 import dev.muster.config.item.Configs;
 import dev.muster.config.review.ChangeRequest;
-import dev.muster.config.review.ChangeRequests;
-import dev.muster.config.review.ChangeRequests.Actor;
-import dev.muster.config.review.ChangeRequests.Proposal;
-import dev.muster.config.review.ChangeReviews;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
-import dev.muster.service.config.Outcomes;
+import dev.muster.service.config.WriteResults;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -80,9 +80,10 @@ public class ChangeRequestService {
             () ->
                 requests.create(
                     namespace, authorize(call, namespace, changes), name(call), call.publication()),
-            outcome -> {
-              Versioned<RequestWritten> result = written(namespace, outcome);
-              call.act(action, ChangeRequests.subject(namespace, result.get().number), Map.of());
+            writeResult -> {
+              Versioned<RequestWritten> result = written(namespace, writeResult);
+              call.recordAuditDetails(
+                  action, ChangeRequests.subject(namespace, result.get().number), Map.of());
               return result.createdIf(true);
             });
   }
@@ -130,10 +131,11 @@ public class ChangeRequestService {
     return call.perform(action, address)
         .submit(
             () -> {
-              Act override = force ? call.act(action, subject(ref), Map.of()) : null;
+              AuditedOperation override =
+                  force ? call.recordAuditDetails(action, subject(ref), Map.of()) : null;
               return requests.publish(ref.namespace, ref.number, publisher(call, ref), override);
             },
-            outcome -> written(ref.namespace, outcome));
+            writeResult -> written(ref.namespace, writeResult));
   }
 
   public Uni<Versioned<RequestWritten>> schedule(Call call, RequestRef ref, Instant at) {
@@ -147,13 +149,14 @@ public class ChangeRequestService {
             throw MusterException.invalidParameter(
                 "at", "must be in the future, at most one year ahead");
           }
-          call.act(Action.CHANGE_REQUEST_SCHEDULE, subject(ref), Map.of("at", at.toString()));
+          call.recordAuditDetails(
+              Action.CHANGE_REQUEST_SCHEDULE, subject(ref), Map.of("at", at.toString()));
           return requests.schedule(
               ref.namespace, ref.number, at.toEpochMilli(), publisher(call, ref));
         });
   }
 
-  private CompletionStage<Outcome> submitReview(Call call, RequestRef ref, Review review) {
+  private CompletionStage<WriteResult> submitReview(Call call, RequestRef ref, Review review) {
     if (ref.version == 0 && (review == Review.APPROVE || review == Review.REJECT)) {
       throw MusterException.invalidParameter(
           "version", "is required: the version of the request that you reviewed");
@@ -166,7 +169,7 @@ public class ChangeRequestService {
       throw MusterException.invalidParameter(
           "author", "is required when you are not authenticated");
     }
-    call.act(
+    call.recordAuditDetails(
         review.action,
         subject(ref),
         ref.version == 0 ? Map.of() : Map.of("version", Long.toString(ref.version)));
@@ -183,13 +186,13 @@ public class ChangeRequestService {
   }
 
   private static Uni<Versioned<RequestWritten>> write(
-      Call call, Action action, RequestRef ref, Supplier<CompletionStage<Outcome>> write) {
+      Call call, Action action, RequestRef ref, Supplier<CompletionStage<WriteResult>> write) {
     return call.perform(action, Addresses.configs(ref.namespace))
-        .submit(write, outcome -> written(ref.namespace, outcome));
+        .submit(write, writeResult -> written(ref.namespace, writeResult));
   }
 
-  private static Versioned<RequestWritten> written(String namespace, Outcome outcome) {
-    var request = (Outcome.Requested) Outcomes.accepted(outcome);
+  private static Versioned<RequestWritten> written(String namespace, WriteResult writeResult) {
+    var request = (WriteResult.RequestUpdated) WriteResults.accepted(writeResult);
     return Versioned.at(
         request.revision(), new RequestWritten(namespace, request.number(), request.revision()));
   }
@@ -213,13 +216,13 @@ public class ChangeRequestService {
         name(call),
         request -> {
           for (ChangeRequest.Item item : request.items()) {
-            Address on = Addresses.item(ref.namespace, item.name());
-            if (Arrays.stream(anyOf).noneMatch(verb -> call.may(verb, on))) {
-              call.require(anyOf[0], on);
+            Address address = Addresses.item(ref.namespace, item.name());
+            if (Arrays.stream(anyOf).noneMatch(verb -> call.isAllowed(verb, address))) {
+              call.require(anyOf[0], address);
             }
           }
           if (ref.version != 0 && ref.version != request.version()) {
-            throw Outcomes.error(request.versionConflict(ref.version));
+            throw WriteResults.error(request.versionConflict(ref.version));
           }
         });
   }
@@ -230,16 +233,16 @@ public class ChangeRequestService {
 
   /** Checks the permissions for a change, and decides whether its edit may decrypt the item. */
   private static Proposal authorize(Call call, String namespace, Proposal change) {
-    Address on = TreeAddresses.of(Configs.path(namespace, change.item()).segments());
-    call.require(Verb.PUBLISH, on);
+    Address address = TreeAddresses.of(Configs.path(namespace, change.item()).segments());
+    call.require(Verb.PUBLISH, address);
     var edit = change.property();
     if (edit == null) {
       return change;
     }
-    call.require(Verb.READ, on); // Errors can quote the current content.
+    call.require(Verb.READ, address); // Errors can quote the current content.
     edit =
         new ChangeRequests.PropertyEdit(
-            edit.key(), edit.value(), edit.line(), call.may(Verb.REVEAL, on));
+            edit.key(), edit.value(), edit.line(), call.isAllowed(Verb.REVEAL, address));
     return new Proposal(
         change.item(), change.content(), change.metadata(), change.base(), change.plan(), edit);
   }

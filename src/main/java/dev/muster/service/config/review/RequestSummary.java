@@ -36,7 +36,7 @@ public record RequestSummary(
         request.number(),
         request.state(),
         request.version(),
-        List.copyOf(request.makers()),
+        List.copyOf(request.editors()),
         request.publication().author(),
         request.publication().message(),
         request.items().stream().map(ChangeRequest.Item::name).toList(),
@@ -46,7 +46,7 @@ public record RequestSummary(
                     new Approval(each.getKey(), Instant.ofEpochMilli(each.getValue()).toString()))
             .toList(),
         request.atMillis() == 0 ? null : Instant.ofEpochMilli(request.atMillis()).toString(),
-        request.missed().isEmpty() ? null : request.missed(),
+        request.scheduleFailure().isEmpty() ? null : request.scheduleFailure(),
         Instant.ofEpochMilli(request.node().stat().createdMillis()).toString(),
         Instant.ofEpochMilli(request.node().stat().modifiedMillis()).toString(),
         request.node().stat().subtreeRevision());

@@ -1,6 +1,6 @@
 package dev.muster.service.config.review;
 
-import dev.muster.config.Outcome.Refused;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ContentDiff;
@@ -75,10 +75,11 @@ public record RequestedItem(
       String namespace,
       ChangeRequest.Item item,
       boolean open,
-      @Nullable Refused rejection) {
+      @Nullable Rejected rejection) {
     Node current = Configs.find(state, namespace, item.name());
     Content content = item.content();
-    boolean secret = (content != null && content.isSealed()) || item.becameSecret(state, namespace);
+    boolean secret =
+        (content != null && content.isEncrypted()) || item.becameSecret(state, namespace);
     Payload payload = content == null || secret ? Payload.NONE : Payload.of(content.data());
     return new RequestedItem(
         item.name(),
@@ -93,7 +94,7 @@ public record RequestedItem(
         current == null || content == null ? List.of() : changedFields(current, item, content),
         item.plan() == null ? null : PlannedRollout.of(item.plan()),
         item.base(),
-        open && item.moved(state, namespace),
+        open && item.isOutdated(state, namespace),
         open && !secret ? diff(current == null ? null : Content.of(current), item) : null,
         rejection == null ? null : rejection.detail(),
         ValidationError.allOf(rejection));
@@ -115,7 +116,7 @@ public record RequestedItem(
 
   private static @Nullable String diff(@Nullable Content before, ChangeRequest.Item item) {
     TextDiff lines =
-        before != null && before.isSealed() ? null : ContentDiff.lines(before, item.content());
+        before != null && before.isEncrypted() ? null : ContentDiff.lines(before, item.content());
     return lines == null
         ? null
         : lines.unified(

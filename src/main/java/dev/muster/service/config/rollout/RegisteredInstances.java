@@ -1,11 +1,11 @@
 package dev.muster.service.config.rollout;
 
-import dev.muster.config.rollout.HealthGate;
-import dev.muster.config.rollout.HealthGate.InstanceHealth;
-import dev.muster.discovery.Health;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.InstanceStatus;
-import dev.muster.discovery.StoredInstance;
+import dev.muster.config.controller.HealthGate;
+import dev.muster.config.controller.HealthGate.InstanceHealth;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.muster.service.config.rollout;
 
-import dev.muster.config.Outcome;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
@@ -8,8 +9,7 @@ import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
-import dev.muster.config.rollout.RolloutPlan.Pace;
-import dev.muster.config.rollout.RolloutWriter;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -23,9 +23,9 @@ import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
-import dev.muster.service.config.Outcomes;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.config.SecretAccess;
+import dev.muster.service.config.WriteResults;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
@@ -33,8 +33,8 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Precondition;
-import dev.muster.subscription.ClusterSubscribers;
+import dev.muster.store.replicated.write.Precondition;
+import dev.muster.subscription.ClusterSubscriptions;
 import dev.muster.subscription.ListenerStatus;
 import dev.muster.subscription.SubscriptionListing;
 import io.smallrye.mutiny.Uni;
@@ -55,7 +55,7 @@ public class RolloutService {
   private final RolloutWriter rollouts;
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
-  private final ClusterSubscribers listeners;
+  private final ClusterSubscriptions listeners;
   private final SecretAccess secrets;
   private final PublishWarnings warnings;
 
@@ -63,7 +63,7 @@ public class RolloutService {
       RolloutWriter rollouts,
       BlockingQueries queries,
       NamespaceQueries lists,
-      ClusterSubscribers listeners,
+      ClusterSubscriptions listeners,
       SecretAccess secrets,
       PublishWarnings warnings) {
     this.rollouts = rollouts;
@@ -108,15 +108,15 @@ public class RolloutService {
           return new RolloutPage(namespace, found, next, version);
         };
     return call.perform(Action.READ, Addresses.configs(namespace))
-        .run(() -> lists.poll(call, options, namespace, Rollouts::of, reader));
+        .run(() -> lists.poll(call, options, namespace, Rollouts::path, reader));
   }
 
   public Uni<Versioned<AllRolloutsPage>> listAll(
-      Call call, @Nullable Pace pace, Cursor cursor, ReadOptions options) {
+      Call call, @Nullable RolloutStatus status, Cursor cursor, ReadOptions options) {
     NamespaceQueries.EntryReader<NamespacedRollout> reader =
         (namespace, name, node) -> {
           Rollout rollout = Rollouts.read(name, node);
-          return rollout == null || (pace != null && rollout.plan().pace() != pace)
+          return rollout == null || (status != null && rollout.plan().status() != status)
               ? null
               : new NamespacedRollout(namespace, RolloutSummary.of(rollout));
         };
@@ -128,19 +128,19 @@ public class RolloutService {
   /** Returns an item's rollout and, if a client is given, whether the rollout targets it. */
   public Uni<Versioned<RolloutDetail>> get(
       Call call, ItemKey key, @Nullable Recipient client, ReadOptions options) {
-    WatchPoint point = WatchPoint.subtree(Rollouts.of(key.namespace(), key.name()));
+    WatchPoint point = WatchPoint.subtree(Rollouts.path(key.namespace(), key.name()));
     StateQuery<RolloutDetail> query =
         state -> {
           NamespaceChecks.requireExists(state, key.namespace());
           Rollout rollout = Rollouts.find(state, key.namespace(), key.name());
           if (rollout == null) {
-            return Observation.absent(() -> Outcomes.error(Rollouts.none(key.name())));
+            return Observation.absent(() -> WriteResults.error(Rollouts.notFound(key.name())));
           }
           long version = rollout.node().stat().modifiedRevision();
           return Observation.of(version, () -> detail(call, state, key, rollout, client))
               .slowIf(
-                  Content.of(rollout.content()).isSealed()
-                      || Deliveries.isMuch(state, key.namespace(), key.name()));
+                  Content.of(rollout.content()).isEncrypted()
+                      || Deliveries.isExpensiveToScan(state, key.namespace(), key.name()));
         };
     return call.perform(Action.READ, key.address())
         .run(() -> queries.poll(call, options, point, query));
@@ -209,12 +209,12 @@ public class RolloutService {
   public Uni<Versioned<Deleted>> abort(Call call, ItemKey key, Precondition precondition) {
     return call.perform(Action.ROLLOUT_DELETE, key.address())
         .submit(
-            () -> fenced(call).drop(key.namespace(), key.name(), precondition),
-            outcome -> Outcomes.deleted(outcome, key.name()));
+            () -> fenced(call).abort(key.namespace(), key.name(), precondition),
+            result -> WriteResults.deleted(result, key.name()));
   }
 
   private RolloutWriter fenced(Call call) {
-    return call.fenced(rollouts, rollouts::over);
+    return call.fenced(rollouts, rollouts::withStore);
   }
 
   private Uni<Versioned<ItemWritten>> write(
@@ -222,7 +222,7 @@ public class RolloutService {
       Action action,
       ItemKey key,
       boolean needsWatchers,
-      Function<List<String>, CompletionStage<Outcome>> write) {
+      Function<List<String>, CompletionStage<WriteResult>> write) {
     Uni<List<String>> watchers =
         needsWatchers
             ? Uni.createFrom()
@@ -235,7 +235,7 @@ public class RolloutService {
             () ->
                 watchers
                     .flatMap(names -> Uni.createFrom().completionStage(write.apply(names)))
-                    .flatMap(outcome -> warnings.written(call, key, outcome)));
+                    .flatMap(result -> warnings.written(call, key, result)));
   }
 
   private static List<String> shuffledNames(SubscriptionListing<ListenerStatus> watchers) {
@@ -254,14 +254,14 @@ public class RolloutService {
       Call call, State state, ItemKey key, Rollout rollout, @Nullable Recipient client) {
     Content stored = Content.of(rollout.content());
     Payload payload =
-        stored.isSealed() && !SecretAccess.tryReveal(call, key)
+        stored.isEncrypted() && !SecretAccess.tryReveal(call, key)
             ? Payload.NONE
             : Payload.of(secrets.open(call, state, key, stored).data());
     var results =
         Deliveries.of(state, key.namespace(), key.name(), rollout.revision()).stream()
             .map(Deliveries.DeliveryRecord::result)
             .toList();
-    Audience.Verdict verdict = client == null ? null : rollout.judge(client);
+    Audience.Targeting targeting = client == null ? null : rollout.evaluate(client);
     return new RolloutDetail(
         key.namespace(),
         RolloutSummary.of(rollout),
@@ -269,8 +269,8 @@ public class RolloutService {
         Collections.frequency(results, Deliveries.Result.FAILED),
         payload.content(),
         payload.contentBase64(),
-        verdict == null ? null : verdict.isIn(),
-        verdict == null ? null : verdict.why(),
+        targeting == null ? null : targeting.isTargeted(),
+        targeting == null ? null : targeting.reason(),
         rollout.node().stat().modifiedRevision());
   }
 

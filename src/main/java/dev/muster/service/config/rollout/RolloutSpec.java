@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.RolloutPlan;
-import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
 import dev.muster.format.selector.AddressRange;
 import dev.muster.format.selector.Selector;
@@ -32,7 +32,7 @@ public record RolloutSpec(
     @Nullable RolloutSteps steps,
     @Nullable Integer failuresMax,
     @Nullable String service,
-    @Nullable Pace pace) {
+    @Nullable RolloutStatus status) {
 
   public RolloutSpec {
     if (count != null && where != null) {
@@ -46,7 +46,7 @@ public record RolloutSpec(
   }
 
   public boolean isEmpty() {
-    return !hasTargets() && failuresMax == null && service == null && pace == null;
+    return !hasTargets() && failuresMax == null && service == null && status == null;
   }
 
   boolean hasTargets() {
@@ -73,10 +73,12 @@ public record RolloutSpec(
             requireNonNullElse(steps, before.steps()),
             requireNonNullElse(failuresMax, before.failuresMax()),
             requireNonNullElse(service, before.service()),
-            before.pace(),
-            before.why(),
+            before.status(),
+            before.reason(),
             before.approvals());
-    return pace == null ? plan : plan.at(pace, pace == Pace.RUNNING ? "" : message);
+    return status == null
+        ? plan
+        : plan.withStatus(status, status == RolloutStatus.RUNNING ? "" : message);
   }
 
   private SortedSet<String> fillToCount(SortedSet<String> before, List<String> watchers) {

@@ -42,12 +42,12 @@ public record RolloutSummary(
   static RolloutSummary of(Rollout rollout) {
     RolloutPlan plan = rollout.plan();
     Audience audience = plan.audience();
-    Integer next = rollout.next();
+    Integer next = rollout.nextPercent();
     return new RolloutSummary(
         rollout.item(),
         rollout.revision(),
-        plan.pace().text(),
-        plan.why().isEmpty() ? null : plan.why(),
+        plan.status().text(),
+        plan.reason().isEmpty() ? null : plan.reason(),
         audience.percent(),
         audience.where().toString(),
         List.copyOf(audience.clients()),

@@ -1,8 +1,8 @@
 package dev.muster.service.config.schema;
 
-import dev.muster.access.Verb;
-import dev.muster.config.Outcome;
-import dev.muster.config.schema.SchemaWriter;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.schema.Schemas;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -12,7 +12,7 @@ import dev.muster.service.Deleted;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
-import dev.muster.service.config.Outcomes;
+import dev.muster.service.config.WriteResults;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
@@ -20,7 +20,7 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -76,11 +76,11 @@ public class SchemaService {
           return new SchemaPage(namespace, found, next, version);
         };
     return call.perform(Action.READ, Addresses.configs(namespace))
-        .run(() -> lists.poll(call, options, namespace, Schemas::of, reader));
+        .run(() -> lists.poll(call, options, namespace, Schemas::path, reader));
   }
 
   public Uni<Versioned<SchemaDocument>> get(Call call, ItemKey target, ReadOptions options) {
-    WatchPoint point = WatchPoint.node(Schemas.of(target.namespace(), target.name()));
+    WatchPoint point = WatchPoint.node(Schemas.path(target.namespace(), target.name()));
     return call.perform(Action.READ, target.address())
         .run(() -> queries.poll(call, options, point, state -> observe(state, target)));
   }
@@ -104,7 +104,7 @@ public class SchemaService {
                         schema.json,
                         allowViolations,
                         precondition),
-            outcome -> written(target, schema.scope.text(), Outcomes.written(outcome)));
+            result -> written(target, schema.scope.text(), WriteResults.written(result)));
   }
 
   public Uni<Versioned<Deleted>> delete(Call call, ItemKey target, Precondition precondition) {
@@ -112,7 +112,7 @@ public class SchemaService {
         .requiring(Verb.READ, target.address())
         .submit(
             () -> fenced(call).delete(target.namespace(), target.name(), precondition),
-            outcome -> Outcomes.deleted(outcome, target.name()));
+            result -> WriteResults.deleted(result, target.name()));
   }
 
   private SchemaWriter fenced(Call call) {
@@ -123,7 +123,7 @@ public class SchemaService {
     NamespaceChecks.requireExists(state, target.namespace());
     var schema = Schemas.find(state, target.namespace(), target.name());
     if (schema == null) {
-      return Observation.absent(() -> Outcomes.error(Schemas.notFound(target.name())));
+      return Observation.absent(() -> WriteResults.error(Schemas.notFound(target.name())));
     }
     return Observation.of(
         schema.node().stat().modifiedRevision(),
@@ -131,10 +131,11 @@ public class SchemaService {
   }
 
   private static Versioned<SchemaWritten> written(
-      ItemKey key, String scope, Outcome.Written write) {
+      ItemKey key, String scope, WriteResult.Written write) {
     long revision = write.stat().modifiedRevision();
-    return Outcomes.versioned(
+    return WriteResults.versioned(
         write,
-        new SchemaWritten(key.namespace(), key.name(), scope, revision, Outcomes.result(write)));
+        new SchemaWritten(
+            key.namespace(), key.name(), scope, revision, WriteResults.effectName(write)));
   }
 }

@@ -1,6 +1,6 @@
 package dev.muster.service.config.schema;
 
-import dev.muster.config.Outcome.Refused;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.schema.Violation;
 import dev.muster.format.Problem;
 import java.util.List;
@@ -18,7 +18,7 @@ public record ValidationError(
     @Nullable String schema,
     @Nullable String pointer) {
 
-  public static List<ValidationError> allOf(@Nullable Refused rejection) {
+  public static List<ValidationError> allOf(@Nullable Rejected rejection) {
     return rejection != null && rejection.members().get("problems") instanceof List<?> problems
         ? problems.stream().map(ValidationError::of).toList()
         : List.of();

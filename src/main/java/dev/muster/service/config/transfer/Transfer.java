@@ -1,15 +1,15 @@
 package dev.muster.service.config.transfer;
 
-import dev.muster.config.Outcome;
+import dev.muster.config.WriteResult;
 import dev.muster.config.effective.Applications;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ContentDiff;
 import dev.muster.config.transfer.Bundle;
-import dev.muster.config.transfer.Plan;
-import dev.muster.config.transfer.Transfers;
+import dev.muster.config.transfer.BundleImporter;
+import dev.muster.config.transfer.TransferPlan;
 import dev.muster.format.diff.TextDiff;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.config.Outcomes;
+import dev.muster.service.config.WriteResults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ public record Transfer(
     int deleted,
     int unchanged,
     List<TransferStep> steps,
-    List<Bundle.Skipped> skipped,
+    List<Bundle.SkippedFile> skipped,
     List<String> warnings) {
   private static final int CONTEXT_LINES = 3;
 
@@ -47,17 +47,18 @@ public record Transfer(
       @Nullable String problem,
       @Nullable String unified,
       @Nullable Boolean secret) {
-    static TransferStep of(Plan.Step step, @Nullable Outcome outcome, @Nullable String diff) {
+    static TransferStep of(
+        TransferPlan.Step step, @Nullable WriteResult outcome, @Nullable String diff) {
       String result = null;
       Long revision = null;
       String problem = null;
-      if (outcome instanceof Outcome.Written written) {
-        result = Outcomes.result(written);
+      if (outcome instanceof WriteResult.Written written) {
+        result = WriteResults.effectName(written);
         revision = written.stat().modifiedRevision();
-      } else if (outcome instanceof Outcome.Deleted deletion) {
+      } else if (outcome instanceof WriteResult.Deleted deletion) {
         result = "deleted";
         revision = deletion.revision();
-      } else if (outcome instanceof Outcome.Refused refused) {
+      } else if (outcome instanceof WriteResult.Rejected refused) {
         result = "refused";
         problem = refused.detail();
       }
@@ -70,28 +71,29 @@ public record Transfer(
   static Transfer of(
       String namespace,
       Bundle bundle,
-      Plan plan,
+      TransferPlan plan,
       TransferOptions options,
-      List<Transfers.Done> writes,
+      List<BundleImporter.StepResult> writes,
       List<String> publishWarnings) {
-    Map<String, Outcome> outcomes = new HashMap<>();
+    Map<String, WriteResult> outcomes = new HashMap<>();
     writes.forEach(write -> outcomes.put(write.step().name(), write.outcome()));
     List<TransferStep> steps = new ArrayList<>();
     int diffCharsLeft = options.diff() ? RequestLimits.TRANSFER_DIFF_CHARS_MAX : 0;
-    for (Plan.Step step : plan.steps()) {
+    for (TransferPlan.Step step : plan.steps()) {
       String diff = diffCharsLeft > 0 ? diff(step) : null;
       diffCharsLeft -= diff == null ? 0 : diff.length();
       steps.add(TransferStep.of(step, outcomes.get(step.name()), diffCharsLeft < 0 ? null : diff));
     }
-    List<Plan.Action> actions = plan.steps().stream().map(Plan.Step::action).toList();
+    List<TransferPlan.Action> actions =
+        plan.steps().stream().map(TransferPlan.Step::action).toList();
     return new Transfer(
         namespace,
         options.dryRun(),
         bundle.origin(),
-        Collections.frequency(actions, Plan.Action.CREATE),
-        Collections.frequency(actions, Plan.Action.REPLACE),
-        Collections.frequency(actions, Plan.Action.DELETE),
-        Collections.frequency(actions, Plan.Action.UNCHANGED),
+        Collections.frequency(actions, TransferPlan.Action.CREATE),
+        Collections.frequency(actions, TransferPlan.Action.REPLACE),
+        Collections.frequency(actions, TransferPlan.Action.DELETE),
+        Collections.frequency(actions, TransferPlan.Action.UNCHANGED),
         steps,
         bundle.skipped(),
         Stream.of(bundle.warnings(), plan.warnings(), misplaced(plan), publishWarnings)
@@ -99,8 +101,8 @@ public record Transfer(
             .toList());
   }
 
-  private static @Nullable String diff(Plan.Step step) {
-    if (step.isSecret() || step.action() == Plan.Action.UNCHANGED) {
+  private static @Nullable String diff(TransferPlan.Step step) {
+    if (step.isSecret() || step.action() == TransferPlan.Action.UNCHANGED) {
       return null;
     }
     Content before = step.before() == null ? null : Content.of(step.before());
@@ -114,10 +116,10 @@ public record Transfer(
             CONTEXT_LINES);
   }
 
-  private static List<String> misplaced(Plan plan) {
+  private static List<String> misplaced(TransferPlan plan) {
     return plan.steps().stream()
-        .filter(step -> step.action() == Plan.Action.CREATE)
-        .map(Plan.Step::name)
+        .filter(step -> step.action() == TransferPlan.Action.CREATE)
+        .map(TransferPlan.Step::name)
         .filter(Applications::isMisplaced)
         .limit(1)
         .map(

@@ -1,6 +1,6 @@
 package dev.muster.service.config.transfer;
 
-import dev.muster.config.transfer.Plan;
+import dev.muster.config.transfer.TransferPlan;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepInvalid whether invalid files are kept or skipped, instead of failing the transfer
  */
 public record TransferOptions(
-    Plan.Mode mode,
+    TransferPlan.Mode mode,
     boolean dryRun,
     boolean diff,
     @Nullable Long expectedVersion,

@@ -1,17 +1,17 @@
 package dev.muster.service.config.transfer;
 
-import dev.muster.access.Address;
-import dev.muster.access.Verb;
-import dev.muster.config.Outcome;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.WriteResult;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.transfer.Bundle;
+import dev.muster.config.transfer.BundleImporter;
 import dev.muster.config.transfer.InvalidFiles;
-import dev.muster.config.transfer.MusterArchive;
-import dev.muster.config.transfer.Plan;
-import dev.muster.config.transfer.Transfers;
+import dev.muster.config.transfer.TransferPlan;
+import dev.muster.config.transfer.archive.MusterArchive;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -23,8 +23,8 @@ import dev.muster.service.RequestLimits;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
-import dev.muster.service.config.Outcomes;
 import dev.muster.service.config.PublishWarnings;
+import dev.muster.service.config.WriteResults;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
@@ -47,16 +47,16 @@ import java.util.stream.Collectors;
 public class TransferService {
   private final ConcurrencyLimit limit =
       new ConcurrencyLimit(
-          Math.min(RequestLimits.TRANSFERS_AT_ONCE_MAX, Heap.TRANSFERS),
+          Math.min(RequestLimits.CONCURRENT_TRANSFERS_MAX, Heap.TRANSFERS),
           ErrorCode.TOO_MANY_TRANSFERS,
           "imports, exports and copies");
-  private final Transfers transfers;
+  private final BundleImporter transfers;
   private final ReplicatedStore store;
   private final BlockingQueries queries;
   private final PublishWarnings warnings;
 
   TransferService(
-      Transfers transfers,
+      BundleImporter transfers,
       ReplicatedStore store,
       BlockingQueries queries,
       PublishWarnings warnings) {
@@ -136,9 +136,9 @@ public class TransferService {
     return Bundle.of(state, namespace, prefix);
   }
 
-  private static Map<String, Content> contents(Plan plan) {
+  private static Map<String, Content> contents(TransferPlan plan) {
     Map<String, Content> contents = new LinkedHashMap<>();
-    for (Plan.Step step : plan.steps()) {
+    for (TransferPlan.Step step : plan.steps()) {
       if (step.after() != null && !step.isSecret()) {
         contents.put(step.name(), step.after().content());
       }
@@ -202,16 +202,16 @@ public class TransferService {
     private Uni<Versioned<Transfer>> apply(
         State state, long version, Bundle source, Runnable prepare) {
       Bundle bundle = options.keepInvalid() ? InvalidFiles.keep(state, namespace, source) : source;
-      Plan plan = transfers.plan(state, namespace, prefix, bundle, options.mode());
+      TransferPlan plan = transfers.plan(state, namespace, prefix, bundle, options.mode());
       if (options.dryRun()) {
         List<String> found = warnings.ofContents(contents(plan));
         Transfer planned = Transfer.of(namespace, bundle, plan, options, List.of(), found);
         return Uni.createFrom()
             .item(Versioned.at(state.revision(), planned).withVersion(version).largeIf(true));
       }
-      Outcome.Refused blocked = ChangeRule.refusal(state, namespace);
+      WriteResult.Rejected blocked = ChangeRule.rejection(state, namespace);
       if (blocked != null) {
-        throw Outcomes.error(blocked).at(state.revision());
+        throw WriteResults.error(blocked).at(state.revision());
       }
       prepare.run();
       Publication described =
@@ -223,13 +223,15 @@ public class TransferService {
           .flatMap(writes -> Workers.run(true, () -> report(bundle, plan, writes)));
     }
 
-    private Versioned<Transfer> report(Bundle bundle, Plan plan, List<Transfers.Done> writes) {
+    private Versioned<Transfer> report(
+        Bundle bundle, TransferPlan plan, List<BundleImporter.StepResult> writes) {
       State state = store.local();
-      Set<String> items = plan.steps().stream().map(Plan.Step::name).collect(Collectors.toSet());
+      Set<String> items =
+          plan.steps().stream().map(TransferPlan.Step::name).collect(Collectors.toSet());
       List<String> found = warnings.find(call, state, namespace, items);
       Transfer transfer = Transfer.of(namespace, bundle, plan, options, writes, found);
       long failed =
-          writes.stream().filter(write -> write.outcome() instanceof Outcome.Refused).count();
+          writes.stream().filter(write -> write.outcome() instanceof WriteResult.Rejected).count();
       if (failed > 0) {
         throw new MusterException(
                 ErrorCode.INCOMPLETE_TRANSFER,

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Stores a lower bound of the commit index, as 8 bytes in a {@link Slots} file.
+ * Stores a lower bound of the commit index, as 8 bytes in a {@link TwoSlotFile} file.
  *
  * <p>Each commit writes it without an fsync. That survives a process crash. A power loss can revert
  * it by some seconds, which is safe because committed entries are already on disk.
@@ -16,22 +16,22 @@ final class CommitFile implements Closeable {
   private static final String NAME = "commit";
   private static final long MAGIC = 0x4D555354434F4D54L; // MUSTCOMT
 
-  private final Slots slots;
+  private final TwoSlotFile slots;
 
-  private CommitFile(Slots slots) {
+  private CommitFile(TwoSlotFile slots) {
     this.slots = slots;
   }
 
-  static CommitFile create(Directory directory) throws IOException {
-    return new CommitFile(Slots.create(directory, directory.file(NAME), MAGIC, bytes(0)));
+  static CommitFile create(LogDirectory directory) throws IOException {
+    return new CommitFile(TwoSlotFile.create(directory, directory.file(NAME), MAGIC, encode(0)));
   }
 
-  static CommitFile open(Directory directory) throws IOException {
+  static CommitFile open(LogDirectory directory) throws IOException {
     Path file = directory.file(NAME);
     if (!Files.exists(file)) {
       throw DamagedLogException.in(file, "the commit index file is missing");
     }
-    return new CommitFile(Slots.open(directory, file, MAGIC));
+    return new CommitFile(TwoSlotFile.open(directory, file, MAGIC));
   }
 
   long index() {
@@ -39,14 +39,14 @@ final class CommitFile implements Closeable {
   }
 
   void write(long index) throws IOException {
-    slots.write(bytes(index));
+    slots.write(encode(index));
   }
 
-  void force() throws IOException {
-    slots.force();
+  void fsync() throws IOException {
+    slots.fsync();
   }
 
-  private static byte[] bytes(long index) {
+  private static byte[] encode(long index) {
     return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
   }
 

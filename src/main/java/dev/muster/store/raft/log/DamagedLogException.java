@@ -38,11 +38,11 @@ public final class DamagedLogException extends RuntimeException {
     return new DamagedLogException(file + ": " + problem, remedy(file), false);
   }
 
-  static DamagedLogException newer(Path file, int version, int known) {
+  static DamagedLogException newerFormat(Path file, int version, int supported) {
     return new DamagedLogException(
         ("%s was written by a newer Muster: its format is version %s, but this release"
                 + " supports up to version %s")
-            .formatted(file, version, known),
+            .formatted(file, version, supported),
         ". Run the newer release, or move the directory "
             + file.getParent()
             + " away and start with an empty one to sync from the other members.",

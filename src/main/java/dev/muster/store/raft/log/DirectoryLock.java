@@ -22,7 +22,7 @@ public final class DirectoryLock implements Closeable {
     this.channel = channel;
   }
 
-  static DirectoryLock acquire(Directory directory) throws IOException {
+  static DirectoryLock acquire(LogDirectory directory) throws IOException {
     return acquire(directory.file(NAME), directory.path());
   }
 

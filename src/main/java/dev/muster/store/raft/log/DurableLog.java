@@ -1,6 +1,6 @@
 package dev.muster.store.raft.log;
 
-import dev.muster.store.raft.Halt;
+import dev.muster.store.raft.spi.Halt;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #firstAppended()} is the newest snapshot's index, or 0, as jgroups-raft expects.
  * Earlier entries stay readable until {@link #compact} deletes them.
  */
-public final class DurableLog extends StockSnapshots {
+public final class DurableLog extends StockLogAdapter {
   /** The result of {@link #termAt} for an entry that is not in the log. */
   public static final long UNKNOWN_TERM = -1;
 
@@ -60,7 +60,7 @@ public final class DurableLog extends StockSnapshots {
 
   private synchronized void openFiles(Path directory) throws IOException {
     LogFiles files = LogFiles.open(directory, options);
-    opened(files);
+    setFiles(files);
     lastAppended = files.segments().lastIndex();
     commitIndex = Math.max(files.commit().index(), files.snapshots().newestIndex());
     LOG.infof(
@@ -86,7 +86,7 @@ public final class DurableLog extends StockSnapshots {
 
   @Override
   public synchronized void delete() throws IOException {
-    Directory directory = files().directory();
+    LogDirectory directory = files().directory();
     close();
     directory.deleteAll();
   }
@@ -173,7 +173,7 @@ public final class DurableLog extends StockSnapshots {
   /** Returns the entry or null. The snapshot's last entry always exists, but may lack a command. */
   @Override
   public synchronized @Nullable LogEntry get(long index) {
-    LogEntry stored = stored(index);
+    LogEntry stored = readEntry(index);
     SnapshotFile snapshot = newestSnapshot();
     return stored == null && snapshot != null && snapshot.index() == index
         ? new LogEntry(snapshot.term(), null)
@@ -227,10 +227,10 @@ public final class DurableLog extends StockSnapshots {
           "A snapshot of entry %d already exists, so entry %d is too old"
               .formatted(firstAppended(), index));
     }
-    SnapshotSink begun =
+    SnapshotSink started =
         read("starting a snapshot", files -> files.beginSnapshot(this, index, term));
-    sink = begun;
-    return begun;
+    sink = started;
+    return started;
   }
 
   @Override

@@ -47,19 +47,19 @@ final class LogFile implements Closeable {
 
   long size() throws IOException {
     long[] size = new long[1];
-    uninterrupted(open -> size[0] = open.size());
+    runUninterruptibly(open -> size[0] = open.size());
     return size[0];
   }
 
   /** Writes the buffer's remaining bytes without changing its position. */
   void write(ByteBuffer bytes, long position) throws IOException {
-    uninterrupted(
+    runUninterruptibly(
         open -> {
           ByteBuffer rest = bytes.duplicate();
-          long at = position;
+          long offset = position;
           while (rest.position() < bytes.limit()) {
             rest.limit(Math.min(bytes.limit(), rest.position() + TRANSFER_BYTES_MAX));
-            at += open.write(rest, at);
+            offset += open.write(rest, offset);
           }
         });
   }
@@ -67,7 +67,7 @@ final class LogFile implements Closeable {
   /** Reads exactly this many bytes, or fails with {@link EOFException}. */
   ByteBuffer read(long position, int length) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(length);
-    uninterrupted(
+    runUninterruptibly(
         open -> {
           bytes.clear();
           while (bytes.position() < length) {
@@ -81,8 +81,8 @@ final class LogFile implements Closeable {
   }
 
   /** Calls {@code fdatasync}. */
-  void force() throws IOException {
-    uninterrupted(open -> open.force(false));
+  void fsync() throws IOException {
+    runUninterruptibly(open -> open.force(false));
   }
 
   @Override
@@ -90,12 +90,12 @@ final class LogFile implements Closeable {
     channel.close();
   }
 
-  private void uninterrupted(Step step) throws IOException {
+  private void runUninterruptibly(ChannelOperation operation) throws IOException {
     boolean interrupted = Thread.interrupted();
     try {
       while (true) {
         try {
-          step.run(channel);
+          operation.run(channel);
           return;
         } catch (ClosedByInterruptException e) {
           interrupted |= Thread.interrupted();
@@ -109,7 +109,7 @@ final class LogFile implements Closeable {
     }
   }
 
-  private interface Step {
+  private interface ChannelOperation {
     void run(FileChannel open) throws IOException;
   }
 }

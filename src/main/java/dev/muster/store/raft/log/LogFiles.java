@@ -18,7 +18,7 @@ import org.jgroups.protocols.raft.LogEntry;
  * fails.
  */
 record LogFiles(
-    Directory directory,
+    LogDirectory directory,
     DirectoryLock lock,
     SpaceGuard space,
     VoteFile vote,
@@ -29,7 +29,7 @@ record LogFiles(
   private static final Logger LOG = Logger.getLogger(LogFiles.class);
 
   static LogFiles open(Path path, LogOptions options) throws IOException {
-    Directory directory = new Directory(path, options.fsync(), options.fsyncListener());
+    LogDirectory directory = new LogDirectory(path, options.fsync(), options.fsyncListener());
     DirectoryLock lock = DirectoryLock.acquire(directory);
     try {
       LogFiles files = open(directory, lock, options);
@@ -41,24 +41,24 @@ record LogFiles(
     }
   }
 
-  private static LogFiles open(Directory directory, DirectoryLock lock, LogOptions options)
+  private static LogFiles open(LogDirectory directory, DirectoryLock lock, LogOptions options)
       throws IOException {
-    for (Path leftover : directory.list("", Directory.STAGED_SUFFIX)) {
+    for (Path leftover : directory.list("", LogDirectory.STAGED_SUFFIX)) {
       directory.delete(leftover);
     }
     SnapshotStore snapshots = SnapshotStore.open(directory);
-    boolean begun = VoteFile.exists(directory);
-    if (!begun && (snapshots.newestIndexInNames() > 0 || !Segment.list(directory).isEmpty())) {
+    boolean initialized = VoteFile.exists(directory);
+    if (!initialized && (snapshots.newestFileIndex() > 0 || !Segment.list(directory).isEmpty())) {
       throw DamagedLogException.in(
           directory.file("vote"), "the log exists, but the term and vote file is missing");
     }
     // The vote file is created last, and marks the directory as initialized.
-    CommitFile commit = begun ? CommitFile.open(directory) : CommitFile.create(directory);
-    VoteFile vote = begun ? VoteFile.open(directory) : VoteFile.create(directory);
+    CommitFile commit = initialized ? CommitFile.open(directory) : CommitFile.create(directory);
+    VoteFile vote = initialized ? VoteFile.open(directory) : VoteFile.create(directory);
     long committed = commit.index();
     // Entries that the snapshot covers need not be in the log.
-    long needed = committed > snapshots.newestIndex() ? committed : 0;
-    Segments segments = Segments.load(directory, options, needed);
+    long requiredIndex = committed > snapshots.newestIndex() ? committed : 0;
+    Segments segments = Segments.load(directory, options, requiredIndex);
     SpaceGuard space =
         new SpaceGuard(directory.path(), options.freeSpace(), options.reserveBytes());
     return new LogFiles(directory, lock, space, vote, commit, snapshots, segments);
@@ -66,29 +66,29 @@ record LogFiles(
 
   private void reconcile() throws IOException {
     SnapshotFile snapshot = snapshots.newest();
-    long base = snapshots.newestIndex();
+    long snapshotIndex = snapshots.newestIndex();
     if (segments.isEmpty()) {
       if (snapshots.damage() != null) {
         throw snapshots.damage();
       }
-      if (commit.index() > base) {
+      if (commit.index() > snapshotIndex) {
         throw DamagedLogException.in(
-            Segment.path(directory, base + 1),
+            Segment.path(directory, snapshotIndex + 1),
             "entries up to %d were committed, but there is no segment".formatted(commit.index()));
       }
-      segments.begin(base + 1, snapshot == null ? 0 : snapshot.term());
+      segments.begin(snapshotIndex + 1, snapshot == null ? 0 : snapshot.term());
       return;
     }
     DamagedLogException damage = snapshots.damage();
-    boolean covered = segments.firstIndex() <= base + 1;
-    if (damage != null && !(covered && segments.lastIndex() >= snapshots.newestIndexInNames())) {
+    boolean covered = segments.firstIndex() <= snapshotIndex + 1;
+    if (damage != null && !(covered && segments.lastIndex() >= snapshots.newestFileIndex())) {
       throw damage;
     }
     if (!covered) {
       throw DamagedLogException.in(
-          Segment.path(directory, base + 1),
+          Segment.path(directory, snapshotIndex + 1),
           "the entries from %d to %d are neither in a snapshot nor in the log"
-              .formatted(base + 1, segments.firstIndex() - 1));
+              .formatted(snapshotIndex + 1, segments.firstIndex() - 1));
     }
     if (segments.lastTerm() > vote.term()) {
       throw DamagedLogException.in(
@@ -102,7 +102,7 @@ record LogFiles(
       LOG.infof(
           "%s: the log ends before the snapshot or conflicts with it; resetting the log after"
               + " entry %d",
-          directory.path(), base);
+          directory.path(), snapshotIndex);
       restartAfter(snapshot);
     }
   }

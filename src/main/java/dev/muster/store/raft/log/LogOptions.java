@@ -1,6 +1,6 @@
 package dev.muster.store.raft.log;
 
-import dev.muster.store.raft.Halt;
+import dev.muster.store.raft.spi.Halt;
 import java.util.function.LongConsumer;
 import org.jboss.logging.Logger;
 

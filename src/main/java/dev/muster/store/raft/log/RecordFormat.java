@@ -33,7 +33,7 @@ final class RecordFormat {
 
   private static final int PREVIOUS_AT = 4;
   private static final int LENGTH_AT = 8;
-  private static final int PLACE_AT = 12;
+  private static final int BATCH_POSITION_AT = 12;
   private static final int INDEX_AT = 16;
   private static final int TERM_AT = 24;
   private static final int FLAGS_AT = 32;
@@ -64,7 +64,7 @@ final class RecordFormat {
       }
       int version = header.getInt(8);
       if (version > FORMAT_VERSION) {
-        throw DamagedLogException.newer(file, version, FORMAT_VERSION);
+        throw DamagedLogException.newerFormat(file, version, FORMAT_VERSION);
       }
       if (header.getInt(HEADER_CRC_AT) != Checksum.of(header, 0, HEADER_CRC_AT)) {
         throw DamagedLogException.at(file, 0, 0, "header checksum mismatch");
@@ -74,15 +74,15 @@ final class RecordFormat {
   }
 
   /** Writes a record's header into the buffer, and returns the record's CRC. */
-  static int recordHeader(
-      ByteBuffer header, int previousCrc, long index, int placeInBatch, LogEntry entry) {
+  static int writeRecordHeader(
+      ByteBuffer header, int previousCrc, long index, int positionInBatch, LogEntry entry) {
     int length = payloadBytes(entry);
     byte flags = entry.internal() ? FLAG_INTERNAL : 0;
     if (entry.command() == null) {
       flags |= FLAG_NO_COMMAND;
     }
     header.clear();
-    header.putInt(0).putInt(previousCrc).putInt(length).putInt(placeInBatch);
+    header.putInt(0).putInt(previousCrc).putInt(length).putInt(positionInBatch);
     header.putLong(index).putLong(entry.term()).put(flags).flip();
     CRC32C crc = new CRC32C();
     crc.update(header.duplicate().position(PREVIOUS_AT));
@@ -93,52 +93,53 @@ final class RecordFormat {
     return (int) crc.getValue();
   }
 
-  /** A record at an offset in a buffer. Its fields are valid only if {@link #whole} is true. */
-  record Seen(ByteBuffer bytes, int at) {
-    boolean blank() {
-      return bytes.getInt(at) == 0 && length() == 0 && index() == 0 && term() == 0;
+  /** A record at an offset in a buffer. Its fields are valid only if {@link #isIntact} is true. */
+  record RecordView(ByteBuffer bytes, int offset) {
+    boolean isBlank() {
+      return bytes.getInt(offset) == 0 && length() == 0 && index() == 0 && term() == 0;
     }
 
-    boolean whole() {
+    boolean isIntact() {
       int length = length();
       return length >= 0
-          && recordBytes(length) <= bytes.limit() - at
-          && crc() == Checksum.of(bytes, at + PREVIOUS_AT, at + RECORD_HEADER_BYTES + length);
+          && recordBytes(length) <= bytes.limit() - offset
+          && crc()
+              == Checksum.of(bytes, offset + PREVIOUS_AT, offset + RECORD_HEADER_BYTES + length);
     }
 
     int crc() {
-      return bytes.getInt(at);
+      return bytes.getInt(offset);
     }
 
     int previousCrc() {
-      return bytes.getInt(at + PREVIOUS_AT);
+      return bytes.getInt(offset + PREVIOUS_AT);
     }
 
     int length() {
-      return bytes.getInt(at + LENGTH_AT);
+      return bytes.getInt(offset + LENGTH_AT);
     }
 
     long index() {
-      return bytes.getLong(at + INDEX_AT);
+      return bytes.getLong(offset + INDEX_AT);
     }
 
     long term() {
-      return bytes.getLong(at + TERM_AT);
+      return bytes.getLong(offset + TERM_AT);
     }
 
     /** Returns the index of the first record that was appended in the same batch. */
-    long batchFirst() {
-      return index() - bytes.getInt(at + PLACE_AT);
+    long firstIndexOfBatch() {
+      return index() - bytes.getInt(offset + BATCH_POSITION_AT);
     }
 
     LogEntry entry() {
-      byte flags = bytes.get(at + FLAGS_AT);
+      byte flags = bytes.get(offset + FLAGS_AT);
       LogEntry entry;
       if ((flags & FLAG_NO_COMMAND) != 0) {
         entry = new LogEntry(term(), null);
       } else {
         byte[] command = new byte[length()];
-        bytes.get(at + RECORD_HEADER_BYTES, command);
+        bytes.get(offset + RECORD_HEADER_BYTES, command);
         entry = new LogEntry(term(), command);
       }
       return entry.internal((flags & FLAG_INTERNAL) != 0);

@@ -1,6 +1,6 @@
 package dev.muster.store.raft.log;
 
-import dev.muster.store.raft.log.RecordFormat.Seen;
+import dev.muster.store.raft.log.RecordFormat.RecordView;
 import dev.muster.store.raft.log.RecordFormat.SegmentHeader;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -35,23 +35,23 @@ final class Segment implements Closeable {
     this.lastCrc = header.seed();
   }
 
-  static Path path(Directory directory, long firstIndex) {
+  static Path path(LogDirectory directory, long firstIndex) {
     return directory.file(PREFIX + String.format(Locale.ROOT, "%020d", firstIndex) + SUFFIX);
   }
 
-  static List<Path> list(Directory directory) throws IOException {
+  static List<Path> list(LogDirectory directory) throws IOException {
     return directory.list(PREFIX, SUFFIX);
   }
 
   /** Creates an empty segment durably. */
-  static Segment create(Directory directory, long firstIndex, int seed, long capacity)
+  static Segment create(LogDirectory directory, long firstIndex, int seed, long capacity)
       throws IOException {
     Path path = path(directory, firstIndex);
     Path staged = directory.staged(path);
     try (LogFile out = LogFile.create(staged)) {
-      Directory.zero(out, 0, capacity);
+      LogDirectory.zero(out, 0, capacity);
       out.write(RecordFormat.segmentHeader(firstIndex, seed, capacity), 0);
-      directory.force(out);
+      directory.fsync(out);
     }
     directory.publish(staged, path);
     return new Segment(LogFile.open(path), new SegmentHeader(seed, firstIndex, capacity));
@@ -73,23 +73,23 @@ final class Segment implements Closeable {
   }
 
   /** Verifies and indexes the records below {@code limitIndex}, without changing the file. */
-  SegmentScan.End load(long limitIndex) throws IOException {
+  SegmentScan.ScanResult load(long limitIndex) throws IOException {
     long size = Math.min(file.size(), header.capacity());
     SegmentScan scan =
         new SegmentScan(
             file.read(0, Math.toIntExact(size)), header.firstIndex(), header.seed(), limitIndex);
-    SegmentScan.End how = scan.run();
+    SegmentScan.ScanResult result = scan.run();
     positions = scan.positions;
     count = scan.count;
-    end = scan.at;
+    end = scan.offset;
     lastCrc = scan.crc;
     lastTerm = scan.lastTerm;
     problem = scan.problem;
     scanned = true;
-    return how;
+    return result;
   }
 
-  boolean scanned() {
+  boolean isScanned() {
     return scanned;
   }
 
@@ -107,7 +107,7 @@ final class Segment implements Closeable {
   }
 
   /** Registers a record that was written at {@link #end()}. */
-  void added(long bytes, int crc, long term) {
+  void addRecord(long bytes, int crc, long term) {
     if (count == positions.length) {
       positions = Arrays.copyOf(positions, count * 2);
     }
@@ -121,28 +121,28 @@ final class Segment implements Closeable {
     int slot = Math.toIntExact(index - header.firstIndex());
     int from = positions[slot];
     int to = slot + 1 < count ? positions[slot + 1] : end;
-    Seen seen = new Seen(file.read(from, to - from), 0);
-    if (!seen.whole() || seen.index() != index) {
+    RecordView view = new RecordView(file.read(from, to - from), 0);
+    if (!view.isIntact() || view.index() != index) {
       throw DamagedLogException.at(
           path(), from, index, "the record was corrupted after the node started");
     }
-    return seen.entry();
+    return view.entry();
   }
 
-  /** Zeroes the file from this entry on. Atomic only together with {@link Truncation}. */
-  void cut(Directory directory, long fromIndex) throws IOException {
+  /** Zeroes the file from this entry on. Atomic only together with {@link TruncationMarker}. */
+  void truncate(LogDirectory directory, long fromIndex) throws IOException {
     int keep = Math.toIntExact(fromIndex - header.firstIndex());
     if (keep < count) {
       end = positions[keep];
       count = keep;
     }
-    Directory.zero(file, end, header.capacity());
-    directory.force(file);
+    LogDirectory.zero(file, end, header.capacity());
+    directory.fsync(file);
     lastCrc = header.seed();
     lastTerm = 0;
     if (count > 0) {
       int from = positions[count - 1];
-      Seen last = new Seen(file.read(from, end - from), 0);
+      RecordView last = new RecordView(file.read(from, end - from), 0);
       lastCrc = last.crc();
       lastTerm = last.term();
     }

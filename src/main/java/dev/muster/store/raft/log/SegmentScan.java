@@ -1,6 +1,6 @@
 package dev.muster.store.raft.log;
 
-import dev.muster.store.raft.log.RecordFormat.Seen;
+import dev.muster.store.raft.log.RecordFormat.RecordView;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -16,13 +16,13 @@ import java.util.Arrays;
  * the entry on other members, but a single node can lose its last append this way.
  */
 final class SegmentScan {
-  enum End {
+  enum ScanResult {
     /** Only zeros follow the last record, or the file is full. */
     CLEAN,
     /** The last append is incomplete. */
     TORN,
     /** Records that had been fsynced are damaged. */
-    BROKEN,
+    CORRUPT,
     /** The scan stopped at the limit index. */
     LIMIT
   }
@@ -31,7 +31,7 @@ final class SegmentScan {
   private final long limitIndex;
 
   long index;
-  int at = RecordFormat.SEGMENT_HEADER_BYTES;
+  int offset = RecordFormat.SEGMENT_HEADER_BYTES;
   int crc;
   int[] positions = new int[64];
   int count;
@@ -45,68 +45,69 @@ final class SegmentScan {
     this.limitIndex = limitIndex;
   }
 
-  End run() {
+  ScanResult run() {
     while (index < limitIndex) {
-      if (bytes.limit() - at < RecordFormat.RECORD_HEADER_BYTES) {
-        return end("the file ends within the header of a record");
+      if (bytes.limit() - offset < RecordFormat.RECORD_HEADER_BYTES) {
+        return classifyEnd("the file ends within the header of a record");
       }
-      Seen seen = new Seen(bytes, at);
-      if (seen.blank()) {
-        return end("there are bytes after the last record");
+      RecordView view = new RecordView(bytes, offset);
+      if (view.isBlank()) {
+        return classifyEnd("there are bytes after the last record");
       }
-      if (!seen.whole()) {
-        return end("record checksum mismatch");
+      if (!view.isIntact()) {
+        return classifyEnd("record checksum mismatch");
       }
-      if (seen.index() != index || seen.previousCrc() != crc) {
+      if (view.index() != index || view.previousCrc() != crc) {
         // An intact record in the wrong place is not torn: an earlier record is missing.
-        problem = "entry %d does not follow the previous record".formatted(seen.index());
-        return End.BROKEN;
+        problem = "entry %d does not follow the previous record".formatted(view.index());
+        return ScanResult.CORRUPT;
       }
-      add(seen);
+      add(view);
     }
-    return End.LIMIT;
+    return ScanResult.LIMIT;
   }
 
-  private void add(Seen seen) {
+  private void add(RecordView view) {
     if (count == positions.length) {
       positions = Arrays.copyOf(positions, count * 2);
     }
-    positions[count++] = at;
-    lastTerm = seen.term();
-    crc = seen.crc();
-    at += (int) RecordFormat.recordBytes(seen.length());
+    positions[count++] = offset;
+    lastTerm = view.term();
+    crc = view.crc();
+    offset += (int) RecordFormat.recordBytes(view.length());
     index++;
   }
 
-  private End end(String what) {
-    if (zeros(at)) {
-      return End.CLEAN;
+  private ScanResult classifyEnd(String description) {
+    if (isZeroFrom(offset)) {
+      return ScanResult.CLEAN;
     }
-    problem = what;
-    for (int place = at; place <= bytes.limit() - RecordFormat.RECORD_HEADER_BYTES; ) {
-      Seen seen = new Seen(bytes, place);
+    problem = description;
+    for (int position = offset; position <= bytes.limit() - RecordFormat.RECORD_HEADER_BYTES; ) {
+      RecordView view = new RecordView(bytes, position);
       // Check the index first, because a checksum at every possible offset is too slow.
-      long ahead = seen.index() - index;
-      if (ahead > 0 && ahead <= bytes.limit() && seen.whole()) {
-        if (seen.batchFirst() > index) {
-          problem = what + ", and a later append (entry %d) is intact".formatted(seen.index());
-          return End.BROKEN;
+      long ahead = view.index() - index;
+      if (ahead > 0 && ahead <= bytes.limit() && view.isIntact()) {
+        if (view.firstIndexOfBatch() > index) {
+          problem =
+              description + ", and a later append (entry %d) is intact".formatted(view.index());
+          return ScanResult.CORRUPT;
         }
       }
-      place += RecordFormat.ALIGNMENT;
+      position += RecordFormat.ALIGNMENT;
     }
-    return End.TORN;
+    return ScanResult.TORN;
   }
 
-  private boolean zeros(int from) {
-    int place = from;
-    for (; place <= bytes.limit() - Long.BYTES; place += Long.BYTES) {
-      if (bytes.getLong(place) != 0) {
+  private boolean isZeroFrom(int from) {
+    int position = from;
+    for (; position <= bytes.limit() - Long.BYTES; position += Long.BYTES) {
+      if (bytes.getLong(position) != 0) {
         return false;
       }
     }
-    for (; place < bytes.limit(); place++) {
-      if (bytes.get(place) != 0) {
+    for (; position < bytes.limit(); position++) {
+      if (bytes.get(position) != 0) {
         return false;
       }
     }

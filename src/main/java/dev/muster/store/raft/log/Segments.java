@@ -17,29 +17,29 @@ final class Segments implements Closeable {
   private static final int WRITE_BUFFER_BYTES = 1 << 20;
   private static final Logger LOG = Logger.getLogger(Segments.class);
 
-  private final Directory directory;
+  private final LogDirectory directory;
   private final int segmentBytes;
   private final List<Segment> segments = new ArrayList<>();
-  private final EntryWindow window;
+  private final EntryCache cache;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(WRITE_BUFFER_BYTES);
   private final ByteBuffer header = ByteBuffer.allocate(RecordFormat.RECORD_HEADER_BYTES);
   private long bufferPosition;
 
   /** The index from which {@link #repair} truncates, after a torn append or truncation. */
-  private long cutFrom = Truncation.NONE;
+  private long repairFromIndex = TruncationMarker.NONE;
 
-  private Segments(Directory directory, LogOptions options) {
+  private Segments(LogDirectory directory, LogOptions options) {
     this.directory = directory;
     this.segmentBytes = options.segmentBytes();
-    this.window = new EntryWindow(options.windowBytes());
+    this.cache = new EntryCache(options.windowBytes());
   }
 
   /** Verifies the segments without changing them. Rejects damage that a crash cannot explain. */
-  static Segments load(Directory directory, LogOptions options, long commitIndex)
+  static Segments load(LogDirectory directory, LogOptions options, long commitIndex)
       throws IOException {
     Segments loaded = new Segments(directory, options);
     try {
-      loaded.load(commitIndex, Truncation.pending(directory));
+      loaded.load(commitIndex, TruncationMarker.pending(directory));
       return loaded;
     } catch (IOException | RuntimeException e) {
       loaded.close();
@@ -58,18 +58,18 @@ final class Segments implements Closeable {
       if (previous != null) {
         requireFollows(previous, segment);
       }
-      SegmentScan.End end = segment.load(truncateFrom);
-      if (end == SegmentScan.End.BROKEN) {
+      SegmentScan.ScanResult end = segment.load(truncateFrom);
+      if (end == SegmentScan.ScanResult.CORRUPT) {
         throw DamagedLogException.at(
             path, segment.end(), segment.lastIndex() + 1, segment.problem());
       }
-      if (end == SegmentScan.End.TORN) {
-        cutFrom = segment.lastIndex() + 1;
+      if (end == SegmentScan.ScanResult.TORN) {
+        repairFromIndex = segment.lastIndex() + 1;
       }
     }
-    if (truncateFrom != Truncation.NONE) {
+    if (truncateFrom != TruncationMarker.NONE) {
       requireReaches(truncateFrom - 1, "an unfinished truncation keeps the entries up to %d");
-      cutFrom = truncateFrom;
+      repairFromIndex = truncateFrom;
     }
     requireReaches(commitIndex, "entry %d was committed");
   }
@@ -89,7 +89,7 @@ final class Segments implements Closeable {
     }
   }
 
-  private void requireReaches(long index, String why) {
+  private void requireReaches(long index, String reason) {
     Segment last = lastScanned();
     if (last != null && last.lastIndex() < index) {
       throw DamagedLogException.at(
@@ -97,14 +97,14 @@ final class Segments implements Closeable {
           last.end(),
           last.lastIndex() + 1,
           "the log ends here, but "
-              + why.formatted(index)
+              + reason.formatted(index)
               + (last.problem().isEmpty() ? "" : "; " + last.problem()));
     }
   }
 
   private @Nullable Segment lastScanned() {
     for (int i = segments.size() - 1; i >= 0; i--) {
-      if (i == 0 || segments.get(i).scanned()) {
+      if (i == 0 || segments.get(i).isScanned()) {
         return segments.get(i);
       }
     }
@@ -116,7 +116,7 @@ final class Segments implements Closeable {
     if (segments.isEmpty()) {
       return;
     }
-    if (cutFrom != Truncation.NONE) {
+    if (repairFromIndex != TruncationMarker.NONE) {
       Segment last = Objects.requireNonNull(lastScanned());
       LOG.warnf(
           "%s: truncating data left by a crash after entry %d (byte %d): %s",
@@ -124,14 +124,14 @@ final class Segments implements Closeable {
           last.lastIndex(),
           last.end(),
           last.problem().isEmpty() ? "deleted entries" : last.problem());
-      cut(cutFrom);
+      truncate(repairFromIndex);
     }
-    Truncation.end(directory);
+    TruncationMarker.end(directory);
     Segment last = active();
     long size = last.file().size();
     if (size < last.capacity()) {
-      Directory.zero(last.file(), size, last.capacity());
-      directory.force(last.file());
+      LogDirectory.zero(last.file(), size, last.capacity());
+      directory.fsync(last.file());
     }
   }
 
@@ -173,7 +173,7 @@ final class Segments implements Closeable {
   /** Writes the entries with one fsync, plus one for each segment that fills up. */
   void append(LogEntries entries) throws IOException {
     long index = lastIndex() + 1;
-    int place = 0;
+    int positionInBatch = 0;
     Segment active = active();
     bufferPosition = active.end();
     buffer.clear();
@@ -181,25 +181,27 @@ final class Segments implements Closeable {
       int payload = RecordFormat.payloadBytes(entry);
       long bytes = RecordFormat.recordBytes(payload);
       if (!active.fits(bytes)) {
-        drain(active);
-        if (place > 0) {
-          directory.force(active.file());
+        flush(active);
+        if (positionInBatch > 0) {
+          directory.fsync(active.file());
         }
         active = roll(bytes);
         bufferPosition = active.end();
       }
-      int crc = RecordFormat.recordHeader(header, active.lastCrc(), index++, place++, entry);
+      int crc =
+          RecordFormat.writeRecordHeader(
+              header, active.lastCrc(), index++, positionInBatch++, entry);
       put(active, header.array(), 0, RecordFormat.RECORD_HEADER_BYTES);
       if (payload > 0) {
         put(active, entry.command(), entry.offset(), payload);
       }
       put(active, PADDING, 0, (int) (bytes - RecordFormat.RECORD_HEADER_BYTES - payload));
-      active.added(bytes, crc, entry.term());
+      active.addRecord(bytes, crc, entry.term());
     }
-    drain(active);
-    directory.force(active.file());
+    flush(active);
+    directory.fsync(active.file());
     for (LogEntry entry : entries) {
-      window.add(index++ - entries.size(), entry);
+      cache.add(index++ - entries.size(), entry);
     }
   }
 
@@ -208,7 +210,7 @@ final class Segments implements Closeable {
   private void put(Segment active, byte[] bytes, int offset, int length) throws IOException {
     for (int from = offset; from < offset + length; ) {
       if (!buffer.hasRemaining()) {
-        drain(active);
+        flush(active);
       }
       int part = Math.min(buffer.remaining(), offset + length - from);
       buffer.put(bytes, from, part);
@@ -216,7 +218,7 @@ final class Segments implements Closeable {
     }
   }
 
-  private void drain(Segment active) throws IOException {
+  private void flush(Segment active) throws IOException {
     buffer.flip();
     if (buffer.hasRemaining()) {
       active.file().write(buffer, bufferPosition);
@@ -240,16 +242,17 @@ final class Segments implements Closeable {
   }
 
   /** Creates the first segment of an empty log. */
-  void begin(long firstIndex, long termBefore) throws IOException {
-    ByteBuffer origin = ByteBuffer.allocate(2 * Long.BYTES).putLong(firstIndex).putLong(termBefore);
+  void begin(long firstIndex, long previousTerm) throws IOException {
+    ByteBuffer origin =
+        ByteBuffer.allocate(2 * Long.BYTES).putLong(firstIndex).putLong(previousTerm);
     int seed = Checksum.of(origin, 0, 2 * Long.BYTES);
     segments.add(Segment.create(directory, firstIndex, seed, segmentBytes));
   }
 
   @Nullable LogEntry read(long index) throws IOException {
-    LogEntry recent = window.get(index);
-    if (recent != null) {
-      return recent;
+    LogEntry cached = cache.get(index);
+    if (cached != null) {
+      return cached;
     }
     Segment segment = find(index);
     return segment == null ? null : segment.read(index);
@@ -274,22 +277,22 @@ final class Segments implements Closeable {
 
   /** Deletes the entries from this index on, atomically. */
   void truncateFrom(long index) throws IOException {
-    Truncation.begin(directory, index);
-    cut(index);
-    Truncation.end(directory);
+    TruncationMarker.begin(directory, index);
+    truncate(index);
+    TruncationMarker.end(directory);
   }
 
-  private void cut(long index) throws IOException {
-    window.dropFrom(index);
+  private void truncate(long index) throws IOException {
+    cache.dropFrom(index);
     while (segments.size() > 1 && active().firstIndex() >= index) {
       deleteLast();
     }
-    active().cut(directory, index);
+    active().truncate(directory, index);
   }
 
   /** Deletes all segments, newest first, so that a crash leaves no gap. */
   void deleteAll() throws IOException {
-    window.dropFrom(0);
+    cache.dropFrom(0);
     while (!segments.isEmpty()) {
       deleteLast();
     }

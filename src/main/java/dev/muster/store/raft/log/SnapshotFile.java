@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
 public record SnapshotFile(Path path, long index, long term, long size, int crc) {
 
   /** Verifies the whole file. Throws {@link DamagedLogException} if it is corrupt. */
-  static SnapshotFile verified(Path path) throws IOException {
+  static SnapshotFile verify(Path path) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
       long size = file.length() - SnapshotFormat.HEADER_BYTES - SnapshotFormat.FOOTER_BYTES;
       if (size < 0) {
@@ -30,7 +30,7 @@ public record SnapshotFile(Path path, long index, long term, long size, int crc)
       }
       int version = header.getInt(8);
       if (version > SnapshotFormat.FORMAT_VERSION) {
-        throw DamagedLogException.newer(path, version, SnapshotFormat.FORMAT_VERSION);
+        throw DamagedLogException.newerFormat(path, version, SnapshotFormat.FORMAT_VERSION);
       }
       if (header.getInt(SnapshotFormat.HEADER_CRC_AT)
           != Checksum.of(header, 0, SnapshotFormat.HEADER_CRC_AT)) {
@@ -58,7 +58,7 @@ public record SnapshotFile(Path path, long index, long term, long size, int crc)
     // An interrupt would close a FileChannel.
     InputStream in = new FileInputStream(path.toFile());
     in.skipNBytes(SnapshotFormat.HEADER_BYTES);
-    return new Verifying(in);
+    return new VerifyingStream(in);
   }
 
   /** Reads a chunk of the content, which is shorter at the end, without verifying it. */
@@ -86,16 +86,16 @@ public record SnapshotFile(Path path, long index, long term, long size, int crc)
     return ByteBuffer.wrap(bytes);
   }
 
-  private final class Verifying extends InputStream {
+  private final class VerifyingStream extends InputStream {
     private final InputStream in;
-    private final CRC32C sum = new CRC32C();
-    private long left = size;
+    private final CRC32C checksum = new CRC32C();
+    private long remaining = size;
 
-    Verifying(InputStream in) {
+    VerifyingStream(InputStream in) {
       this.in = in;
-      sum.update(SnapshotFormat.header(index, term));
-      if (left == 0) {
-        verify();
+      checksum.update(SnapshotFormat.header(index, term));
+      if (remaining == 0) {
+        verifyChecksum();
       }
     }
 
@@ -110,23 +110,23 @@ public record SnapshotFile(Path path, long index, long term, long size, int crc)
       if (length == 0) {
         return 0;
       }
-      if (left == 0) {
+      if (remaining == 0) {
         return -1;
       }
-      int count = in.read(bytes, offset, (int) Math.min(length, left));
+      int count = in.read(bytes, offset, (int) Math.min(length, remaining));
       if (count < 0) {
         throw DamagedLogException.in(path, "the snapshot is truncated");
       }
-      sum.update(bytes, offset, count);
-      left -= count;
-      if (left == 0) {
-        verify();
+      checksum.update(bytes, offset, count);
+      remaining -= count;
+      if (remaining == 0) {
+        verifyChecksum();
       }
       return count;
     }
 
-    private void verify() {
-      if ((int) sum.getValue() != crc) {
+    private void verifyChecksum() {
+      if ((int) checksum.getValue() != crc) {
         throw DamagedLogException.in(path, "snapshot checksum mismatch");
       }
     }

@@ -14,23 +14,23 @@ public final class SnapshotSink extends OutputStream {
   private static final int BUFFER_BYTES = 256 << 10;
 
   /** Fsyncs in parts, so that a large snapshot does not delay the log's next fsync. */
-  private static final long FORCE_BYTES = 8L << 20;
+  private static final long FSYNC_BYTES = 8L << 20;
 
   private final DurableLog log;
-  private final Directory directory;
+  private final LogDirectory directory;
   private final SpaceGuard space;
   private final Path path;
   private final long index;
   private final long term;
   private final LogFile file;
   private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-  private final CRC32C sum = new CRC32C();
+  private final CRC32C checksum = new CRC32C();
   private long position;
-  private long unforced;
-  private boolean done;
+  private long unsyncedBytes;
+  private boolean closed;
 
   SnapshotSink(
-      DurableLog log, Directory directory, SpaceGuard space, Path path, long index, long term)
+      DurableLog log, LogDirectory directory, SpaceGuard space, Path path, long index, long term)
       throws IOException {
     this.log = log;
     this.directory = directory;
@@ -61,7 +61,7 @@ public final class SnapshotSink extends OutputStream {
     requireOpen();
     for (int from = offset; from < offset + length; ) {
       if (!buffer.hasRemaining()) {
-        drain();
+        flushBuffer();
       }
       int part = Math.min(buffer.remaining(), offset + length - from);
       buffer.put(bytes, from, part);
@@ -81,10 +81,10 @@ public final class SnapshotSink extends OutputStream {
   public void close() {
     // Waits for a write in progress. Calling the log under this lock could deadlock.
     synchronized (this) {
-      if (done) {
+      if (closed) {
         return;
       }
-      done = true;
+      closed = true;
     }
     log.discard(this);
   }
@@ -92,12 +92,12 @@ public final class SnapshotSink extends OutputStream {
   /** Writes the footer, fsyncs the file and renames it into place. */
   synchronized SnapshotFile finish() throws IOException {
     requireOpen();
-    drain();
+    flushBuffer();
     long size = position - SnapshotFormat.HEADER_BYTES;
-    int crc = (int) sum.getValue();
+    int crc = (int) checksum.getValue();
     file.write(SnapshotFormat.footer(size, crc), position);
-    directory.force(file);
-    done = true;
+    directory.fsync(file);
+    closed = true;
     file.close();
     directory.publish(directory.staged(path), path);
     return new SnapshotFile(path, index, term, size, crc);
@@ -108,17 +108,17 @@ public final class SnapshotSink extends OutputStream {
     directory.delete(directory.staged(path));
   }
 
-  private void drain() throws IOException {
+  private void flushBuffer() throws IOException {
     buffer.flip();
     space.require(buffer.remaining());
-    sum.update(buffer.duplicate());
+    checksum.update(buffer.duplicate());
     try {
       file.write(buffer, position);
       position += buffer.remaining();
-      unforced += buffer.remaining();
-      if (unforced >= FORCE_BYTES) {
-        directory.force(file);
-        unforced = 0;
+      unsyncedBytes += buffer.remaining();
+      if (unsyncedBytes >= FSYNC_BYTES) {
+        directory.fsync(file);
+        unsyncedBytes = 0;
       }
     } catch (IOException e) {
       throw log.diskFailed("writing " + path, e);
@@ -127,7 +127,7 @@ public final class SnapshotSink extends OutputStream {
   }
 
   private void requireOpen() {
-    if (done) {
+    if (closed) {
       throw new IllegalStateException("The snapshot of entry " + index + " is already closed");
     }
   }

@@ -17,7 +17,7 @@ final class SnapshotStore {
   private static final String DAMAGED_SUFFIX = ".damaged";
   private static final Logger LOG = Logger.getLogger(SnapshotStore.class);
 
-  private final Directory directory;
+  private final LogDirectory directory;
   private volatile @Nullable SnapshotFile newest;
 
   /** The errors of damaged files that are newer than {@link #newest}. */
@@ -25,18 +25,18 @@ final class SnapshotStore {
 
   private final List<Path> damagedFiles = new ArrayList<>();
 
-  private SnapshotStore(Directory directory) {
+  private SnapshotStore(LogDirectory directory) {
     this.directory = directory;
   }
 
   /** Finds the newest intact snapshot, without changing any file. */
-  static SnapshotStore open(Directory directory) throws IOException {
+  static SnapshotStore open(LogDirectory directory) throws IOException {
     SnapshotStore store = new SnapshotStore(directory);
     List<Path> files = directory.list(PREFIX, SUFFIX);
     for (int i = files.size() - 1; i >= 0 && store.newest == null; i--) {
       Path file = files.get(i);
       try {
-        SnapshotFile found = SnapshotFile.verified(file);
+        SnapshotFile found = SnapshotFile.verify(file);
         if (found.index() != indexInName(file)) {
           throw DamagedLogException.in(
               file, "the file name does not match the snapshot's index " + found.index());
@@ -67,7 +67,7 @@ final class SnapshotStore {
   }
 
   /** Returns the index of the newest file, even if it is damaged. */
-  long newestIndexInNames() {
+  long newestFileIndex() {
     return damagedFiles.isEmpty() ? newestIndex() : indexInName(damagedFiles.get(0));
   }
 
@@ -93,9 +93,9 @@ final class SnapshotStore {
   }
 
   void deleteOld() throws IOException {
-    long keep = newestIndex();
+    long newestIndex = newestIndex();
     for (Path file : directory.list(PREFIX, SUFFIX)) {
-      if (indexInName(file) < keep) {
+      if (indexInName(file) < newestIndex) {
         directory.delete(file);
       }
     }

@@ -18,41 +18,42 @@ import org.jspecify.annotations.Nullable;
  * Durably stores the term and the vote. Thread-safe. A vote never changes within its term, because
  * a second vote could elect a second leader.
  *
- * <p>The value in the {@link Slots} file is the term (8 bytes), then a nullable JGroups address.
+ * <p>The value in the {@link TwoSlotFile} file is the term (8 bytes), then a nullable JGroups
+ * address.
  */
 final class VoteFile implements Closeable {
   private static final String NAME = "vote";
   private static final long MAGIC = 0x4D555354564F5445L; // MUSTVOTE
   private static final Logger LOG = Logger.getLogger(VoteFile.class);
 
-  private final Slots slots;
+  private final TwoSlotFile slots;
   private long term;
   private @Nullable Address vote;
 
-  private VoteFile(Slots slots, long term, @Nullable Address vote) {
+  private VoteFile(TwoSlotFile slots, long term, @Nullable Address vote) {
     this.slots = slots;
     this.term = term;
     this.vote = vote;
   }
 
-  static boolean exists(Directory directory) {
+  static boolean exists(LogDirectory directory) {
     return Files.exists(directory.file(NAME));
   }
 
-  static VoteFile create(Directory directory) throws IOException {
+  static VoteFile create(LogDirectory directory) throws IOException {
     Path file = directory.file(NAME);
-    return new VoteFile(Slots.create(directory, file, MAGIC, bytes(0, null)), 0, null);
+    return new VoteFile(TwoSlotFile.create(directory, file, MAGIC, encode(0, null)), 0, null);
   }
 
-  static VoteFile open(Directory directory) throws IOException {
+  static VoteFile open(LogDirectory directory) throws IOException {
     Path file = directory.file(NAME);
-    Slots slots = Slots.open(directory, file, MAGIC);
+    TwoSlotFile slots = TwoSlotFile.open(directory, file, MAGIC);
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(slots.value()));
     try {
       VoteFile opened = new VoteFile(slots, in.readLong(), Util.readAddress(in));
-      if (slots.damaged()) {
+      if (slots.hasDamagedSlot()) {
         LOG.warnf("%s: one of the two copies is incomplete; using the other", file);
-        slots.writeBothForced(slots.value());
+        slots.writeDurably(slots.value());
       }
       return opened;
     } catch (ClassNotFoundException e) {
@@ -95,7 +96,7 @@ final class VoteFile implements Closeable {
   }
 
   /** Atomically stores a term and a vote in it. */
-  synchronized void termAndVote(long next, Address candidate) throws IOException {
+  synchronized void storeTermAndVote(long next, Address candidate) throws IOException {
     if (next > term) {
       store(next, Objects.requireNonNull(candidate));
     } else {
@@ -105,12 +106,12 @@ final class VoteFile implements Closeable {
   }
 
   private void store(long nextTerm, @Nullable Address nextVote) throws IOException {
-    slots.writeBothForced(bytes(nextTerm, nextVote));
+    slots.writeDurably(encode(nextTerm, nextVote));
     term = nextTerm;
     vote = nextVote;
   }
 
-  private static byte[] bytes(long term, @Nullable Address vote) throws IOException {
+  private static byte[] encode(long term, @Nullable Address vote) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     out.writeLong(term);

@@ -2,15 +2,15 @@ package dev.muster.store.raft.membership;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.store.raft.membership.MembershipChange.Kind;
+import dev.muster.store.raft.membership.MembershipChange.ChangeType;
 import dev.muster.store.replicated.ClusterMembership;
 import dev.muster.store.replicated.MembershipException;
 import dev.muster.store.replicated.MembershipException.Reason;
-import dev.muster.store.replicated.Peers;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.UnansweredException;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.UnavailableException.Outcome;
+import dev.muster.store.replicated.peer.PeerRequestException;
+import dev.muster.store.replicated.peer.Peers;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ForwardingMembership implements ClusterMembership {
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration RETRY_FOR = Duration.ofSeconds(5);
+  private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
   private static final long RETRY_PAUSE_MILLIS = 50;
 
   private final ReplicatedStore store;
@@ -46,7 +46,7 @@ public final class ForwardingMembership implements ClusterMembership {
     this.store = store;
     this.peers = peers;
     this.raft = raft;
-    peers.onQuestion(
+    peers.onRequest(
         Peers.Topic.MEMBERSHIP,
         request -> serve(new String(request, UTF_8)).thenApply(text -> text.getBytes(UTF_8)));
   }
@@ -54,8 +54,8 @@ public final class ForwardingMembership implements ClusterMembership {
   @Override
   public CompletableFuture<Void> add(String name, String address, Role role) {
     return switch (role) {
-      case LEARNER -> submit(Kind.ADD_LEARNER, name, address);
-      case REPLICA -> submit(Kind.ADD_REPLICA, name, address);
+      case LEARNER -> submit(ChangeType.ADD_LEARNER, name, address);
+      case REPLICA -> submit(ChangeType.ADD_REPLICA, name, address);
       case VOTER ->
           CompletableFuture.failedFuture(
               new MembershipException(
@@ -65,17 +65,17 @@ public final class ForwardingMembership implements ClusterMembership {
 
   @Override
   public CompletableFuture<Void> promote(String name) {
-    return submit(Kind.PROMOTE, name, "");
+    return submit(ChangeType.PROMOTE, name, "");
   }
 
   @Override
   public CompletableFuture<Void> remove(String name) {
-    return submit(Kind.REMOVE, name, "");
+    return submit(ChangeType.REMOVE, name, "");
   }
 
   @Override
   public CompletableFuture<Void> replace(String voter, String learner) {
-    return submit(Kind.PROMOTE_REPLACEMENT, learner, voter)
+    return submit(ChangeType.PROMOTE_REPLACEMENT, learner, voter)
         .thenCompose(promoted -> removeReplaced(voter, learner));
   }
 
@@ -98,7 +98,7 @@ public final class ForwardingMembership implements ClusterMembership {
   @Override
   public CompletableFuture<String> transferLeadership(@Nullable String target) {
     String name = Objects.requireNonNullElse(target, "");
-    return submit(Kind.TRANSFER, name, "")
+    return submit(ChangeType.TRANSFER, name, "")
         .thenCompose(
             steppedDown -> store.linearizable().handle((state, failure) -> failure == null))
         .thenApply(
@@ -111,10 +111,10 @@ public final class ForwardingMembership implements ClusterMembership {
             });
   }
 
-  private CompletableFuture<Void> submit(Kind kind, String name, String argument) {
+  private CompletableFuture<Void> submit(ChangeType kind, String name, String argument) {
     try {
       return submit(
-          new MembershipChange(kind, name, argument), System.nanoTime() + RETRY_FOR.toNanos());
+          new MembershipChange(kind, name, argument), System.nanoTime() + RETRY_TIMEOUT.toNanos());
     } catch (MembershipException invalid) {
       return CompletableFuture.failedFuture(invalid);
     }
@@ -122,7 +122,7 @@ public final class ForwardingMembership implements ClusterMembership {
 
   /** Retries while the change is known not to have been applied, as during an election. */
   private CompletableFuture<Void> submit(MembershipChange change, long deadlineNanos) {
-    return askLeader(String.join(" ", change.kind().name(), change.name(), change.argument()))
+    return sendToLeader(String.join(" ", change.kind().name(), change.name(), change.argument()))
         .exceptionallyComposeAsync(
             failure ->
                 unwrap(failure) instanceof UnavailableException unavailable
@@ -133,17 +133,17 @@ public final class ForwardingMembership implements ClusterMembership {
             CompletableFuture.delayedExecutor(RETRY_PAUSE_MILLIS, TimeUnit.MILLISECONDS));
   }
 
-  private CompletableFuture<Void> askLeader(String request) {
+  private CompletableFuture<Void> sendToLeader(String request) {
     String leader = store.status().leader();
-    if (leader == null || !peers.up().contains(leader)) {
+    if (leader == null || !peers.reachable().contains(leader)) {
       return CompletableFuture.failedFuture(ChangeFailures.notApplied());
     }
     return peers
-        .ask(leader, Peers.Topic.MEMBERSHIP, request.getBytes(UTF_8), CHANGE_TIMEOUT)
+        .request(leader, Peers.Topic.MEMBERSHIP, request.getBytes(UTF_8), CHANGE_TIMEOUT)
         .exceptionally(
             failure -> {
-              if (unwrap(failure) instanceof UnansweredException unanswered
-                  && unanswered.reason() == UnansweredException.Reason.NOT_UNDERSTOOD) {
+              if (unwrap(failure) instanceof PeerRequestException failed
+                  && failed.reason() == PeerRequestException.Reason.UNSUPPORTED) {
                 throw new MembershipException(
                     Reason.UNSUPPORTED_VERSION,
                     "Upgrade " + leader + " before changing the membership.");
@@ -155,7 +155,7 @@ public final class ForwardingMembership implements ClusterMembership {
 
   private CompletableFuture<String> serve(String request) {
     String[] words = request.split(" ", -1);
-    return raft.apply(new MembershipChange(Kind.valueOf(words[0]), words[1], words[2]))
+    return raft.apply(new MembershipChange(ChangeType.valueOf(words[0]), words[1], words[2]))
         .handle((done, failure) -> failure == null ? "OK" : encodeFailure(unwrap(failure)));
   }
 

@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
  * @param name the member concerned; empty for a transfer to any voter
  * @param argument the address of an added member, or the voter to be replaced; otherwise empty
  */
-public record MembershipChange(Kind kind, String name, String argument) {
+public record MembershipChange(ChangeType kind, String name, String argument) {
   private static final Pattern ADDRESS =
       Pattern.compile(
           "(?:\\[[0-9A-Fa-f.]{0,4}:[0-9A-Fa-f:.]{1,44}]|[A-Za-z0-9._-]{1,253}):([1-9][0-9]{0,4})");
 
   /** The operation. Nodes exchange these names, so they are permanent. */
-  public enum Kind {
+  public enum ChangeType {
     ADD_LEARNER,
     ADD_REPLICA,
     PROMOTE,
@@ -31,22 +31,22 @@ public record MembershipChange(Kind kind, String name, String argument) {
   }
 
   public MembershipChange {
-    if (kind != Kind.TRANSFER || !name.isEmpty()) {
+    if (kind != ChangeType.TRANSFER || !name.isEmpty()) {
       requireName(name);
     }
-    if (kind == Kind.ADD_LEARNER || kind == Kind.ADD_REPLICA) {
+    if (kind == ChangeType.ADD_LEARNER || kind == ChangeType.ADD_REPLICA) {
       Matcher address = ADDRESS.matcher(argument);
       require(
           address.matches() && Integer.parseInt(address.group(1)) <= 65_535,
           Reason.INVALID,
           "A member's address must be host:port, with a port from 1 to 65535.");
-    } else if (kind == Kind.PROMOTE_REPLACEMENT) {
+    } else if (kind == ChangeType.PROMOTE_REPLACEMENT) {
       requireName(argument);
       require(!name.equals(argument), Reason.INVALID, "A member cannot replace itself.");
     }
   }
 
-  public MembershipChange(Kind kind, String name) {
+  public MembershipChange(ChangeType kind, String name) {
     this(kind, name, "");
   }
 
@@ -125,7 +125,7 @@ public record MembershipChange(Kind kind, String name, String argument) {
    */
   public void checkHealth(Configuration current, MemberHealth health) {
     Configuration next = applyTo(current);
-    if (kind == Kind.TRANSFER) {
+    if (kind == ChangeType.TRANSFER) {
       requireHealthy(successor(current, health), health);
     } else if (next.equals(current)) {
       return;
@@ -141,24 +141,24 @@ public record MembershipChange(Kind kind, String name, String argument) {
     List<String> failed =
         next.voters().stream().filter(voter -> !health.healthy().contains(voter)).toList();
     boolean losesWorkingVoter =
-        kind == Kind.REMOVE && current.isVoter(name) && health.reachable().contains(name);
+        kind == ChangeType.REMOVE && current.isVoter(name) && health.reachable().contains(name);
     require(
         losesWorkingVoter ? failed.isEmpty() : next.isQuorum(health.healthy()),
         Reason.QUORUM_AT_RISK,
         "The change would endanger the quorum. First repair or remove the voters that are unreachable or catching up: "
             + String.join(", ", failed)
             + ".");
-    if (kind == Kind.PROMOTE_REPLACEMENT) {
-      new MembershipChange(Kind.REMOVE, argument).checkHealth(next, health);
+    if (kind == ChangeType.PROMOTE_REPLACEMENT) {
+      new MembershipChange(ChangeType.REMOVE, argument).checkHealth(next, health);
     }
   }
 
   /** Returns the voter that has to lead for this request to succeed, often the current leader. */
   public String successor(Configuration current, MemberHealth health) {
-    if (kind == Kind.TRANSFER && !name.isEmpty()) {
+    if (kind == ChangeType.TRANSFER && !name.isEmpty()) {
       return name;
     }
-    if (kind != Kind.TRANSFER && applyTo(current).isVoter(health.leader())) {
+    if (kind != ChangeType.TRANSFER && applyTo(current).isVoter(health.leader())) {
       return health.leader();
     }
     return current.voters().stream()

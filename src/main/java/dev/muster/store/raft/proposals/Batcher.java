@@ -23,36 +23,39 @@ final class Batcher {
   /**
    * The result of encoding.
    *
-   * @param taken how many proposals were consumed
+   * @param consumed how many proposals were consumed
    * @param batch null if none of them could be encoded
-   * @param unwritable the proposals that could not be encoded
+   * @param unencodable the proposals that could not be encoded
    */
-  record Packed(int taken, @Nullable Batch batch, Map<Pending, RuntimeException> unwritable) {}
+  record Encoded(
+      int consumed,
+      @Nullable ProposalBatch batch,
+      Map<PendingProposal, RuntimeException> unencodable) {}
 
   /** Encodes as many proposals as fit into one entry. */
-  Packed pack(Batch.Tag tag, List<Pending> waiting) {
-    List<Pending> members = new ArrayList<>(waiting.size());
-    Map<Pending, RuntimeException> unwritable = new LinkedHashMap<>();
-    int taken = 0;
-    while (taken < waiting.size()
+  Encoded encode(ProposalBatch.EntryId id, List<PendingProposal> queued) {
+    List<PendingProposal> included = new ArrayList<>(queued.size());
+    Map<PendingProposal, RuntimeException> unencodable = new LinkedHashMap<>();
+    int consumed = 0;
+    while (consumed < queued.size()
         && encoder.count() < Limits.ENTRY_COMMANDS_MAX
         && encoder.bytes() < Limits.ENTRY_BYTES_MAX) {
-      Pending pending = waiting.get(taken++);
+      PendingProposal pending = queued.get(consumed++);
       try {
         if (pending.command != null) {
           encoder.add(pending.command);
         }
-        members.add(pending);
-      } catch (RuntimeException failed) {
-        unwritable.put(pending, failed);
+        included.add(pending);
+      } catch (RuntimeException e) {
+        unencodable.put(pending, e);
       }
     }
-    if (members.isEmpty()) {
-      return new Packed(taken, null, unwritable);
+    if (included.isEmpty()) {
+      return new Encoded(consumed, null, unencodable);
     }
     int commands = encoder.count();
     byte[] entry =
-        encoder.finish(clockMillis.getAsLong(), proposer, tag.incarnation(), tag.sequence());
-    return new Packed(taken, new Batch(tag, entry, commands, members), unwritable);
+        encoder.finish(clockMillis.getAsLong(), proposer, id.incarnation(), id.sequence());
+    return new Encoded(consumed, new ProposalBatch(id, entry, commands, included), unencodable);
   }
 }

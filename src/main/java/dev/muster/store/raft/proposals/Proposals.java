@@ -3,14 +3,14 @@ package dev.muster.store.raft.proposals;
 import static dev.muster.store.replicated.UnavailableException.Outcome.NOT_DONE;
 import static dev.muster.store.replicated.UnavailableException.Outcome.UNKNOWN;
 
+import dev.muster.store.core.ApplyResult;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Entry;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Proposer;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.core.Step;
-import dev.muster.store.raft.Halt;
+import dev.muster.store.raft.spi.Halt;
 import dev.muster.store.replicated.ReplicatedStore.Applied;
 import dev.muster.store.replicated.StoreListener;
 import java.time.Duration;
@@ -40,27 +40,27 @@ public final class Proposals implements AutoCloseable {
   /** The delay before a resend when there is no leader or its queue is full. */
   private static final Duration RETRY_AFTER = Duration.ofMillis(20);
 
-  public interface Outlet {
+  public interface LeaderTransport {
     /** Returns whether this node knows a leader. Must not block. */
     boolean hasLeader();
 
     /** Sends an entry to the leader, and may block. Returns false if nothing was sent. */
-    boolean handOver(byte[] entry);
+    boolean send(byte[] entry);
   }
 
   private final String proposer;
-  private final Outlet outlet;
+  private final LeaderTransport transport;
   private final long timeoutNanos;
   private final StoreListener listener;
-  private final Callers callers;
+  private final ProposalCompleter completer;
   private final Batcher batcher;
   private final Halt halt;
   private final Thread sender;
 
   private final Object lock = new Object();
 
-  private final Backlog backlog = new Backlog();
-  private final EntriesUnderWay underWay;
+  private final ProposalQueue queue = new ProposalQueue();
+  private final InFlightEntries inFlight;
   private boolean closed;
 
   /**
@@ -73,19 +73,19 @@ public final class Proposals implements AutoCloseable {
   public Proposals(
       String proposer,
       long incarnation,
-      Outlet outlet,
+      LeaderTransport transport,
       LongSupplier clockMillis,
       Executor completions,
       Duration timeout,
       StoreListener listener,
       Halt halt) {
     this.proposer = proposer;
-    this.outlet = outlet;
+    this.transport = transport;
     this.timeoutNanos = timeout.toNanos();
     this.listener = listener;
-    this.callers = new Callers(completions, listener);
+    this.completer = new ProposalCompleter(completions, listener);
     this.batcher = new Batcher(proposer, clockMillis);
-    this.underWay = new EntriesUnderWay(proposer, incarnation);
+    this.inFlight = new InFlightEntries(proposer, incarnation);
     this.halt = halt;
     this.sender = new Thread(this::sendLoop, "muster-proposals");
     sender.setDaemon(true);
@@ -98,95 +98,95 @@ public final class Proposals implements AutoCloseable {
   /** Queues a command. The future completes once this node has applied it. */
   public CompletableFuture<Applied> submit(Command command) {
     Limits.check(command);
-    return enqueue(new Pending(command, System.nanoTime()));
+    return enqueue(new PendingProposal(command, System.nanoTime()));
   }
 
   /** Completes once this node has applied an entry that was proposed after this call. */
   public CompletableFuture<Void> barrier() {
-    return enqueue(new Pending(null, System.nanoTime())).thenAccept(passed -> {});
+    return enqueue(new PendingProposal(null, System.nanoTime())).thenAccept(unusedResult -> {});
   }
 
-  private CompletableFuture<Applied> enqueue(Pending pending) {
-    @Nullable String refusal = null;
+  private CompletableFuture<Applied> enqueue(PendingProposal pending) {
+    @Nullable String rejection = null;
     synchronized (lock) {
       if (closed) {
-        refusal = "This node is shutting down.";
-      } else if (backlog.add(pending)) {
+        rejection = "This node is shutting down.";
+      } else if (queue.add(pending)) {
         lock.notifyAll();
       } else {
-        refusal =
-            "This node is overloaded: " + Backlog.WAITING_MAX + " commands are already queued.";
+        rejection =
+            "This node is overloaded: " + ProposalQueue.SIZE_MAX + " commands are already queued.";
       }
     }
-    if (refusal != null) {
-      callers.giveUp(List.of(pending), NOT_DONE, refusal);
+    if (rejection != null) {
+      completer.failUnavailable(List.of(pending), NOT_DONE, rejection);
     }
-    return pending.outcome;
+    return pending.result;
   }
 
   private void sendLoop() {
     try {
       while (true) {
-        List<Batch> toSend = awaitWork();
+        List<ProposalBatch> toSend = awaitWork();
         if (toSend.isEmpty()) {
           return;
         }
-        for (Batch batch : toSend) {
-          if (!handOver(batch)) {
-            sendAgainAfter(RETRY_AFTER);
+        for (ProposalBatch batch : toSend) {
+          if (!send(batch)) {
+            resendAfter(RETRY_AFTER);
             break;
           }
         }
       }
-    } catch (InterruptedException stopped) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (Throwable broken) {
-      halt.halt(Halt.Reason.BUG, "The proposal thread failed: " + broken, broken);
+    } catch (Throwable t) {
+      halt.halt(Halt.Reason.BUG, "The proposal thread failed: " + t, t);
     }
   }
 
-  private boolean handOver(Batch batch) {
+  private boolean send(ProposalBatch batch) {
     try {
-      return outlet.handOver(batch.entry);
-    } catch (RuntimeException failed) {
-      LOG.warn("Failed to forward an entry to the leader; retrying", failed);
+      return transport.send(batch.entry);
+    } catch (RuntimeException e) {
+      LOG.warn("Failed to forward an entry to the leader; retrying", e);
       return false;
     }
   }
 
   /** Waits for the next batches to send. Returns an empty list after closing. */
-  private List<Batch> awaitWork() throws InterruptedException {
+  private List<ProposalBatch> awaitWork() throws InterruptedException {
     while (true) {
-      List<Pending> waiting;
-      Batch.Tag tag;
+      List<PendingProposal> queued;
+      ProposalBatch.EntryId id;
       synchronized (lock) {
         if (closed) {
           return List.of();
         }
-        if (underWay.isToBeSentAgain()) {
+        if (inFlight.isResendScheduled()) {
           long now = System.nanoTime();
-          long pauseNanos = underWay.pauseNanos(now);
+          long pauseNanos = inFlight.nanosUntilResend(now);
           if (pauseNanos <= 0) {
-            return underWay.sentAgain(now);
+            return inFlight.startResend(now);
           }
           TimeUnit.NANOSECONDS.timedWait(lock, pauseNanos);
           continue;
         }
-        if (backlog.isEmpty() || underWay.isFull()) {
+        if (queue.isEmpty() || inFlight.isFull()) {
           lock.wait();
           continue;
         }
-        if (!outlet.hasLeader()) {
+        if (!transport.hasLeader()) {
           // Commands that time out in the queue are known not to have been applied.
           TimeUnit.NANOSECONDS.timedWait(lock, RETRY_AFTER.toNanos());
           continue;
         }
-        waiting = backlog.first(Limits.ENTRY_COMMANDS_MAX);
-        tag = underWay.next();
+        queued = queue.peek(Limits.ENTRY_COMMANDS_MAX);
+        id = inFlight.nextId();
       }
-      Batcher.Packed packed = batcher.pack(tag, waiting);
-      if (begin(tag, waiting, packed) && packed.batch() != null) {
-        return List.of(packed.batch());
+      Batcher.Encoded encoded = batcher.encode(id, queued);
+      if (markInFlight(id, queued, encoded) && encoded.batch() != null) {
+        return List.of(encoded.batch());
       }
     }
   }
@@ -195,93 +195,100 @@ public final class Proposals implements AutoCloseable {
    * Moves encoded proposals from the queue to the in-flight entries. Returns false if one expired
    * or the incarnation changed during encoding, in which case the caller encodes again.
    */
-  private boolean begin(Batch.Tag tag, List<Pending> waiting, Batcher.Packed packed) {
-    Batch batch = packed.batch();
+  private boolean markInFlight(
+      ProposalBatch.EntryId id, List<PendingProposal> queued, Batcher.Encoded encoded) {
+    ProposalBatch batch = encoded.batch();
     synchronized (lock) {
-      if (closed || !underWay.next().equals(tag) || !backlog.take(waiting, packed.taken())) {
+      if (closed
+          || !inFlight.nextId().equals(id)
+          || !queue.removePeeked(queued, encoded.consumed())) {
         return false;
       }
       if (batch != null) {
-        underWay.add(batch, System.nanoTime());
+        inFlight.add(batch, System.nanoTime());
       }
     }
-    callers.failUnwritable(packed.unwritable());
+    completer.failUnencodable(encoded.unencodable());
     if (batch != null) {
-      listener.batched(batch.commands, batch.entry.length);
+      listener.onBatch(batch.commandCount, batch.entry.length);
     }
     return true;
   }
 
   /** Completes an entry's proposals. Called on the Raft thread after the state is published. */
-  public void applied(Entry entry, Step step) {
+  public void onApplied(Entry entry, ApplyResult step) {
     if (!entry.proposer().equals(proposer)) {
       return;
     }
-    Batch done = null;
-    List<Pending> lost = List.of();
+    ProposalBatch done = null;
+    List<PendingProposal> abandoned = List.of();
     synchronized (lock) {
-      if (entry.incarnation() != underWay.next().incarnation()) {
+      if (entry.incarnation() != inFlight.nextId().incarnation()) {
         return;
       }
-      if (underWay.isOver(entry, step)) {
-        lost = underWay.startAnew(step.state());
+      if (inFlight.isIncarnationObsolete(entry, step)) {
+        abandoned = inFlight.startNewIncarnation(step.state());
       } else {
-        done = underWay.applied(entry, step.verdict());
+        done = inFlight.onApplied(entry, step.verdict());
       }
       lock.notifyAll();
     }
     if (done != null) {
-      callers.answer(done, step.replies(), step.states());
+      completer.complete(done, step.replies(), step.states());
     }
-    callers.giveUp(
-        lost, UNKNOWN, "This node had to restart its proposer. The command may have been applied.");
+    completer.failUnavailable(
+        abandoned,
+        UNKNOWN,
+        "This node had to restart its proposer. The command may have been applied.");
   }
 
   /** Completes the in-flight entries that a restored snapshot includes. On the Raft thread. */
-  public void restored(State state) {
-    Proposer known = underWay.knownIn(state);
+  public void onRestored(State state) {
+    Proposer known = inFlight.proposerIn(state);
     if (known == null) {
       return;
     }
-    List<Batch> included;
-    List<Pending> lost = List.of();
+    List<ProposalBatch> included;
+    List<PendingProposal> abandoned = List.of();
     synchronized (lock) {
-      included = underWay.includedIn(known);
+      included = inFlight.removeApplied(known);
       // The state knows a later incarnation: the clock went back and the directory was emptied, or
       // a second process uses this node's name.
-      if (known.incarnation() > underWay.next().incarnation()) {
-        lost = underWay.startAnew(state);
+      if (known.incarnation() > inFlight.nextId().incarnation()) {
+        abandoned = inFlight.startNewIncarnation(state);
       }
       lock.notifyAll();
     }
-    for (Batch batch : included) {
-      @Nullable List<Reply> replies = known.answersTo(batch.tag.sequence());
+    for (ProposalBatch batch : included) {
+      @Nullable List<Reply> replies = known.repliesTo(batch.id.sequence());
       if (replies == null) {
-        callers.giveUp(
-            batch.members,
+        completer.failUnavailable(
+            batch.proposals,
             UNKNOWN,
             "The result was lost while this node caught up. The command may have been applied.");
       } else {
-        callers.answer(batch, replies, Collections.nCopies(replies.size(), state));
+        completer.complete(batch, replies, Collections.nCopies(replies.size(), state));
       }
     }
-    callers.giveUp(
-        lost, UNKNOWN, "This node had to restart its proposer. The command may have been applied.");
+    completer.failUnavailable(
+        abandoned,
+        UNKNOWN,
+        "This node had to restart its proposer. The command may have been applied.");
   }
 
   /** Resends the in-flight entries, which the previous leader may have lost. */
-  public void leaderChanged() {
-    sendAgainAfter(Duration.ZERO);
+  public void onLeaderChanged() {
+    resendAfter(Duration.ZERO);
   }
 
   /** Resends the in-flight entries after a pause, because the presumed leader rejected one. */
-  public void rejected() {
-    sendAgainAfter(RETRY_AFTER);
+  public void onRejected() {
+    resendAfter(RETRY_AFTER);
   }
 
-  private void sendAgainAfter(Duration pause) {
+  private void resendAfter(Duration pause) {
     synchronized (lock) {
-      underWay.sendAgain(System.nanoTime() + pause.toNanos());
+      inFlight.scheduleResend(System.nanoTime() + pause.toNanos());
       lock.notifyAll();
     }
   }
@@ -289,37 +296,38 @@ public final class Proposals implements AutoCloseable {
   /** Fails timed-out proposals and resends overdue entries. Called several times a second. */
   public void tick() {
     long now = System.nanoTime();
-    List<Pending> neverSent;
-    List<Pending> sent;
+    List<PendingProposal> neverSent;
+    List<PendingProposal> sent;
     synchronized (lock) {
-      neverSent = backlog.giveUp(now, timeoutNanos);
-      sent = underWay.giveUp(now, timeoutNanos);
-      if (underWay.isSilent(now)) {
-        underWay.sendAgain(now);
+      neverSent = queue.removeExpired(now, timeoutNanos);
+      sent = inFlight.expire(now, timeoutNanos);
+      if (inFlight.hasOverdueEntry(now)) {
+        inFlight.scheduleResend(now);
         lock.notifyAll();
       }
     }
-    callers.giveUp(
+    completer.failUnavailable(
         neverSent,
         NOT_DONE,
         "No leader with a quorum accepted the command in time. It was not applied.");
-    callers.giveUp(
+    completer.failUnavailable(
         sent, UNKNOWN, "A quorum did not confirm the command in time. It may still be applied.");
   }
 
   /** Fails all queued and in-flight proposals, and stops the sender thread. */
   @Override
   public void close() {
-    List<Pending> neverSent;
-    List<Pending> sent;
+    List<PendingProposal> neverSent;
+    List<PendingProposal> sent;
     synchronized (lock) {
       closed = true;
-      neverSent = backlog.clear();
-      sent = underWay.clear();
+      neverSent = queue.drain();
+      sent = inFlight.drain();
       lock.notifyAll();
     }
     sender.interrupt();
-    callers.giveUp(neverSent, NOT_DONE, "This node is shutting down.");
-    callers.giveUp(sent, UNKNOWN, "This node is shutting down. The command may still be applied.");
+    completer.failUnavailable(neverSent, NOT_DONE, "This node is shutting down.");
+    completer.failUnavailable(
+        sent, UNKNOWN, "This node is shutting down. The command may still be applied.");
   }
 }

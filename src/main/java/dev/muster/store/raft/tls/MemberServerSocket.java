@@ -26,26 +26,27 @@ final class MemberServerSocket extends ServerSocket {
   private static final int HANDSHAKE_SECONDS_MAX = 5;
 
   /** Each handshake uses a thread. */
-  private static final int STRANGERS_MAX = 64;
+  private static final int HANDSHAKES_MAX = 64;
 
   /** Large enough for members to connect during a flood of other connections. */
   private static final int BACKLOG = 1_024;
 
   private static final Logger LOG = Logger.getLogger(MemberServerSocket.class);
 
-  private final RenewedCredentials credentials;
-  private final Refusals refusals;
-  private final BlockingQueue<Socket> members = new LinkedBlockingQueue<>();
+  private final ReloadingCredentials credentials;
+  private final HandshakeFailureLog failureLog;
+  private final BlockingQueue<Socket> authenticated = new LinkedBlockingQueue<>();
 
   /** The connections that have not authenticated yet, oldest first. */
-  private final Queue<MemberSocket> strangers = new ConcurrentLinkedQueue<>();
+  private final Queue<MemberSocket> handshaking = new ConcurrentLinkedQueue<>();
 
   private final ExecutorService threads =
       Executors.newCachedThreadPool(new DefaultThreadFactory("muster-handshake", true));
 
-  MemberServerSocket(RenewedCredentials credentials, Refusals refusals) throws IOException {
+  MemberServerSocket(ReloadingCredentials credentials, HandshakeFailureLog failureLog)
+      throws IOException {
     this.credentials = credentials;
-    this.refusals = refusals;
+    this.failureLog = failureLog;
   }
 
   @Override
@@ -56,47 +57,47 @@ final class MemberServerSocket extends ServerSocket {
 
   private void listen() {
     while (!isClosed()) {
-      MemberSocket socket = new MemberSocket(credentials, refusals);
+      MemberSocket socket = new MemberSocket(credentials, failureLog);
       try {
         implAccept(socket);
-        greet(socket);
-      } catch (IOException | RejectedExecutionException | OutOfMemoryError failed) {
+        startHandshake(socket);
+      } catch (IOException | RejectedExecutionException | OutOfMemoryError e) {
         // OutOfMemoryError means that no thread could be started. Keep accepting regardless.
         close(socket);
         if (!isClosed()) {
-          LOG.warnf("A connection could not be accepted: %s", failed);
+          LOG.warnf("A connection could not be accepted: %s", e);
           pause();
         }
       }
     }
   }
 
-  private void greet(MemberSocket socket) {
-    strangers.add(socket);
-    if (strangers.size() > STRANGERS_MAX) {
+  private void startHandshake(MemberSocket socket) {
+    handshaking.add(socket);
+    if (handshaking.size() > HANDSHAKES_MAX) {
       // Members authenticate quickly, so the oldest connection is unlikely to be one.
-      MemberSocket first = strangers.poll();
-      if (first != null) {
-        close(first);
+      MemberSocket oldest = handshaking.poll();
+      if (oldest != null) {
+        close(oldest);
       }
     }
     var unused =
-        CompletableFuture.runAsync(() -> greetNow(socket), threads)
+        CompletableFuture.runAsync(() -> handshake(socket), threads)
             .orTimeout(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS)
             .whenComplete(
-                (done, tooLate) -> {
-                  strangers.remove(socket);
-                  if (tooLate != null) {
+                (done, failure) -> {
+                  handshaking.remove(socket);
+                  if (failure != null) {
                     close(socket);
                   }
                 });
   }
 
-  private void greetNow(MemberSocket socket) {
+  private void handshake(MemberSocket socket) {
     try {
-      socket.greet();
-      members.add(socket);
-    } catch (IOException stranger) {
+      socket.authenticate();
+      authenticated.add(socket);
+    } catch (IOException e) {
       close(socket);
     }
   }
@@ -105,7 +106,7 @@ final class MemberServerSocket extends ServerSocket {
   private static void pause() {
     try {
       Thread.sleep(100);
-    } catch (InterruptedException closing) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
@@ -122,12 +123,12 @@ final class MemberServerSocket extends ServerSocket {
   public Socket accept() throws IOException {
     try {
       while (!isClosed()) {
-        Socket member = members.poll(1, TimeUnit.SECONDS);
+        Socket member = authenticated.poll(1, TimeUnit.SECONDS);
         if (member != null) {
           return member;
         }
       }
-    } catch (InterruptedException closing) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     throw new SocketException("closed");
@@ -137,12 +138,12 @@ final class MemberServerSocket extends ServerSocket {
   public void close() throws IOException {
     super.close();
     threads.shutdownNow();
-    strangers.forEach(MemberServerSocket::close);
-    members.forEach(MemberServerSocket::close);
+    handshaking.forEach(MemberServerSocket::close);
+    authenticated.forEach(MemberServerSocket::close);
     try {
       // The port stays bound until the listening thread has returned from accept.
       var unused = threads.awaitTermination(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS);
-    } catch (InterruptedException interrupted) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }

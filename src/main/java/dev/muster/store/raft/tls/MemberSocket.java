@@ -21,40 +21,40 @@ import org.jspecify.annotations.Nullable;
  * deferred to the threads that read and write this connection.
  */
 final class MemberSocket extends Socket {
-  private final RenewedCredentials credentials;
-  private final Refusals refusals;
+  private final ReloadingCredentials credentials;
+  private final HandshakeFailureLog failureLog;
 
   /** Null until connected. */
   private @Nullable SSLSocket tls;
 
-  MemberSocket(RenewedCredentials credentials, Refusals refusals) {
+  MemberSocket(ReloadingCredentials credentials, HandshakeFailureLog failureLog) {
     this.credentials = credentials;
-    this.refusals = refusals;
+    this.failureLog = failureLog;
   }
 
   @Override
   public void connect(SocketAddress to, int timeoutMillis) throws IOException {
     super.connect(to, timeoutMillis);
-    tls = credentials.current().over(this, true);
+    tls = credentials.current().wrap(this, true);
   }
 
   /** Authenticates an accepted connection. Blocks until the handshake ends. */
-  void greet() throws IOException {
-    SSLSocket server = credentials.current().over(this, false);
+  void authenticate() throws IOException {
+    SSLSocket server = credentials.current().wrap(this, false);
     try {
       server.startHandshake();
-    } catch (SSLException stranger) {
-      throw refused(stranger);
+    } catch (SSLException e) {
+      throw toSocketException(e);
     }
     tls = server;
   }
 
   /** Logs the failure and converts it to an exception that JGroups treats as a normal close. */
-  private SocketException refused(SSLException why) {
-    refusals.add(this, why);
-    SocketException end = new SocketException(why.getMessage());
-    end.initCause(why);
-    return end;
+  private SocketException toSocketException(SSLException cause) {
+    failureLog.report(this, cause);
+    SocketException closed = new SocketException(cause.getMessage());
+    closed.initCause(cause);
+    return closed;
   }
 
   @Override
@@ -81,11 +81,11 @@ final class MemberSocket extends Socket {
     }
 
     @Override
-    public int read(byte[] bytes, int from, int length) throws IOException {
+    public int read(byte[] bytes, int offset, int length) throws IOException {
       try {
-        return in.read(bytes, from, length);
-      } catch (SSLException broken) {
-        throw refused(broken);
+        return in.read(bytes, offset, length);
+      } catch (SSLException e) {
+        throw toSocketException(e);
       }
     }
   }
@@ -93,13 +93,13 @@ final class MemberSocket extends Socket {
   /** Not thread-safe. */
   private final class Output extends FilterOutputStream {
     /** JGroups sends the client's address under its lock, so the first write is deferred. */
-    private boolean first;
+    private boolean deferNextWrite;
 
-    private byte[] kept = {};
+    private byte[] deferred = {};
 
     Output(OutputStream out, boolean client) {
       super(out);
-      this.first = client;
+      this.deferNextWrite = client;
     }
 
     @Override
@@ -108,20 +108,20 @@ final class MemberSocket extends Socket {
     }
 
     @Override
-    public void write(byte[] bytes, int from, int length) throws IOException {
-      if (first) {
-        first = false;
-        kept = Arrays.copyOfRange(bytes, from, from + length);
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      if (deferNextWrite) {
+        deferNextWrite = false;
+        deferred = Arrays.copyOfRange(bytes, offset, offset + length);
         return;
       }
       try {
-        if (kept.length > 0) {
-          out.write(kept);
-          kept = new byte[0];
+        if (deferred.length > 0) {
+          out.write(deferred);
+          deferred = new byte[0];
         }
-        out.write(bytes, from, length);
-      } catch (SSLException broken) {
-        throw refused(broken);
+        out.write(bytes, offset, length);
+      } catch (SSLException e) {
+        throw toSocketException(e);
       }
     }
 

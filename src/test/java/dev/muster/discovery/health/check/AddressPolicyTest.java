@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AddressPolicyTest {
   private static final AddressPolicy EVERYTHING = AddressPolicy.of(List.of("0.0.0.0/0", "::/0"));
-  private static final CheckSpec CHECK = new CheckSpec.Tcp(CheckTerms.of("port"));
+  private static final CheckSpec CHECK = new CheckSpec.Tcp(CheckSettings.of("port"));
 
   private static InetAddress address(String literal) {
     try {
@@ -56,15 +56,15 @@ class AddressPolicyTest {
         "2002:6464:64c8::1",
         "2001:0:4136:e378:8000:63bf:5601:5601", // Teredo of 169.254.169.254
       })
-  void neverWhateverTheListSays(String literal) {
+  void deniesReservedAddressDespiteAllowList(String literal) {
     assertFalse(EVERYTHING.allows(address(literal)), literal);
-    AddressPolicy byName =
+    AddressPolicy explicit =
         AddressPolicy.of(
             List.of(
                 literal.contains(":") && address(literal).getAddress().length == 4
                     ? "0.0.0.0/0"
                     : literal));
-    assertFalse(byName.allows(address(literal)), "denied even if listed explicitly");
+    assertFalse(explicit.allows(address(literal)), "denied even if listed explicitly");
   }
 
   @ParameterizedTest
@@ -87,7 +87,7 @@ class AddressPolicyTest {
     "::/0, 2001:db8::1, true",
     "::/0, ::1, true",
   })
-  void whatTheListSays(String range, String literal, boolean allowed) {
+  void appliesAllowList(String range, String literal, boolean allowed) {
     assertEquals(allowed, AddressPolicy.of(List.of(range)).allows(address(literal)));
   }
 
@@ -107,22 +107,22 @@ class AddressPolicyTest {
         "1.2.3.4.5",
         "256.1.1.1"
       })
-  void aRangeThatIsNoneIsRefusedWithTheSettingsName(String range) {
-    var wrong =
+  void rejectsInvalidRangeAndNamesSetting(String range) {
+    var error =
         assertThrows(
             IllegalArgumentException.class, () -> AddressPolicy.of(List.of("127.0.0.1", range)));
-    assertTrue(wrong.getMessage().startsWith("muster.checks.allow: '" + range), wrong.getMessage());
+    assertTrue(error.getMessage().startsWith("muster.checks.allow: '" + range), error.getMessage());
   }
 
   @Test
   void nothingIsAllowedByDefault() {
     assertFalse(AddressPolicy.NONE.allows(address("127.0.0.1")));
-    var refused =
+    var rejected =
         assertThrows(
             InvalidInstanceException.class,
             () -> AddressPolicy.NONE.checkRegistration("db.example.org", List.of(CHECK)));
-    assertEquals("checks", refused.field());
-    assertTrue(refused.getMessage().contains("MUSTER_CHECKS_ALLOW"), refused.getMessage());
+    assertEquals("checks", rejected.field());
+    assertTrue(rejected.getMessage().contains("MUSTER_CHECKS_ALLOW"), rejected.getMessage());
     AddressPolicy.NONE.checkRegistration("127.0.0.1", List.of());
   }
 
@@ -139,21 +139,22 @@ class AddressPolicyTest {
   }
 
   @Test
-  void everyAddressOfANameMustBeAllowed() throws AddressRefusedException {
+  void everyAddressOfANameMustBeAllowed() throws AddressRejectedException {
     AddressPolicy policy = AddressPolicy.of(List.of("10.0.0.0/8"));
     assertEquals(
-        address("10.0.0.2"), policy.judge(List.of(address("10.0.0.2"), address("10.0.0.1"))));
-    var refused =
+        address("10.0.0.2"),
+        policy.selectAddress(List.of(address("10.0.0.2"), address("10.0.0.1"))));
+    var rejected =
         assertThrows(
-            AddressRefusedException.class,
-            () -> policy.judge(List.of(address("10.0.0.1"), address("169.254.169.254"))));
-    assertTrue(refused.getMessage().contains("169.254.169.254 is never checked"));
-    assertThrows(AddressRefusedException.class, () -> policy.judge(List.of()));
+            AddressRejectedException.class,
+            () -> policy.selectAddress(List.of(address("10.0.0.1"), address("169.254.169.254"))));
+    assertTrue(rejected.getMessage().contains("169.254.169.254 is never checked"));
+    assertThrows(AddressRejectedException.class, () -> policy.selectAddress(List.of()));
     List<InetAddress> many = new ArrayList<>();
     for (int i = 0; i <= CheckLimits.RESOLVED_ADDRESSES_MAX; i++) {
       many.add(address("10.0.0." + i));
     }
-    assertThrows(AddressRefusedException.class, () -> policy.judge(many));
+    assertThrows(AddressRejectedException.class, () -> policy.selectAddress(many));
   }
 
   @Test
@@ -161,7 +162,7 @@ class AddressPolicyTest {
     List<CheckSpec> checks =
         List.of(
             new CheckSpec.Tcp(
-                CheckTerms.of("up").withPort(new TargetPort.Remote("127.0.0.2", 80))));
+                CheckSettings.of("up").withPort(new TargetPort.Remote("127.0.0.2", 80))));
     AddressPolicy.of(List.of("127.0.0.2")).checkRegistration("127.0.0.1", checks);
     assertThrows(
         InvalidInstanceException.class,

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.muster.discovery.Health;
-import dev.muster.discovery.Instance;
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.discovery.StoredInstance;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.StoredInstance;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +38,7 @@ class CheckJsonTest {
   }
 
   @Test
-  void whatHasADefaultIsAlwaysWritten() {
+  void alwaysWritesDefaults() {
     assertEquals(
         "[{'id':'web','type':'http','intervalSeconds':10,'timeoutMillis':3000,"
             + "'healthyThreshold':1,'unhealthyThreshold':3,'initial':'critical',"
@@ -54,7 +54,7 @@ class CheckJsonTest {
   }
 
   @Test
-  void everythingIsReadAndWritten() {
+  void roundTripsAllFields() {
     String all =
         "[{'id':'web','type':'http','port':'admin','intervalSeconds':30,'timeoutMillis':2500,"
             + "'healthyThreshold':2,'unhealthyThreshold':4,'initial':'passing',"
@@ -68,11 +68,11 @@ class CheckJsonTest {
     List<CheckSpec> checks = read(all);
     assertEquals(all, write(checks));
     assertEquals(checks, read(write(checks)));
-    assertEquals(Health.PASSING, checks.get(0).terms().initial());
+    assertEquals(Health.PASSING, checks.get(0).settings().initial());
   }
 
   @Test
-  void noneIsEmpty() {
+  void readsMissingChecksAsEmpty() {
     assertEquals(List.of(), read("null"));
     assertEquals(List.of(), CheckJson.read(null));
     assertEquals(List.of(), read("[]"));
@@ -125,12 +125,12 @@ class CheckJsonTest {
         "[{'id':'a','type':'grpc','service':'a\\nb'}] | checks[0].service",
         "[{},{},{},{},{},{},{},{},{}] | checks",
       })
-  void whatIsWrongIsNamed(String json, String field) {
+  void namesInvalidField(String json, String field) {
     assertEquals(field, assertThrows(InvalidInstanceException.class, () -> read(json)).field());
   }
 
   @Test
-  void checksOfOneInstanceBelongTogether() {
+  void rejectsDuplicateIdAndUnknownPort() {
     List<CheckSpec> twice = read("[{'id':'a','type':'tcp'},{'id':'a','type':'http'}]");
     assertEquals(
         "checks[1].id",

@@ -39,13 +39,13 @@ class HealthChecksPageTest {
         row("CA certificates", "%,d KiB", CheckLimits.CA_BYTES_MAX >> 10),
         row("gRPC service name", "%,d bytes", CheckLimits.GRPC_SERVICE_BYTES_MAX),
         row("Probe output", "%,d bytes", CheckLimits.OUTPUT_BYTES_MAX),
-        row("Concurrent probes per node", "%,d", CheckLimits.PROBES_UNDER_WAY_MAX),
+        row("Concurrent probes per node", "%,d", CheckLimits.PROBES_IN_FLIGHT_MAX),
         row("Allowed ranges", "%,d", CheckLimits.ALLOWED_RANGES_MAX),
         row("Addresses per host name", "%,d", CheckLimits.RESOLVED_ADDRESSES_MAX));
   }
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTells("limits.md", "Health checks", rows());
+    LimitsPage.assertTable("limits.md", "Health checks", rows());
   }
 }

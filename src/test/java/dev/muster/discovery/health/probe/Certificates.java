@@ -65,9 +65,9 @@ public final class Certificates {
     return pem("PRIVATE KEY", keys.getKey("server", PASSWORD).getEncoded());
   }
 
-  private static String pem(String what, byte[] bytes) {
+  private static String pem(String label, byte[] bytes) {
     String base64 =
         Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII)).encodeToString(bytes);
-    return "-----BEGIN " + what + "-----\n" + base64 + "\n-----END " + what + "-----\n";
+    return "-----BEGIN " + label + "-----\n" + base64 + "\n-----END " + label + "-----\n";
   }
 }

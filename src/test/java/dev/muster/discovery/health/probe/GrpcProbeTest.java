@@ -3,13 +3,12 @@ package dev.muster.discovery.health.probe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.discovery.Health;
 import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
-import dev.muster.discovery.health.check.CheckTerms;
-import dev.muster.discovery.health.check.ProbeResult;
-import dev.muster.discovery.health.check.Prober.Target;
-import dev.muster.discovery.health.check.TlsTerms;
+import dev.muster.discovery.health.check.CheckTlsSettings;
+import dev.muster.discovery.health.probe.Prober.Target;
+import dev.muster.discovery.instance.Health;
 import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -45,21 +44,22 @@ class GrpcProbeTest {
     return builder().addService(service).build().start();
   }
 
-  private static ProbeResult.Found probe(int port, String service, TlsTerms tls) throws Exception {
-    CheckTerms terms = CheckTerms.of("rpc").every(60_000, 20_000);
-    return (ProbeResult.Found)
+  private static ProbeResult.Completed probe(int port, String service, CheckTlsSettings tls)
+      throws Exception {
+    CheckSettings settings = CheckSettings.of("rpc").withTiming(60_000, 20_000);
+    return (ProbeResult.Completed)
         PROBER
-            .probe(new Target("127.0.0.1", port), new CheckSpec.Grpc(terms, service, tls))
+            .probe(new Target("127.0.0.1", port), new CheckSpec.Grpc(settings, service, tls))
             .get(30, TimeUnit.SECONDS);
   }
 
-  private static void assertCritical(String output, ProbeResult.Found found) {
-    assertEquals(Health.CRITICAL, found.health(), found.output());
-    assertTrue(found.output().contains(output), found.output());
+  private static void assertCritical(String output, ProbeResult.Completed result) {
+    assertEquals(Health.CRITICAL, result.health(), result.output());
+    assertTrue(result.output().contains(output), result.output());
   }
 
   @Test
-  void whatTheServiceSaysDecides() throws Exception {
+  void mapsServingStatusToHealth() throws Exception {
     HealthStatusManager health = new HealthStatusManager();
     Server server = server(health.getHealthService());
     try {
@@ -90,9 +90,9 @@ class GrpcProbeTest {
   }
 
   @Test
-  void whoSpeaksNoGrpcIsCritical() throws Exception {
+  void nonGrpcServerIsCritical() throws Exception {
     try (TestServer http =
-        TestServer.tcp(TestServer.answering("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"))) {
+        TestServer.tcp(TestServer.responding("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"))) {
       assertCritical("", probe(http.port(), "", null));
     }
     try (TestServer closing = TestServer.tcp(socket -> {})) {
@@ -119,12 +119,12 @@ class GrpcProbeTest {
   }
 
   @Test
-  void overTls(@TempDir Path directory) throws Exception {
-    Certificates own = Certificates.of(directory, "dns:rpc.example.org");
+  void verifiesTlsCertificates(@TempDir Path directory) throws Exception {
+    Certificates certificate = Certificates.of(directory, "dns:rpc.example.org");
     HealthStatusManager health = new HealthStatusManager();
     Server server =
         builder()
-            .useTransportSecurity(stream(own.certificate()), stream(own.key()))
+            .useTransportSecurity(stream(certificate.certificate()), stream(certificate.key()))
             .addService(health.getHealthService())
             .build()
             .start();
@@ -132,12 +132,17 @@ class GrpcProbeTest {
       int port = server.getPort();
       assertEquals(
           ProbeResult.passing("SERVING"),
-          probe(port, "", new TlsTerms(true, "rpc.example.org", own.certificate())));
+          probe(
+              port, "", new CheckTlsSettings(true, "rpc.example.org", certificate.certificate())));
       assertEquals(
-          ProbeResult.passing("SERVING"), probe(port, "", new TlsTerms(false, null, null)));
+          ProbeResult.passing("SERVING"), probe(port, "", new CheckTlsSettings(false, null, null)));
       assertCritical(
-          "", probe(port, "", new TlsTerms(true, "other.example.org", own.certificate())));
-      assertCritical("", probe(port, "", TlsTerms.DEFAULT));
+          "",
+          probe(
+              port,
+              "",
+              new CheckTlsSettings(true, "other.example.org", certificate.certificate())));
+      assertCritical("", probe(port, "", CheckTlsSettings.DEFAULT));
       assertCritical("", probe(port, "", null));
     } finally {
       server.shutdownNow().awaitTermination(10, TimeUnit.SECONDS);

@@ -4,10 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
-import dev.muster.discovery.health.check.CheckTerms;
-import dev.muster.discovery.health.check.ProbeResult;
-import dev.muster.discovery.health.check.Prober.Target;
+import dev.muster.discovery.health.probe.Prober.Target;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -24,37 +23,37 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProbeLookupTest {
   private static final int SHORT_MILLIS = 300;
 
-  private static CheckTerms terms(long timeoutMillis) {
-    return CheckTerms.of("check").every(60_000, timeoutMillis);
+  private static CheckSettings settings(long timeoutMillis) {
+    return CheckSettings.of("check").withTiming(60_000, timeoutMillis);
   }
 
   @Test
   void checksHostNamesWithUnderscores() throws Exception {
     NameResolver loopback = name -> List.of(InetAddress.getLoopbackAddress());
     try (TestServer server =
-            TestServer.tcp(TestServer.answering("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"));
+            TestServer.tcp(TestServer.responding("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"));
         VertxProber prober = new VertxProber(AddressPolicy.of(List.of("127.0.0.1/32")), loopback)) {
       assertEquals(
           ProbeResult.passing("HTTP 200 OK"),
           get(
               prober.probe(
                   new Target("my_app_1", server.port()),
-                  CheckSpec.Http.get(terms(20_000), "/health"))));
+                  CheckSpec.Http.get(settings(20_000), "/health"))));
     }
   }
 
   @Test
-  void aNameIsLookedUpOnceAndEveryAddressJudged() throws Exception {
-    CheckSpec spec = new CheckSpec.Tcp(terms(20_000));
+  void resolvesOnceAndChecksEveryAddress() throws Exception {
+    CheckSpec spec = new CheckSpec.Tcp(settings(20_000));
     AtomicInteger lookups = new AtomicInteger();
-    InetAddress inside = InetAddress.getLoopbackAddress();
-    InetAddress outside = InetAddress.getByName("127.9.9.9");
+    InetAddress allowed = InetAddress.getLoopbackAddress();
+    InetAddress denied = InetAddress.getByName("127.9.9.9");
     NameResolver rebinding =
         name -> {
           if (name.equals("unknown.example.org")) {
             throw new UnknownHostException(name + ": Name or service not known");
           }
-          return lookups.getAndIncrement() % 2 == 0 ? List.of(inside) : List.of(inside, outside);
+          return lookups.getAndIncrement() % 2 == 0 ? List.of(allowed) : List.of(allowed, denied);
         };
     try (TestServer server = TestServer.tcp(socket -> socket.getInputStream().read());
         VertxProber prober =
@@ -82,23 +81,23 @@ class ProbeLookupTest {
         "db.example.org: Try again",
         "db.example.org" // a failure from the JDK's cache
       })
-  void aNameServerThatDoesNotAnswerSaysNothingOfTheInstance(String failure) throws Exception {
-    assertInstanceOf(ProbeResult.NotAsked.class, lookedUpInVain(failure));
+  void skipsProbeWhenDnsServerFails(String failure) throws Exception {
+    assertInstanceOf(ProbeResult.Skipped.class, probeWithFailingLookup(failure));
   }
 
-  private ProbeResult lookedUpInVain(String failure) throws Exception {
+  private ProbeResult probeWithFailingLookup(String failure) throws Exception {
     NameResolver failing =
         name -> {
           throw new UnknownHostException(failure);
         };
     try (VertxProber prober = new VertxProber(AddressPolicy.of(List.of("127.0.0.1/32")), failing)) {
-      CheckSpec spec = new CheckSpec.Tcp(terms(SHORT_MILLIS));
+      CheckSpec spec = new CheckSpec.Tcp(settings(SHORT_MILLIS));
       return get(prober.probe(new Target("db.example.org", 1), spec));
     }
   }
 
   @Test
-  void aLookupThatHangsEndsWithTheTimeoutAndSaysNothingOfTheInstance() throws Exception {
+  void skipsProbeWhenLookupTimesOut() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     NameResolver hanging =
         name -> {
@@ -111,31 +110,32 @@ class ProbeLookupTest {
         };
     try {
       int millis = SHORT_MILLIS;
-      long tooLong = lookedUpForTooLong(hanging, millis);
-      while (tooLong < 8 && millis < 10_000) { // The lookups had no time to start.
+      long timedOut = countTimedOutLookups(hanging, millis);
+      while (timedOut < 8 && millis < 10_000) { // The lookups had no time to start.
         millis *= 4;
-        tooLong = lookedUpForTooLong(hanging, millis);
+        timedOut = countTimedOutLookups(hanging, millis);
       }
-      assertEquals(8, tooLong, "only eight lookups run concurrently");
+      assertEquals(8, timedOut, "only eight lookups run concurrently");
     } finally {
       never.countDown();
     }
   }
 
   /** Starts twenty probes, and returns how many began their lookup and timed out. */
-  private static long lookedUpForTooLong(NameResolver hanging, int timeoutMillis) throws Exception {
+  private static long countTimedOutLookups(NameResolver hanging, int timeoutMillis)
+      throws Exception {
     try (VertxProber prober = new VertxProber(AddressPolicy.of(List.of("127.0.0.1/32")), hanging)) {
-      CheckSpec spec = new CheckSpec.Tcp(terms(timeoutMillis));
+      CheckSpec spec = new CheckSpec.Tcp(settings(timeoutMillis));
       List<CompletableFuture<ProbeResult>> probes =
           IntStream.range(0, 20)
               .mapToObj(i -> prober.probe(new Target("slow.example.org", 1), spec))
               .toList();
-      long tooLong = 0;
+      long timedOut = 0;
       for (CompletableFuture<ProbeResult> probe : probes) {
-        ProbeResult.NotAsked notAsked = assertInstanceOf(ProbeResult.NotAsked.class, get(probe));
-        tooLong += notAsked.reason().contains("timed out") ? 1 : 0;
+        ProbeResult.Skipped skipped = assertInstanceOf(ProbeResult.Skipped.class, get(probe));
+        timedOut += skipped.reason().contains("timed out") ? 1 : 0;
       }
-      return tooLong;
+      return timedOut;
     }
   }
 

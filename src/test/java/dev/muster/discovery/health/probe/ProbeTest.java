@@ -4,15 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.discovery.Health;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.health.check.CheckLimits;
+import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
-import dev.muster.discovery.health.check.CheckTerms;
-import dev.muster.discovery.health.check.ProbeResult;
-import dev.muster.discovery.health.check.Prober.Target;
+import dev.muster.discovery.health.check.CheckTlsSettings;
 import dev.muster.discovery.health.check.StatusRanges;
-import dev.muster.discovery.health.check.TlsTerms;
+import dev.muster.discovery.health.probe.Prober.Target;
+import dev.muster.discovery.instance.Health;
 import dev.muster.store.raft.Await;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -50,48 +49,48 @@ class ProbeTest {
     return List.of(InetAddress.getLoopbackAddress());
   }
 
-  private static CheckTerms terms(long timeoutMillis) {
-    return CheckTerms.of("check").every(60_000, timeoutMillis);
+  private static CheckSettings settings(long timeoutMillis) {
+    return CheckSettings.of("check").withTiming(60_000, timeoutMillis);
   }
 
   private static CheckSpec.Http get() {
-    return CheckSpec.Http.get(terms(20_000), "/health?deep=1");
+    return CheckSpec.Http.get(settings(20_000), "/health?deep=1");
   }
 
   private static CheckSpec.Http get(StatusRanges expected, String bodyContains) {
-    return get(terms(20_000), expected, bodyContains, null, Map.of());
+    return get(settings(20_000), expected, bodyContains, null, Map.of());
   }
 
   private static CheckSpec.Http get(
-      CheckTerms terms,
+      CheckSettings settings,
       StatusRanges expected,
       String bodyContains,
-      TlsTerms tls,
+      CheckTlsSettings tls,
       Map<String, String> headers) {
     return new CheckSpec.Http(
-        terms, "/health", "GET", new TreeMap<>(headers), expected, bodyContains, tls);
+        settings, "/health", "GET", new TreeMap<>(headers), expected, bodyContains, tls);
   }
 
-  private static ProbeResult.Found probe(String address, int port, CheckSpec spec) {
+  private static ProbeResult.Completed probe(String address, int port, CheckSpec spec) {
     try {
       ProbeResult result = PROBER.probe(new Target(address, port), spec).get(30, TimeUnit.SECONDS);
-      return (ProbeResult.Found) result;
+      return (ProbeResult.Completed) result;
     } catch (Exception e) {
       throw new AssertionError(e);
     }
   }
 
-  private static ProbeResult.Found probe(TestServer server, CheckSpec spec) {
+  private static ProbeResult.Completed probe(TestServer server, CheckSpec spec) {
     return probe("127.0.0.1", server.port(), spec);
   }
 
-  private static String answer(String status, String body) {
+  private static String response(String status, String body) {
     return "HTTP/1.1 " + status + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
   }
 
-  private static void assertFound(Health health, String output, ProbeResult.Found found) {
-    assertEquals(health, found.health(), found.output());
-    assertTrue(found.output().contains(output), found.output());
+  private static void assertResult(Health health, String output, ProbeResult.Completed result) {
+    assertEquals(health, result.health(), result.output());
+    assertTrue(result.output().contains(output), result.output());
   }
 
   /**
@@ -100,7 +99,7 @@ class ProbeTest {
    *
    * @param output a format that may contain the timeout
    */
-  private static void assertFoundLate(
+  private static void assertTimesOut(
       String output, TestServer server, LongFunction<CheckSpec> withTimeout) throws Exception {
     long millis = SHORT_MILLIS;
     Target target = new Target("127.0.0.1", server.port());
@@ -109,43 +108,43 @@ class ProbeTest {
       millis *= 4;
       result = get(PROBER.probe(target, withTimeout.apply(millis)));
     }
-    assertFound(
+    assertResult(
         Health.CRITICAL,
         output.formatted(millis),
-        assertInstanceOf(ProbeResult.Found.class, result));
+        assertInstanceOf(ProbeResult.Completed.class, result));
   }
 
   /** Reserves a port without listening on it. */
-  private static final Socket SILENT = new Socket();
+  private static final Socket UNUSED_PORT = new Socket();
 
   private static int refusedPort() throws IOException {
-    if (!SILENT.isBound()) {
-      SILENT.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    if (!UNUSED_PORT.isBound()) {
+      UNUSED_PORT.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
-    return SILENT.getLocalPort();
+    return UNUSED_PORT.getLocalPort();
   }
 
   // HTTP
 
   @Test
   void aHealthyServerPasses() throws Exception {
-    try (TestServer server = TestServer.tcp(TestServer.answering(answer("200 OK", "fine")))) {
+    try (TestServer server = TestServer.tcp(TestServer.responding(response("200 OK", "fine")))) {
       assertEquals(ProbeResult.passing("HTTP 200 OK"), probe(server, get()));
     }
   }
 
   @Test
-  void theRequestIsTheOneThatTheCheckDescribes() throws Exception {
+  void sendsConfiguredRequest() throws Exception {
     AtomicReference<String> head = new AtomicReference<>();
     try (TestServer server =
         TestServer.tcp(
             socket -> {
               head.set(TestServer.readHead(socket));
-              TestServer.write(socket, answer("200 OK", ""));
+              TestServer.write(socket, response("200 OK", ""));
             })) {
       CheckSpec.Http spec =
           new CheckSpec.Http(
-              terms(20_000),
+              settings(20_000),
               "/health?deep=1&x=%20",
               "OPTIONS",
               new TreeMap<>(Map.of("host", "web.example.org", "X-Probe", "yes")),
@@ -163,31 +162,31 @@ class ProbeTest {
   }
 
   @Test
-  void statusesAreJudged() throws Exception {
+  void mapsStatusCodeToHealth() throws Exception {
     try (TestServer server =
-        TestServer.tcp(TestServer.answering(answer("503 Down", "db\tis\ngone")))) {
+        TestServer.tcp(TestServer.responding(response("503 Down", "db\tis\ngone")))) {
       assertEquals(ProbeResult.critical("HTTP 503 Down: db is gone"), probe(server, get()));
-      assertFound(
+      assertResult(
           Health.PASSING, "HTTP 503", probe(server, get(StatusRanges.parse("200-299,503"), null)));
     }
     try (TestServer server =
-        TestServer.tcp(TestServer.answering(answer("429 Too Many Requests", "")))) {
-      assertFound(Health.WARNING, "HTTP 429", probe(server, get()));
-      assertFound(Health.PASSING, "HTTP 429", probe(server, get(StatusRanges.parse("429"), null)));
+        TestServer.tcp(TestServer.responding(response("429 Too Many Requests", "")))) {
+      assertResult(Health.WARNING, "HTTP 429", probe(server, get()));
+      assertResult(Health.PASSING, "HTTP 429", probe(server, get(StatusRanges.parse("429"), null)));
     }
   }
 
   @Test
   void aRedirectIsNotFollowed() throws Exception {
-    try (TestServer other = TestServer.tcp(TestServer.answering(answer("200 OK", "")));
+    try (TestServer other = TestServer.tcp(TestServer.responding(response("200 OK", "")));
         TestServer server =
             TestServer.tcp(
-                TestServer.answering(
+                TestServer.responding(
                     "HTTP/1.1 302 Found\r\nLocation: http://127.0.0.1:"
                         + other.port()
                         + "/\r\nContent-Length: 0\r\n\r\n"))) {
-      assertFound(Health.CRITICAL, "HTTP 302", probe(server, get()));
-      assertFound(Health.PASSING, "302", probe(server, get(StatusRanges.parse("302"), null)));
+      assertResult(Health.CRITICAL, "HTTP 302", probe(server, get()));
+      assertResult(Health.PASSING, "302", probe(server, get(StatusRanges.parse("302"), null)));
       assertEquals(0, other.connections());
     }
   }
@@ -217,11 +216,11 @@ class ProbeTest {
                     default -> "503 Unavailable";
                   };
               TestServer.write(
-                  socket, answer(status.replace("PORT", "" + socket.getLocalPort()), ""));
+                  socket, response(status.replace("PORT", "" + socket.getLocalPort()), ""));
             })) {
       var spec =
           new CheckSpec.Http(
-              terms(20_000),
+              settings(20_000),
               "/health",
               "GET",
               new TreeMap<>(),
@@ -230,7 +229,7 @@ class ProbeTest {
               null,
               null,
               true);
-      assertFound(health, output, probe(server, spec));
+      assertResult(health, output, probe(server, spec));
     }
   }
 
@@ -244,41 +243,41 @@ class ProbeTest {
               TestServer.write(socket, "5\r\naaaa\"\r\n");
               TestServer.write(socket, "6\r\nstatus\r\n4\r\n\":\"U\r\n3\r\nP\"}\r\n0\r\n\r\n");
             })) {
-      assertFound(
+      assertResult(
           Health.PASSING, "200", probe(server, get(StatusRanges.SUCCESS, "\"status\":\"UP")));
-      assertFound(
+      assertResult(
           Health.CRITICAL, "lacks the text", probe(server, get(StatusRanges.SUCCESS, "DOWN")));
     }
   }
 
   @Test
-  void anEndlessBodyIsReadUpToABound() throws Exception {
+  void limitsReadOfEndlessBody() throws Exception {
     CountDownLatch closed = new CountDownLatch(1);
     try (TestServer server =
         TestServer.tcp(
             socket -> {
               TestServer.readHead(socket);
               TestServer.write(socket, "HTTP/1.1 200 OK\r\n\r\n");
-              byte[] much = "x".repeat(8_192).getBytes(StandardCharsets.US_ASCII);
+              byte[] chunk = "x".repeat(8_192).getBytes(StandardCharsets.US_ASCII);
               try {
                 while (true) {
-                  socket.getOutputStream().write(much);
+                  socket.getOutputStream().write(chunk);
                 }
               } finally {
                 closed.countDown();
               }
             })) {
-      assertFound(
+      assertResult(
           Health.CRITICAL, "first 64 KiB", probe(server, get(StatusRanges.SUCCESS, "never")));
       assertTrue(closed.await(20, TimeUnit.SECONDS), "the connection was not closed");
       // Without an expected text, the body is not read.
-      assertFound(Health.PASSING, "200", probe(server, get()));
+      assertResult(Health.PASSING, "200", probe(server, get()));
     }
   }
 
   @Test
-  void aBodyThatDripsEndsWithTheTimeout() throws Exception {
-    TestServer.Behavior drips =
+  void slowBodyTimesOut() throws Exception {
+    TestServer.Behavior slowBody =
         socket -> {
           TestServer.readHead(socket);
           TestServer.write(socket, "HTTP/1.1 200 OK\r\n\r\n");
@@ -287,19 +286,19 @@ class ProbeTest {
             Thread.sleep(5);
           }
         };
-    try (TestServer server = TestServer.tcp(drips)) {
-      assertFoundLate(
+    try (TestServer server = TestServer.tcp(slowBody)) {
+      assertTimesOut(
           "no response within %d ms",
-          server, millis -> get(terms(millis), StatusRanges.SUCCESS, "never", null, Map.of()));
-      assertFoundLate(
+          server, millis -> get(settings(millis), StatusRanges.SUCCESS, "never", null, Map.of()));
+      assertTimesOut(
           "HTTP 200",
           server,
-          millis -> get(terms(millis), StatusRanges.parse("204"), null, null, Map.of()));
+          millis -> get(settings(millis), StatusRanges.parse("204"), null, null, Map.of()));
     }
   }
 
   @Test
-  void silenceEndsWithTheTimeout() throws Exception {
+  void unresponsiveServerTimesOut() throws Exception {
     AtomicInteger closed = new AtomicInteger();
     try (TestServer server =
         TestServer.tcp(
@@ -307,42 +306,48 @@ class ProbeTest {
               while (socket.getInputStream().read() >= 0) {}
               closed.incrementAndGet();
             })) {
-      assertFoundLate(
+      assertTimesOut(
           "no response within %d ms: waiting for the response",
-          server, millis -> CheckSpec.Http.get(terms(millis), "/"));
-      assertFoundLate(
+          server, millis -> CheckSpec.Http.get(settings(millis), "/"));
+      assertTimesOut(
           "no response within %d ms: connecting",
           server,
-          millis -> get(terms(millis), StatusRanges.SUCCESS, null, TlsTerms.DEFAULT, Map.of()));
-      assertFoundLate(
+          millis ->
+              get(
+                  settings(millis),
+                  StatusRanges.SUCCESS,
+                  null,
+                  CheckTlsSettings.DEFAULT,
+                  Map.of()));
+      assertTimesOut(
           "no response within %d ms",
-          server, millis -> new CheckSpec.Grpc(terms(millis), "", null));
+          server, millis -> new CheckSpec.Grpc(settings(millis), "", null));
       int all = server.connections() + 1; // Includes the connection that counts.
       Await.until("all connections are closed", () -> closed.get() == all);
     }
   }
 
   @Test
-  void whoRefusesOrHangsUpIsCritical() throws Exception {
-    assertFound(Health.CRITICAL, "refused", probe("127.0.0.1", refusedPort(), get()));
+  void connectionFailureIsCritical() throws Exception {
+    assertResult(Health.CRITICAL, "refused", probe("127.0.0.1", refusedPort(), get()));
     try (TestServer server = TestServer.tcp(socket -> socket.setSoLinger(true, 0))) {
-      assertFound(Health.CRITICAL, "", probe(server, get()));
+      assertResult(Health.CRITICAL, "", probe(server, get()));
     }
     try (TestServer server = TestServer.tcp(TestServer::readHead)) {
-      assertFound(Health.CRITICAL, "waiting for the response", probe(server, get()));
+      assertResult(Health.CRITICAL, "waiting for the response", probe(server, get()));
     }
-    try (TestServer server = TestServer.tcp(TestServer.answering("SSH-2.0-OpenSSH_9.2\r\n\r\n"))) {
-      assertFound(Health.CRITICAL, "waiting for the response", probe(server, get()));
+    try (TestServer server = TestServer.tcp(TestServer.responding("SSH-2.0-OpenSSH_9.2\r\n\r\n"))) {
+      assertResult(Health.CRITICAL, "waiting for the response", probe(server, get()));
     }
     try (TestServer server =
         TestServer.tcp(
-            TestServer.answering("HTTP/1.1 200 OK\r\nContent-Length: 90\r\n\r\ncut off"))) {
-      assertFound(Health.CRITICAL, "200", probe(server, get(StatusRanges.SUCCESS, "never")));
+            TestServer.responding("HTTP/1.1 200 OK\r\nContent-Length: 90\r\n\r\ncut off"))) {
+      assertResult(Health.CRITICAL, "200", probe(server, get(StatusRanges.SUCCESS, "never")));
     }
   }
 
   @Test
-  void anEndlessHeadIsCritical() throws Exception {
+  void endlessHeadersAreCritical() throws Exception {
     try (TestServer server =
         TestServer.tcp(
             socket -> {
@@ -352,12 +357,12 @@ class ProbeTest {
                 TestServer.write(socket, "x-more: " + "x".repeat(1_000) + "\r\n");
               }
             })) {
-      assertFound(Health.CRITICAL, "", probe(server, get()));
+      assertResult(Health.CRITICAL, "", probe(server, get()));
     }
   }
 
   @Test
-  void whatIsToldIsBoundedAndPlain() throws Exception {
+  void outputIsTruncatedAndPrintable() throws Exception {
     String body = "\u001b[31m\u0000" + "é".repeat(5_000);
     try (TestServer server =
         TestServer.tcp(
@@ -378,45 +383,49 @@ class ProbeTest {
   void certificatesAreVerified(@TempDir Path directory) throws Exception {
     Certificates own = Certificates.of(directory, "dns:web.example.org");
     Certificates other = Certificates.of(directory, "dns:other.example.org");
-    TestServer.Behavior fine = TestServer.answering(answer("200 OK", ""));
-    try (TestServer server = TestServer.tls(own.keys(), fine)) {
-      assertFound(
+    TestServer.Behavior healthy = TestServer.responding(response("200 OK", ""));
+    try (TestServer server = TestServer.tls(own.keys(), healthy)) {
+      assertResult(
           Health.PASSING,
           "200",
-          tls(server, new TlsTerms(true, "web.example.org", own.certificate())));
-      assertFound(Health.PASSING, "200", tls(server, new TlsTerms(false, null, null)));
-      assertFound(
+          tls(server, new CheckTlsSettings(true, "web.example.org", own.certificate())));
+      assertResult(Health.PASSING, "200", tls(server, new CheckTlsSettings(false, null, null)));
+      assertResult(
           Health.CRITICAL,
           "connecting",
-          tls(server, new TlsTerms(true, "web.example.org", other.certificate())));
-      assertFound(
+          tls(server, new CheckTlsSettings(true, "web.example.org", other.certificate())));
+      assertResult(
           Health.CRITICAL,
           "connecting",
-          tls(server, new TlsTerms(true, "web2.example.org", own.certificate())));
-      assertFound(
-          Health.CRITICAL, "connecting", tls(server, new TlsTerms(true, null, own.certificate())));
-      assertFound(Health.CRITICAL, "connecting", tls(server, TlsTerms.DEFAULT));
+          tls(server, new CheckTlsSettings(true, "web2.example.org", own.certificate())));
+      assertResult(
+          Health.CRITICAL,
+          "connecting",
+          tls(server, new CheckTlsSettings(true, null, own.certificate())));
+      assertResult(Health.CRITICAL, "connecting", tls(server, CheckTlsSettings.DEFAULT));
     }
     Certificates byAddress = Certificates.of(directory, "ip:127.0.0.1");
-    try (TestServer server = TestServer.tls(byAddress.keys(), fine)) {
-      assertFound(
-          Health.PASSING, "200", tls(server, new TlsTerms(true, null, byAddress.certificate())));
+    try (TestServer server = TestServer.tls(byAddress.keys(), healthy)) {
+      assertResult(
+          Health.PASSING,
+          "200",
+          tls(server, new CheckTlsSettings(true, null, byAddress.certificate())));
     }
     try (TestServer server =
-        TestServer.tcp(socket -> TestServer.write(socket, answer("200 OK", "")))) {
-      assertFound(Health.CRITICAL, "", tls(server, new TlsTerms(false, null, null)));
+        TestServer.tcp(socket -> TestServer.write(socket, response("200 OK", "")))) {
+      assertResult(Health.CRITICAL, "", tls(server, new CheckTlsSettings(false, null, null)));
     }
   }
 
-  private static ProbeResult.Found tls(TestServer server, TlsTerms tls) {
-    return probe(server, get(terms(20_000), StatusRanges.SUCCESS, null, tls, Map.of()));
+  private static ProbeResult.Completed tls(TestServer server, CheckTlsSettings tls) {
+    return probe(server, get(settings(20_000), StatusRanges.SUCCESS, null, tls, Map.of()));
   }
 
   // TCP
 
   @Test
-  void aConnectionIsEnoughForTcp() throws Exception {
-    CheckSpec spec = new CheckSpec.Tcp(terms(20_000));
+  void tcpCheckPassesOnConnect() throws Exception {
+    CheckSpec spec = new CheckSpec.Tcp(settings(20_000));
     CountDownLatch closed = new CountDownLatch(1);
     try (TestServer server =
         TestServer.tcp(
@@ -427,7 +436,7 @@ class ProbeTest {
       assertEquals(ProbeResult.passing("connected"), probe(server, spec));
       assertTrue(closed.await(20, TimeUnit.SECONDS), "the connection was not closed");
     }
-    assertFound(Health.CRITICAL, "refused", probe("127.0.0.1", refusedPort(), spec));
+    assertResult(Health.CRITICAL, "refused", probe("127.0.0.1", refusedPort(), spec));
   }
 
   private static ProbeResult get(CompletableFuture<ProbeResult> probe) throws Exception {

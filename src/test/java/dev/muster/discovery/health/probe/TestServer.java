@@ -49,10 +49,10 @@ final class TestServer implements AutoCloseable {
   }
 
   /** Reads the request's headers, then writes a response. */
-  static Behavior answering(String answer) {
+  static Behavior responding(String response) {
     return socket -> {
       readHead(socket);
-      write(socket, answer);
+      write(socket, response);
     };
   }
 

@@ -3,13 +3,13 @@ package dev.muster.protocol.consul.agent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.muster.discovery.InstanceStatus;
-import dev.muster.discovery.Presence;
-import dev.muster.discovery.Registration;
+import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
-import dev.muster.discovery.health.check.CheckTerms;
+import dev.muster.discovery.health.check.CheckTlsSettings;
 import dev.muster.discovery.health.check.TargetPort;
-import dev.muster.discovery.health.check.TlsTerms;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.registration.Presence;
+import dev.muster.discovery.registration.Registration;
 import dev.muster.protocol.consul.ConsulJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -38,8 +38,8 @@ class CheckDefinitionTest {
   })
   void resolvesUrlsAgainstTheInstance(String url, String host, int port, String path) {
     var http = (CheckSpec.Http) spec("'http':'" + url + "'");
-    assertEquals(host, http.terms().port().hostOr("app"));
-    assertEquals(port, http.terms().port().of(8080, Map.of()));
+    assertEquals(host, http.settings().port().hostOr("app"));
+    assertEquals(port, http.settings().port().resolve(8080, Map.of()));
     assertEquals(path, http.path());
     assertEquals(url.startsWith("https"), http.tls() != null);
   }
@@ -52,13 +52,13 @@ class CheckDefinitionTest {
 
   @Test
   void convertsGrpcChecks() {
-    CheckTerms terms =
-        CheckTerms.of("c")
+    CheckSettings terms =
+        CheckSettings.of("c")
             .withPort(new TargetPort.Numbered(90))
-            .every(2_000, 10_000)
+            .withTiming(2_000, 10_000)
             .withThresholds(1, 4);
     assertEquals(
-        new CheckSpec.Grpc(terms, "shop.Cart", new TlsTerms(false, null, null)),
+        new CheckSpec.Grpc(terms, "shop.Cart", new CheckTlsSettings(false, null, null)),
         spec(
             "'GRPC':'app:90/shop.Cart','GRPCUseTLS':true,'tls_skip_verify':true,'FailuresBeforeCritical':4"));
   }
@@ -75,7 +75,7 @@ class CheckDefinitionTest {
   @Test
   void capsTheTimeoutUntilAllMembersAreUpgraded() {
     CheckDefinition check = parse("'TCP':'app:90','Interval':'1s','Timeout':'5s'");
-    assertEquals(5_000, check.toSpec("c", "app", true).terms().timeoutMillis());
+    assertEquals(5_000, check.toSpec("c", "app", true).settings().timeoutMillis());
     assertFalse(check.toSpec("c", "app", false).isExtended());
   }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.audit.AuditLog;
 import dev.muster.audit.DenialBudget;
-import dev.muster.audit.Journal;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -31,7 +31,7 @@ class ConsulKvAccessTest {
   @ConfigProperty(name = "muster.data.dir")
   Path data;
 
-  @Inject Journal journal;
+  @Inject AuditLog journal;
 
   private ConsulApi admin;
 
@@ -51,7 +51,7 @@ class ConsulKvAccessTest {
   }
 
   @Test
-  void aTokenForOneFolderSeesAndChangesOnlyThat() {
+  void folderTokenReadsAndWritesOnlyItsFolder() {
     ConsulApi web = client("'read','publish'", "configs/web");
     assertEquals(List.of("web/a"), web.json("kv/?keys").getList(""));
     assertEquals(List.of("web/a"), web.json("kv/?recurse").getList("Key"));

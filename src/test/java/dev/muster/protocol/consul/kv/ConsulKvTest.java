@@ -28,7 +28,7 @@ class ConsulKvTest {
   }
 
   @Test
-  void roundTripsFreeKeyNames() {
+  void roundTripsArbitraryKeyNames() {
     List<String> keys =
         List.of(
             "/a",
@@ -111,7 +111,7 @@ class ConsulKvTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"kv/app/k", "kv/app/?recurse", "kv/app/k?keys", "kv/ap?recurse"})
-  void indexFollowsOnlyItsKeysAndNeverDecreases(String query) {
+  void indexTracksOnlyItsKeysAndNeverDecreases(String query) {
     var created = api.block(query);
     api.put("kv/other", "1");
     api.put("kv/app/k", "1");

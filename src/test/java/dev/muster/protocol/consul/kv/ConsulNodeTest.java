@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.muster.discovery.AgentOptions;
+import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.agent.NodeCheckPropagation;
 import dev.muster.service.discovery.ServiceView;
@@ -57,7 +57,7 @@ class ConsulNodeTest {
   }
 
   @Test
-  void aSessionFollowsOnlyTheCheckThatItNames() {
+  void sessionDependsOnlyOnItsListedChecks() {
     String check = "'Check':{'CheckID':'%s','ServiceID':'web','Status':'%s'}}";
     api.put(
         "catalog/register",
@@ -112,14 +112,14 @@ class ConsulNodeTest {
   }
 
   @Test
-  void theLeaderAppliesANodeCheckThatFailsByItself() {
+  void leaderPropagatesFailedNodeProbe() {
     api.put(REGISTER, "{'Name':'web'}");
     api.put(
         "agent/check/register",
         "{'Name':'up','HTTP':'http://localhost:%d/missing','Interval':'1s','Status':'passing'}"
             .formatted(RestAssured.port));
     Http.await("the probe fails", () -> api.get(PASSING).strip().equals("[]"));
-    leadUntil("other protocols see the failure", () -> nativeHealth().equals("critical"));
+    runLeaderTaskUntil("other protocols see the failure", () -> nativeHealth().equals("critical"));
   }
 
   @Test
@@ -128,13 +128,13 @@ class ConsulNodeTest {
     api.rest("DELETE", "/services/web/instances/127.0.0.1:web", "");
 
     expect(404, api.send("PUT", "agent/check/pass/b", ""));
-    leadUntil(
+    runLeaderTaskUntil(
         "the record is removed",
         () ->
             ServiceView.at(store.local(), api.namespace(), AgentOptions.NODES_SERVICE).size() == 0);
   }
 
-  private void leadUntil(String what, BooleanSupplier condition) {
+  private void runLeaderTaskUntil(String description, BooleanSupplier condition) {
     var leader = new NodeCheckPropagation(store);
     var elected =
         (Reply.Done)
@@ -146,7 +146,7 @@ class ConsulNodeTest {
     try {
       leader.begin(new LeaderTerm(elected.revision()));
       Http.await(
-          what,
+          description,
           () -> {
             leader.tick(Duration.ofMinutes(1).toMillis());
             return condition.getAsBoolean();

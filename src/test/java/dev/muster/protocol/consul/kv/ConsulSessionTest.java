@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.audit.Attempt;
-import dev.muster.audit.Outbox;
-import dev.muster.coordination.Place;
+import dev.muster.audit.AuditEntry;
+import dev.muster.audit.AuditOutbox;
+import dev.muster.coordination.PrimitiveKey;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.kv.SessionReaper;
 import dev.muster.store.core.Bytes;
@@ -88,7 +88,7 @@ class ConsulSessionTest {
             .filter(each -> each.owner().endsWith(session))
             .map(each -> each.id())
             .toList();
-    assertTrue(heartbeats.heard().contains(lease.get(0)));
+    assertTrue(heartbeats.renewed().contains(lease.get(0)));
     store.submit(new Command.CloseSessions(List.of(), lease)).join();
     expect(404, api.send("PUT", "session/renew/" + session, ""));
     reaper.tick(0);
@@ -156,7 +156,7 @@ class ConsulSessionTest {
     assertEquals("v", api.get("kv/recreated?raw"));
 
     reaper.tick(Duration.ofMinutes(1).toMillis());
-    Path locks = Place.of(api.namespace(), "consul-locks");
+    Path locks = PrimitiveKey.parentPath(api.namespace(), "consul-locks");
     Http.await(
         "the orphaned lock is removed",
         () -> store.local().tree().find(locks).children().keySet().equals(Set.of("recreated")));
@@ -197,10 +197,10 @@ class ConsulSessionTest {
   }
 
   /** Returns the events that the leader would write to its audit log. */
-  private List<Attempt> auditEvents() {
-    List<Attempt> events = new CopyOnWriteArrayList<>();
-    Outbox outbox =
-        new Outbox(
+  private List<AuditEntry> auditEvents() {
+    List<AuditEntry> events = new CopyOnWriteArrayList<>();
+    AuditOutbox outbox =
+        new AuditOutbox(
             store,
             batch -> {
               events.addAll(batch);

@@ -45,7 +45,7 @@ class AccessResourceTest {
   private static final String SESSION = ACCESS + "/session";
   private static final AtomicInteger NAMES = new AtomicInteger();
 
-  @Inject WaitingCalls watchers;
+  @Inject WaitingCalls waitingCalls;
 
   @ConfigProperty(name = "muster.data.dir")
   Path data;
@@ -66,8 +66,8 @@ class AccessResourceTest {
     return given().header("Authorization", "Bearer " + token);
   }
 
-  private static String name(String of) {
-    return of + "-" + NAMES.incrementAndGet();
+  private static String uniqueName(String prefix) {
+    return prefix + "-" + NAMES.incrementAndGet();
   }
 
   private void limitWrites(long perSecond) {
@@ -81,8 +81,8 @@ class AccessResourceTest {
   }
 
   @Test
-  void whoSendsTooMuchIsToldSoButNotTakenForDead() {
-    String namespace = "/api/v1/namespaces/" + name("rates");
+  void rateLimitsWritesButNotHeartbeats() {
+    String namespace = "/api/v1/namespaces/" + uniqueName("rates");
     as(admin).put(namespace).then().statusCode(201);
     String loop = token("publish,register", "/namespaces");
     String other = token("publish", "/namespaces");
@@ -126,7 +126,7 @@ class AccessResourceTest {
 
   @Test
   void checkHeadersAreMaskedWithoutRegisterPermission() {
-    String namespace = name("masked");
+    String namespace = uniqueName("masked");
     String service = "/namespaces/" + namespace + "/services/SHOP@@cart:1";
     String instance = "/api/v1" + service + "/instances/c1";
     String reader = token("read", service);
@@ -165,8 +165,8 @@ class AccessResourceTest {
   }
 
   @Test
-  void ofTwoWhoChangeARoleTheSecondHearsOfTheFirst() {
-    String role = name("shared");
+  void rejectsRoleUpdateWithStaleEtag() {
+    String role = uniqueName("shared");
     String body = "{\"description\":\"%s\",\"grants\":[]}";
     role(role, body.formatted("new"), "If-None-Match", "*").then().statusCode(201);
     role(role, body.formatted("another"), "If-None-Match", "*")
@@ -201,7 +201,7 @@ class AccessResourceTest {
 
   /** Creates a token whose role grants the comma-separated verbs on the address. */
   private String token(String verbs, String on) {
-    String role = name("role");
+    String role = uniqueName("role");
     role(
             role,
             "{\"grants\":[{\"verbs\":[\"%s\"],\"on\":\"%s\"}]}"
@@ -212,7 +212,7 @@ class AccessResourceTest {
   }
 
   private String tokenOf(String roles) {
-    return create("{\"name\":\"%s\",\"roles\":[%s]}".formatted(name("token"), quoted(roles)))
+    return create("{\"name\":\"%s\",\"roles\":[%s]}".formatted(uniqueName("token"), quoted(roles)))
         .then()
         .statusCode(201)
         .extract()
@@ -228,7 +228,7 @@ class AccessResourceTest {
   }
 
   @Test
-  void withoutATokenNobodyGetsIn() {
+  void requiresValidToken() {
     given()
         .get("/api/v1/namespaces")
         .then()
@@ -251,8 +251,8 @@ class AccessResourceTest {
   }
 
   @Test
-  void aDeletedTokenIsNobodysAtOnce() {
-    String name = name("short");
+  void rejectsDeletedTokenImmediately() {
+    String name = uniqueName("short");
     String token =
         create("{\"name\":\"%s\",\"roles\":[\"reader\"],\"expiresInSeconds\":3600}".formatted(name))
             .path("token");
@@ -273,8 +273,8 @@ class AccessResourceTest {
   }
 
   @Test
-  void aDeletedTokenEndsItsStreams() throws IOException {
-    String name = name("streaming");
+  void endsStreamsOfDeletedToken() throws IOException {
+    String name = uniqueName("streaming");
     String token = create("{\"name\":\"%s\",\"roles\":[\"reader\"]}".formatted(name)).path("token");
     try (Socket socket = Http.connect()) {
       Http.write(
@@ -291,12 +291,12 @@ class AccessResourceTest {
   }
 
   @Test
-  void aStreamTellsNothingMoreToWhoseTokenIsDeleted() throws IOException {
-    String namespace = name("streamed");
+  void sendsNoEventsAfterTokenDeletion() throws IOException {
+    String namespace = uniqueName("streamed");
     as(admin).put("/api/v1/namespaces/" + namespace);
     String item = "/api/v1/namespaces/" + namespace + "/configs/a";
     as(admin).contentType("text/plain").body("old").put(item).then().statusCode(201);
-    String name = name("streaming");
+    String name = uniqueName("streaming");
     String token = create("{\"name\":\"%s\",\"roles\":[\"reader\"]}".formatted(name)).path("token");
     try (Socket socket = Http.connect()) {
       Http.write(
@@ -315,10 +315,10 @@ class AccessResourceTest {
   }
 
   @Test
-  void aListOfNamespacesIsAnotherOneWithOtherRoles() {
-    String namespace = name("listed");
+  void changesNamespaceListEtagWhenRoleChanges() {
+    String namespace = uniqueName("listed");
     as(admin).put("/api/v1/namespaces/" + namespace);
-    String role = name("role");
+    String role = uniqueName("role");
     String grants = "{\"grants\":[{\"verbs\":[\"read\"],\"on\":\"/namespaces/%s\"}]}";
     role(role, grants.formatted("none")).then().statusCode(201);
     String token = tokenOf(role);
@@ -334,13 +334,13 @@ class AccessResourceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"item", "poll"})
-  void whoWaitsIsToldNothingOnceItMayNotKnow(String by) throws IOException {
-    String namespace = name("waiting");
+  void deniesLongPollAfterPermissionIsRevoked(String endpoint) throws IOException {
+    String namespace = uniqueName("waiting");
     as(admin).put("/api/v1/namespaces/" + namespace);
     String item = "/api/v1/namespaces/" + namespace + "/configs/a";
     as(admin).contentType("text/plain").body("old").put(item).then().statusCode(201);
     String revision = as(admin).get(item).getHeader("ETag").replace("\"", "");
-    String role = name("role");
+    String role = uniqueName("role");
     String grants = "{\"grants\":[{\"verbs\":[\"read\"],\"on\":\"/namespaces/%s\"}]}";
     role(role, grants.formatted(namespace)).then().statusCode(201);
     String headers =
@@ -348,11 +348,11 @@ class AccessResourceTest {
     String poll =
         "{\"items\":[{\"namespace\":\"%s\",\"name\":\"a\",\"revision\":%s}],\"content\":true}"
             .formatted(namespace, revision);
-    Http.await("earlier long polls have ended", () -> watchers.count() == 0);
+    Http.await("earlier long polls have ended", () -> waitingCalls.count() == 0);
     try (Socket socket = Http.connect()) {
       Http.write(
           socket,
-          by.equals("item")
+          endpoint.equals("item")
               ? "GET " + item + " " + headers + "If-None-Match: \"" + revision + "\"\r\n\r\n"
               : "POST /api/v1/poll "
                   + headers
@@ -360,11 +360,11 @@ class AccessResourceTest {
                   + poll.length()
                   + "\r\n\r\n"
                   + poll);
-      Http.await("the long poll is waiting", () -> watchers.count() == 1);
+      Http.await("the long poll is waiting", () -> waitingCalls.count() == 1);
       role(role, grants.formatted("another")).then().statusCode(200);
       as(admin).contentType("text/plain").body("new").put(item).then().statusCode(200);
-      String answer = Http.readUntil(socket, "not-allowed");
-      assertTrue(answer.startsWith("HTTP/1.1 403"), answer);
+      String response = Http.readUntil(socket, "not-allowed");
+      assertTrue(response.startsWith("HTTP/1.1 403"), response);
     }
   }
 
@@ -373,8 +373,8 @@ class AccessResourceTest {
   }
 
   @Test
-  void aFenceTellsNothingOfLocksOfOthers() {
-    String namespace = name("fenced");
+  void fenceRequiresAccessToLock() {
+    String namespace = uniqueName("fenced");
     as(admin).put("/api/v1/namespaces/" + namespace);
     String item = "/api/v1/namespaces/" + namespace + "/configs/a";
     String fence = namespace + "/locks/vault=1";
@@ -396,9 +396,9 @@ class AccessResourceTest {
   }
 
   @Test
-  void whoSeesSomeSeesNoMore() {
-    String one = name("one");
-    String two = name("two");
+  void limitsReadsToGrantedAddresses() {
+    String one = uniqueName("one");
+    String two = uniqueName("two");
     for (String namespace : new String[] {one, two}) {
       as(admin).put("/api/v1/namespaces/" + namespace).then().statusCode(201);
       as(admin)
@@ -439,9 +439,9 @@ class AccessResourceTest {
   }
 
   @Test
-  void eventsOfTheWholeTreeAreThoseThatOneMayRead() throws IOException {
-    String mine = name("mine");
-    String others = name("others");
+  void filtersTreeEventsByPermission() throws IOException {
+    String mine = uniqueName("mine");
+    String others = uniqueName("others");
     as(admin).put("/api/v1/namespaces/" + mine);
     as(admin).put("/api/v1/namespaces/" + others);
     String token = token("read", "/namespaces/" + mine);
@@ -466,9 +466,9 @@ class AccessResourceTest {
   }
 
   @Test
-  void copyingNeedsToReadTheSource() {
-    String from = name("from");
-    String to = name("to");
+  void copyRequiresReadOnSourceAndTarget() {
+    String from = uniqueName("from");
+    String to = uniqueName("to");
     as(admin).put("/api/v1/namespaces/" + from);
     as(admin).put("/api/v1/namespaces/" + to);
     String copy = "/api/v1/namespaces/" + to + "/copy?from=" + from;
@@ -487,8 +487,8 @@ class AccessResourceTest {
   }
 
   @Test
-  void locksTakenTogetherNeedAllOfThem() {
-    String namespace = name("locks");
+  void multiLockClaimRequiresPermissionOnEachLock() {
+    String namespace = uniqueName("locks");
     as(admin).put("/api/v1/namespaces/" + namespace);
     String locks = "/api/v1/namespaces/" + namespace + "/locks/";
     String token = token("lock,read", "/namespaces/" + namespace + "/locks/a");
@@ -513,8 +513,8 @@ class AccessResourceTest {
   }
 
   @Test
-  void whatSomebodyDoesCarriesTheirName() {
-    String namespace = name("authors");
+  void recordsCallerAsAuthor() {
+    String namespace = uniqueName("authors");
     as(admin).put("/api/v1/namespaces/" + namespace);
     String item = "/api/v1/namespaces/" + namespace + "/configs/a";
     as(admin).contentType("text/plain").body("1").put(item + "?author=jane").then().statusCode(201);
@@ -531,7 +531,7 @@ class AccessResourceTest {
     "publish, /namespaces/x, false, None of the assigned roles (reader) grants publish on /namespaces/x.",
   })
   void explainsItsDecisions(String verb, String on, boolean allowed, String why) {
-    String name = name("asked");
+    String name = uniqueName("asked");
     String token = create("{\"name\":\"%s\",\"roles\":[\"reader\"]}".formatted(name)).path("token");
     String can = ACCESS + "/can?verb=" + verb + "&on=" + on;
     as(token)
@@ -549,7 +549,7 @@ class AccessResourceTest {
   // ---- Browsers
 
   @Test
-  void aBrowserKeepsItsTokenWhereNoPageReadsIt() {
+  void storesTokenInHttpOnlyCookie() {
     Response signedIn =
         given()
             .contentType(ContentType.JSON)
@@ -595,12 +595,12 @@ class AccessResourceTest {
     "Origin,         null,                   403",
     "Origin,         http://muster.test:80,  201",
   })
-  void aPageFromElsewhereWritesNothing(String header, String value, int status) {
+  void rejectsCrossSiteWrites(String header, String value, int status) {
     given()
         .header("Cookie", Authenticator.COOKIE + "=" + admin)
         .header("Host", "muster.test:80")
         .header(header, value)
-        .put("/api/v1/namespaces/" + name("csrf"))
+        .put("/api/v1/namespaces/" + uniqueName("csrf"))
         .then()
         .statusCode(status);
   }

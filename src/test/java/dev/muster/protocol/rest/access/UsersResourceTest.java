@@ -65,12 +65,12 @@ class UsersResourceTest {
     return given().header("Authorization", "Bearer " + token);
   }
 
-  private static RequestSpecification with(String cookie) {
+  private static RequestSpecification withCookie(String cookie) {
     return given().header("Cookie", Authenticator.COOKIE + "=" + cookie);
   }
 
-  private static String name(String of) {
-    return of + "-" + NAMES.incrementAndGet();
+  private static String uniqueName(String prefix) {
+    return prefix + "-" + NAMES.incrementAndGet();
   }
 
   private Response put(String name, String body) {
@@ -78,7 +78,7 @@ class UsersResourceTest {
   }
 
   private String user(String role) {
-    String name = name("user");
+    String name = uniqueName("user");
     put(name, "{\"roles\":[\"%s\"],\"password\":\"%s\"}".formatted(role, PASSWORD))
         .then()
         .statusCode(201)
@@ -102,20 +102,20 @@ class UsersResourceTest {
   }
 
   @Test
-  void aUserIsInFromSignInToSignOut() {
-    String name = name("jane");
+  void authenticatesFromSignInUntilSignOut() {
+    String name = uniqueName("jane");
     String password = put(name, "{\"roles\":[\"admin\"]}").path("password");
-    Response in = signIn(given(), name, password);
-    in.then().statusCode(200).body("name", equalTo(name)).body("kind", equalTo("user"));
+    Response signedIn = signIn(given(), name, password);
+    signedIn.then().statusCode(200).body("name", equalTo(name)).body("kind", equalTo("user"));
     assertThat(
-        in.getHeaders().getValues("Set-Cookie"),
+        signedIn.getHeaders().getValues("Set-Cookie"),
         everyItem(
             allOf(
                 containsStringIgnoringCase("; HttpOnly"),
                 containsString("; SameSite=Strict"),
                 containsString("; Path=/"))));
-    String cookie = cookie(in);
-    with(cookie).get(ACCESS + "/me").then().body("name", equalTo(name));
+    String cookie = cookie(signedIn);
+    withCookie(cookie).get(ACCESS + "/me").then().body("name", equalTo(name));
     as(cookie).get(ACCESS + "/me").then().body("name", equalTo(name));
     as(admin)
         .get(ACCESS + "/users/" + name)
@@ -123,37 +123,41 @@ class UsersResourceTest {
         .body("lastSignIn", notNullValue())
         .body("createdBy", equalTo("admin"));
 
-    String namespace = name("authors");
-    with(cookie).put("/api/v1/namespaces/" + namespace).then().statusCode(201);
+    String namespace = uniqueName("authors");
+    withCookie(cookie).put("/api/v1/namespaces/" + namespace).then().statusCode(201);
     String item = "/api/v1/namespaces/" + namespace + "/configs/a";
-    with(cookie).contentType("text/plain").body("1").put(item).then().statusCode(201);
-    with(cookie)
+    withCookie(cookie).contentType("text/plain").body("1").put(item).then().statusCode(201);
+    withCookie(cookie)
         .get("/api/v1/namespaces/" + namespace + "/history/a")
         .then()
         .body("releases.author", contains(name));
 
-    with(cookie).delete(SESSION).then().header("Set-Cookie", containsString("Max-Age=0"));
-    with(cookie).get(ACCESS + "/me").then().statusCode(401).body("code", equalTo("invalid-token"));
+    withCookie(cookie).delete(SESSION).then().header("Set-Cookie", containsString("Max-Age=0"));
+    withCookie(cookie)
+        .get(ACCESS + "/me")
+        .then()
+        .statusCode(401)
+        .body("code", equalTo("invalid-token"));
   }
 
   /** Prevents session fixation: a planted cookie must not become the new session's secret. */
   @Test
-  void aSecretIsNeverTakenFromWhoSignsIn() {
+  void alwaysIssuesNewSessionSecret() {
     String name = user("reader");
     String attackers = signIn(user("reader"));
-    String made = "muster-session_" + name + "_" + "0".repeat(40);
-    Set<String> secrets = new HashSet<>(Set.of(attackers, made));
-    for (String planted : new String[] {attackers, made}) {
-      assertTrue(secrets.add(cookie(signIn(with(planted), name, PASSWORD))));
+    String forged = "muster-session_" + name + "_" + "0".repeat(40);
+    Set<String> secrets = new HashSet<>(Set.of(attackers, forged));
+    for (String planted : new String[] {attackers, forged}) {
+      assertTrue(secrets.add(cookie(signIn(withCookie(planted), name, PASSWORD))));
     }
-    with(made).get(ACCESS + "/me").then().statusCode(401);
-    with(attackers).get(ACCESS + "/me").then().body("name", not(equalTo(name)));
+    withCookie(forged).get(ACCESS + "/me").then().statusCode(401);
+    withCookie(attackers).get(ACCESS + "/me").then().body("name", not(equalTo(name)));
   }
 
   @Test
-  void whoGuessesIsNotToldWhoExistsAndWaits() {
+  void throttlesGuessesWithoutRevealingUsernames() {
     String name = user("reader");
-    String nobody = name("nobody");
+    String nobody = uniqueName("nobody");
     Response wrong = signIn(given(), name, "a wrong password");
     wrong.then().statusCode(403).body("code", equalTo("wrong-password"));
     assertEquals(wrong.asString(), signIn(given(), nobody, "a wrong password").asString());
@@ -171,18 +175,18 @@ class UsersResourceTest {
   }
 
   @Test
-  void whoKnowsTheirPasswordChoosesAnother() {
+  void changesPasswordAndEndsOtherSessions() {
     String name = user("reader");
     String elsewhere = signIn(name);
     String here = signIn(name);
     String change = "{\"old\":\"%s\",\"password\":\"%s\"}";
-    with(here)
+    withCookie(here)
         .contentType(ContentType.JSON)
         .body(change.formatted("not the old one", "a quite different one"))
         .put(ACCESS + "/password")
         .then()
         .statusCode(403);
-    with(here)
+    withCookie(here)
         .contentType(ContentType.JSON)
         .body(change.formatted(PASSWORD, "short"))
         .put(ACCESS + "/password")
@@ -191,15 +195,15 @@ class UsersResourceTest {
         .body("limit", equalTo("access.password"))
         .body("min", equalTo(12));
     Response changed =
-        with(here)
+        withCookie(here)
             .contentType(ContentType.JSON)
             .body(change.formatted(PASSWORD, "a quite different one"))
             .put(ACCESS + "/password");
     String next = cookie(changed);
     assertNotEquals(here, next);
-    with(next).get(ACCESS + "/me").then().body("name", equalTo(name));
-    with(here).get(ACCESS + "/me").then().statusCode(401);
-    with(elsewhere).get(ACCESS + "/me").then().statusCode(401);
+    withCookie(next).get(ACCESS + "/me").then().body("name", equalTo(name));
+    withCookie(here).get(ACCESS + "/me").then().statusCode(401);
+    withCookie(elsewhere).get(ACCESS + "/me").then().statusCode(401);
     as(admin)
         .contentType(ContentType.JSON)
         .body(change.formatted(PASSWORD, PASSWORD))
@@ -210,7 +214,7 @@ class UsersResourceTest {
   }
 
   @Test
-  void whoIsDisabledIsOutAtOnce() throws IOException {
+  void signsOutDisabledUserImmediately() throws IOException {
     String name = user("reader");
     String cookie = signIn(name);
     try (Socket socket = Http.connect()) {
@@ -226,12 +230,12 @@ class UsersResourceTest {
       String end = Http.readUntil(socket, "invalid-token");
       assertTrue(end.contains("event: problem"), end);
     }
-    with(cookie).get(ACCESS + "/me").then().statusCode(401);
+    withCookie(cookie).get(ACCESS + "/me").then().statusCode(401);
     signIn(given(), name, PASSWORD).then().statusCode(403);
   }
 
   @Test
-  void administratorsSeeToUsers() {
+  void onlyAdministratorsManageUsers() {
     String name = user("reader");
     String cookie = signIn(name);
     String all =
@@ -246,18 +250,18 @@ class UsersResourceTest {
     String can = ACCESS + "/can?verb=publish&on=/&user=" + name;
     as(admin).get(can).then().body("allowed", equalTo(false));
     as(admin).get(can + "&token=admin").then().statusCode(400);
-    with(cookie).get(can).then().statusCode(403);
-    with(cookie).get(ACCESS + "/users").then().statusCode(403);
+    withCookie(cookie).get(can).then().statusCode(403);
+    withCookie(cookie).get(ACCESS + "/users").then().statusCode(403);
 
-    String drawn =
+    String generated =
         put(name, "{\"roles\":[\"reader\"],\"drawPassword\":true}")
             .then()
             .statusCode(200)
             .header("Cache-Control", equalTo("no-store"))
             .extract()
             .path("password");
-    with(cookie).get(ACCESS + "/me").then().statusCode(401);
-    signIn(given(), name, drawn).then().statusCode(200);
+    withCookie(cookie).get(ACCESS + "/me").then().statusCode(401);
+    signIn(given(), name, generated).then().statusCode(200);
     as(admin)
         .get("/api/v1/tree/muster/access/users/" + name + "?stat")
         .then()
@@ -267,7 +271,7 @@ class UsersResourceTest {
         .get("/api/v1/audit/acts?limit=1")
         .then()
         .body("records[0].action", equalTo("user.put"))
-        .body(not(containsString(drawn)));
+        .body(not(containsString(generated)));
     as(admin).header("If-Match", "\"1\"").delete(ACCESS + "/users/" + name).then().statusCode(412);
     as(admin).delete(ACCESS + "/users/" + name).then().statusCode(200);
     as(admin)
@@ -278,7 +282,7 @@ class UsersResourceTest {
   }
 
   @Test
-  void ofTwoWhoChangeAUserTheSecondHearsOfTheFirst() {
+  void rejectsUserUpdateWithStaleEtag() {
     String path = ACCESS + "/users/" + user("reader");
     String seen = as(admin).get(path).header("ETag");
     RequestSpecification first = as(admin).contentType(ContentType.JSON).header("If-Match", seen);
@@ -290,9 +294,10 @@ class UsersResourceTest {
         .then()
         .statusCode(412)
         .body("code", equalTo("revision-conflict"));
-    RequestSpecification anew =
+    RequestSpecification create =
         as(admin).contentType(ContentType.JSON).header("If-None-Match", "*");
-    anew.body("{\"roles\":[]}")
+    create
+        .body("{\"roles\":[]}")
         .put(path)
         .then()
         .statusCode(412)
@@ -308,12 +313,12 @@ class UsersResourceTest {
         "{'roles':[],'password':'short'}             | limit-exceeded",
         "{'roles':[],'password':'Password12345'}     | weak-password",
       })
-  void whatCannotBeIsSaid(String body, String code) {
-    put(name("user"), body.replace('\'', '"')).then().body("code", equalTo(code));
+  void rejectsInvalidUsers(String body, String code) {
+    put(uniqueName("user"), body.replace('\'', '"')).then().body("code", equalTo(code));
   }
 
   @Test
-  void aPasswordIsNotShownWithEachRequest() {
+  void rejectsPasswordInBasicAuthentication() {
     given()
         .header("Authorization", "Basic amFuZTpzZWNyZXQ=")
         .get(ACCESS + "/me")
@@ -323,21 +328,25 @@ class UsersResourceTest {
   }
 
   @Test
-  void aNodeThatIsBehindSendsNobodyAway() {
-    Response in = signIn(given(), user("reader"), PASSWORD);
-    assertTrue(Long.parseLong(in.getHeader("Muster-Revision")) > 0);
-    String ofLater = "muster-session_later_" + "0".repeat(40);
-    with(ofLater)
+  void laggingNodeReturnsRetryableError() {
+    Response signedIn = signIn(given(), user("reader"), PASSWORD);
+    assertTrue(Long.parseLong(signedIn.getHeader("Muster-Revision")) > 0);
+    String unreplicated = "muster-session_later_" + "0".repeat(40);
+    withCookie(unreplicated)
         .header("Muster-Min-Revision", Long.toString(Long.MAX_VALUE / 2))
         .get(ACCESS + "/me")
         .then()
         .statusCode(503)
         .body("code", equalTo("revision-not-reached"));
-    with(ofLater).header("Muster-Min-Revision", "1").get(ACCESS + "/me").then().statusCode(401);
+    withCookie(unreplicated)
+        .header("Muster-Min-Revision", "1")
+        .get(ACCESS + "/me")
+        .then()
+        .statusCode(401);
   }
 
   @Test
-  void aNetworkOfVersionSixIsOneAddress() {
+  void groupsIpv6AddressesByNetwork() {
     assertEquals(Caller.network("2001:db8:1:2::1"), Caller.network("2001:db8:1:2:3::4"));
     assertNotEquals(Caller.network("2001:db8:1:2::1"), Caller.network("2001:db8:1:3::1"));
     assertNotEquals(Caller.network("10.0.0.1"), Caller.network("10.0.0.2"));

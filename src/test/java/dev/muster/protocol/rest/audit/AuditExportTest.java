@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.access.Identity;
-import dev.muster.audit.AllJournals;
-import dev.muster.audit.Attempt;
-import dev.muster.audit.Filter;
-import dev.muster.audit.Journal;
+import dev.muster.access.identity.Identity;
+import dev.muster.audit.AuditEntry;
+import dev.muster.audit.AuditFilter;
+import dev.muster.audit.AuditLog;
+import dev.muster.audit.ClusterAuditLog;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.Http;
@@ -17,7 +17,7 @@ import dev.muster.service.Caller;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.audit.AuditReader;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.MemoryPeers;
+import dev.muster.store.replicated.peer.MemoryPeers;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -47,57 +47,57 @@ class AuditExportTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final LocalStore store = new LocalStore();
-  private final AtomicInteger asked = new AtomicInteger();
-  private final CompletableFuture<Context> gone = new CompletableFuture<>();
+  private final AtomicInteger requestCount = new AtomicInteger();
+  private final CompletableFuture<Context> disconnected = new CompletableFuture<>();
 
-  private final CompletableFuture<byte[]> held = new CompletableFuture<>();
-  private volatile boolean holds;
-  private volatile CompletableFuture<byte[]> answer = held;
+  private final CompletableFuture<byte[]> heldResponse = new CompletableFuture<>();
+  private volatile boolean holdResponses;
+  private volatile CompletableFuture<byte[]> response = heldResponse;
 
   private final MemoryPeers peers =
       new MemoryPeers("n1") {
         @Override
-        public CompletableFuture<byte[]> ask(
-            String node, Topic topic, byte[] question, Duration timeout) {
-          answer = super.ask(node, topic, question, timeout);
-          asked.incrementAndGet();
-          return holds ? held : answer;
+        public CompletableFuture<byte[]> request(
+            String node, Topic topic, byte[] request, Duration timeout) {
+          response = super.request(node, topic, request, timeout);
+          requestCount.incrementAndGet();
+          return holdResponses ? heldResponse : response;
         }
       };
 
-  private Journal journal;
-  private AllJournals journals;
+  private AuditLog log;
+  private ClusterAuditLog clusterLog;
 
   @BeforeEach
-  void fill(@TempDir Path directory) throws Exception {
-    journal =
-        Journal.open(
+  void writeRecords(@TempDir Path directory) throws Exception {
+    log =
+        AuditLog.open(
             directory,
             "n1",
-            new Journal.Retention(Duration.ofDays(1), 1 << 24),
+            new AuditLog.Retention(Duration.ofDays(1), 1 << 24),
             System::currentTimeMillis);
     for (int i = 1; i < RECORDS; i++) {
-      var unused = journal.record(Attempt.byNode("test", Map.of()));
+      var unused = log.record(AuditEntry.system("test", Map.of()));
     }
-    journal.record(Attempt.byNode("last", Map.of())).get(30, TimeUnit.SECONDS);
-    journals = new AllJournals(store, peers, journal);
-    journals.listen();
+    log.record(AuditEntry.system("last", Map.of())).get(30, TimeUnit.SECONDS);
+    clusterLog = new ClusterAuditLog(store, peers, log);
+    clusterLog.listen();
   }
 
   @AfterEach
   void close() throws Exception {
     vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
-    journals.close();
-    journal.close();
+    clusterLog.close();
+    log.close();
     store.close();
   }
 
   /**
    * Starts an export.
    *
-   * @param again runs whenever the request is authenticated
+   * @param onAuthenticate runs whenever the request is authenticated
    */
-  private Socket export(Filter filter, Runnable again) throws Exception {
+  private Socket export(AuditFilter filter, Runnable onAuthenticate) throws Exception {
     Router router = Router.router(vertx);
     router
         .get()
@@ -107,12 +107,13 @@ class AuditExportTest {
                   new Call(null, Caller.at("", ""))
                       .authenticate(
                           () -> {
-                            again.run();
+                            onAuthenticate.run();
                             return Identity.ANYONE;
                           });
               Context loop = vertx.getOrCreateContext();
-              context.response().closeHandler(closed -> gone.complete(loop));
-              new AuditExport(context, new AuditReader(call, journals, filter, List.of("n1", "n2")))
+              context.response().closeHandler(closed -> disconnected.complete(loop));
+              new AuditExport(
+                      context, new AuditReader(call, clusterLog, filter, List.of("n1", "n2")))
                   .begin();
             });
     HttpServer server =
@@ -134,37 +135,38 @@ class AuditExportTest {
   }
 
   @Test
-  void endsOutOfOrderForWhoMayNotAnyMore() throws Exception {
+  void resetsConnectionWhenTokenIsRevoked() throws Exception {
 
     try (Socket socket =
         export(
-            Filter.ALL,
+            AuditFilter.ALL,
             () -> {
-              if (asked.get() > 0) {
+              if (requestCount.get() > 0) {
                 throw new MusterException(ErrorCode.INVALID_TOKEN, "The token was deleted.");
               }
             })) {
-      String told = read(socket);
-      assertTrue(told.contains("\"action\":\"test\""), told);
-      assertFalse(told.contains("\"action\":\"last\"") || told.endsWith("0\r\n\r\n"), told);
+      String received = read(socket);
+      assertTrue(received.contains("\"action\":\"test\""), received);
+      assertFalse(
+          received.contains("\"action\":\"last\"") || received.endsWith("0\r\n\r\n"), received);
     }
   }
 
   @Test
-  void nothingIsReadForWhoHasGone() throws Exception {
-    holds = true;
-    Filter nothing = new Filter(0, 0, Map.of());
-    Socket socket = export(nothing, () -> {});
+  void stopsReadingAfterClientDisconnects() throws Exception {
+    holdResponses = true;
+    AuditFilter matchesNothing = new AuditFilter(0, 0, Map.of());
+    Socket socket = export(matchesNothing, () -> {});
     try {
-      Http.await("the first node is queried", () -> asked.get() == 1);
+      Http.await("the first node is queried", () -> requestCount.get() == 1);
     } finally {
       socket.close();
     }
-    Context loop = gone.get(30, TimeUnit.SECONDS);
-    held.complete(answer.get(30, TimeUnit.SECONDS));
-    CompletableFuture<Void> after = new CompletableFuture<>();
-    loop.runOnContext(done -> after.complete(null));
-    after.get(30, TimeUnit.SECONDS);
-    assertEquals(1, asked.get());
+    Context loop = disconnected.get(30, TimeUnit.SECONDS);
+    heldResponse.complete(response.get(30, TimeUnit.SECONDS));
+    CompletableFuture<Void> loopIdle = new CompletableFuture<>();
+    loop.runOnContext(done -> loopIdle.complete(null));
+    loopIdle.get(30, TimeUnit.SECONDS);
+    assertEquals(1, requestCount.get());
   }
 }

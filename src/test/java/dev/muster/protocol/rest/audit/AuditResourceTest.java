@@ -86,7 +86,7 @@ class AuditResourceTest {
     return request.get(API + "/audit").then().statusCode(200).body("silentNodes", hasSize(0));
   }
 
-  private String reader(String name) {
+  private String createReaderToken(String name) {
     return as(admin)
         .contentType(ContentType.JSON)
         .body("{\"name\":\"%s\",\"roles\":[\"reader\"]}".formatted(name))
@@ -98,7 +98,7 @@ class AuditResourceTest {
   }
 
   @Test
-  void tellsWhoDidWhatForWhomAndFromWhereButNotTheContent() {
+  void recordsCallerAuthorAndAddressButNotContent() {
     as(admin)
         .contentType("text/plain")
         .body("password=hunter2")
@@ -121,9 +121,9 @@ class AuditResourceTest {
   }
 
   @Test
-  void tellsWhatFailedAndWhatWasRefused() {
+  void recordsFailedAndDeniedRequests() {
     String name = namespace + "-reader";
-    String reader = reader(name);
+    String reader = createReaderToken(name);
     as(reader).body("a=1").put(item("a.properties")).then().statusCode(403);
     as(admin).delete(item("missing")).then().statusCode(404);
     as(admin)
@@ -143,18 +143,18 @@ class AuditResourceTest {
         .body("records[1].revision", nullValue());
   }
 
-  private ValidatableResponse last(String subject) {
+  private ValidatableResponse recordsOf(String subject) {
     return as(admin).get(API + "/audit?subject=" + subject).then().statusCode(200);
   }
 
   @Test
-  void tellsWhatAccessWasGiven() {
+  void recordsGrantedAccess() {
     String name = namespace + "-given";
-    reader(name);
-    last("access/tokens/" + name)
+    createReaderToken(name);
+    recordsOf("access/tokens/" + name)
         .body("records[0].action", equalTo("token.create"))
         .body("records[0].facts.roles", equalTo("reader"));
-    last("access/tokens/admin")
+    recordsOf("access/tokens/admin")
         .body("records[-1].action", equalTo("token.create"))
         .body("records[-1].who", nullValue())
         .body("records[-1].facts.roles", equalTo("admin"));
@@ -169,7 +169,7 @@ class AuditResourceTest {
         .put(API + "/" + role)
         .then()
         .statusCode(201);
-    last(role)
+    recordsOf(role)
         .body("records[0].facts.grants", equalTo("read,write /namespaces/a; read /namespaces/b"))
         .body("records[0].facts.holders", equalTo("dns:a.shop; group:devs"));
 
@@ -177,13 +177,13 @@ class AuditResourceTest {
     for (String password :
         List.of("new", "same")) { // A password is generated only for a user that has none.
       as(admin).contentType(ContentType.JSON).body("{\"roles\":[]}").put(API + "/" + user);
-      last(user).body("records[0].facts.password", equalTo(password));
+      recordsOf(user).body("records[0].facts.password", equalTo(password));
     }
   }
 
   /** A large role is accepted, and its audit facts are truncated. */
   @Test
-  void tellsOfARoleWithMuchInIt() {
+  void truncatesFactsOfLargeRole() {
     String role = "access/roles/" + namespace + "-much";
     String grant =
         "{\"verbs\":[\"read\"],\"on\":\"/namespaces/a/configs/" + "ä".repeat(500) + "\"}";
@@ -193,11 +193,11 @@ class AuditResourceTest {
         .put(API + "/" + role)
         .then()
         .statusCode(201);
-    last(role).body("records[0].facts.grants", endsWith("..."));
+    recordsOf(role).body("records[0].facts.grants", endsWith("..."));
   }
 
   @Test
-  void tellsOfReadsOnlyIfTheyAreRefused() {
+  void recordsReadsOnlyWhenDenied() {
     as(admin).get(item("x")).then().statusCode(404);
     anonymous().get(item("x")).then().statusCode(401);
     records().body("records", hasSize(1));
@@ -210,9 +210,9 @@ class AuditResourceTest {
   }
 
   @Test
-  void tellsOfSignInsAndNeverATokensSecret() throws IOException {
+  void recordsSignInsWithoutTokenSecret() throws IOException {
     String name = namespace + "-browser";
-    String token = reader(name);
+    String token = createReaderToken(name);
     anonymous()
         .contentType(ContentType.JSON)
         .body("{\"token\":\"" + token + "\"}")
@@ -232,7 +232,7 @@ class AuditResourceTest {
   }
 
   @Test
-  void tellsWhosePasswordWasGuessed() throws IOException {
+  void recordsUserOfFailedSignInWithoutPassword() throws IOException {
     String name = namespace + "-user";
     String guess = "correct horse battery";
     as(admin)
@@ -257,17 +257,17 @@ class AuditResourceTest {
   }
 
   @Test
-  void anExportIsCheckedElsewhere(@TempDir Path directory) throws Exception {
+  void documentedScriptVerifiesExport(@TempDir Path directory) throws Exception {
     List<String> lines = new ArrayList<>(export());
-    String told = AuditorsScript.run(directory, lines);
-    assertTrue(told.contains("looked at {'local': "), told);
-    assertFalse(told.contains("broken"), told);
+    String output = AuditorsScript.run(directory, lines);
+    assertTrue(output.contains("looked at {'local': "), output);
+    assertFalse(output.contains("broken"), output);
     lines.remove(lines.size() / 2);
     assertTrue(AuditorsScript.run(directory, lines).contains("local is broken between"));
   }
 
   @Test
-  void nobodyHasChangedIt() {
+  void reportsIntactLog() {
     as(admin)
         .get(API + "/audit/check")
         .then()
@@ -292,19 +292,19 @@ class AuditResourceTest {
   }
 
   @Test
-  void manyPublishesAtOnceAreAllThere() {
-    List<Integer> answers =
+  void recordsAllConcurrentPublishes() {
+    List<Integer> statuses =
         IntStream.range(0, 200)
             .parallel()
             .mapToObj(i -> as(admin).body("a=" + i).put(item("many/" + i)).statusCode())
             .distinct()
             .toList();
-    assertEquals(List.of(201), answers);
+    assertEquals(List.of(201), statuses);
     records("action", "config.put").body("records", hasSize(200)).body("next", nullValue());
   }
 
   @Test
-  void pagesGoOnWhereTheLastOneEnded() {
+  void continuesFromCursor() {
     for (int i = 0; i < 3; i++) {
       as(admin).body("a").put(item("paged/" + i)).then().statusCode(201);
     }
@@ -330,7 +330,7 @@ class AuditResourceTest {
 
   /** The write is applied even though the client disconnects. */
   @Test
-  void whoHangsUpIsRecordedToo() throws IOException {
+  void recordsRequestOfDisconnectedClient() throws IOException {
     try (Socket socket = Http.connect()) {
       Http.write(
           socket,
@@ -346,12 +346,12 @@ class AuditResourceTest {
   }
 
   @Test
-  void refusesWhatNoFilterCanBe() {
+  void rejectsInvalidFiltersAndUnauthorizedCallers() {
     for (String query :
         List.of("since=yesterday", "outcome=good", "kind=sso", "cursor=abc", "whom=x")) {
       as(admin).get(API + "/audit?" + query).then().statusCode(400);
     }
     as(admin).get(API + "/audit/export?node=n9").then().statusCode(400);
-    as(reader(namespace + "-curious")).get(API + "/audit").then().statusCode(403);
+    as(createReaderToken(namespace + "-curious")).get(API + "/audit").then().statusCode(403);
   }
 }

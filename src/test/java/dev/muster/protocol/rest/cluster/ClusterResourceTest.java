@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.muster.store.codec.SnapshotCodec;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.MemoryPeers;
+import dev.muster.store.replicated.peer.MemoryPeers;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -32,7 +32,7 @@ class ClusterResourceTest {
   @Inject MemoryPeers peers;
 
   @Test
-  void showsHowItDoes() {
+  void reportsStatus() {
     State state = store.local();
     given()
         .get(CLUSTER)
@@ -63,7 +63,7 @@ class ClusterResourceTest {
   }
 
   @Test
-  void digestsItsState() {
+  void digestChangesWithState() {
     Response first = given().get(CLUSTER + "/digest");
     first
         .then()
@@ -81,7 +81,7 @@ class ClusterResourceTest {
   }
 
   @Test
-  void asksAllNodes() {
+  void reportsEveryNode() {
     MemoryPeers silent = peers.join("silent");
     try {
       given()
@@ -143,7 +143,7 @@ class ClusterResourceTest {
   }
 
   @Test
-  void ofTwoWhoSetTheBudgetTheSecondHearsOfTheFirst() {
+  void rejectsSettingsWithStaleEtag() {
     String body = "{\"dataBudgetBytes\":%d}";
     try {
       set(body.formatted(BUDGET_DEFAULT)).then().statusCode(200);
@@ -179,7 +179,7 @@ class ClusterResourceTest {
         "{\"dataBudgetBytes\":1099511627777} | limit-exceeded",
         "{\"budget\":1} | unknown-field"
       })
-  void refusesSettings(String body, String code) {
+  void rejectsInvalidSettings(String body, String code) {
     problem(set(body), 400, code);
   }
 

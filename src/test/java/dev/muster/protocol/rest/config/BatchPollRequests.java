@@ -34,12 +34,12 @@ public final class BatchPollRequests {
         POLL, body, "Content-Type", "application/json", "Prefer", "wait=" + seconds);
   }
 
-  static JsonPath answer(CompletableFuture<HttpResponse<String>> poll) throws Exception {
-    HttpResponse<String> answer = poll.get(40, TimeUnit.SECONDS);
-    assertEquals(200, answer.statusCode(), answer.body());
+  static JsonPath awaitResponse(CompletableFuture<HttpResponse<String>> poll) throws Exception {
+    HttpResponse<String> response = poll.get(40, TimeUnit.SECONDS);
+    assertEquals(200, response.statusCode(), response.body());
     assertEquals(
-        answer.headers().firstValue("Muster-Revision").orElseThrow(),
-        JsonPath.from(answer.body()).getString("revision"));
-    return JsonPath.from(answer.body());
+        response.headers().firstValue("Muster-Revision").orElseThrow(),
+        JsonPath.from(response.body()).getString("revision"));
+    return JsonPath.from(response.body());
   }
 }

@@ -1,6 +1,6 @@
 package dev.muster.protocol.rest.config;
 
-import static dev.muster.protocol.rest.config.BatchPollRequests.answer;
+import static dev.muster.protocol.rest.config.BatchPollRequests.awaitResponse;
 import static dev.muster.protocol.rest.config.BatchPollRequests.body;
 import static dev.muster.protocol.rest.config.BatchPollRequests.known;
 import static dev.muster.protocol.rest.config.BatchPollRequests.poll;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @QuarkusTest
 class BatchPollsTest extends WaitingRequests {
   @Test
-  void ofFewItemsEachIsWaitedFor() throws Exception {
+  void shortListWatchesEachItem() throws Exception {
     String namespace = Http.namespace();
     String other = Http.namespace();
     long x = Http.put(namespace, "x", "1");
@@ -46,23 +46,23 @@ class BatchPollsTest extends WaitingRequests {
         pollLater(
             50, body(known(namespace, "x", x), known(other, "a/y", 0), known("none", "z", 0)));
     awaitParked(1);
-    Http.await("three items, each with its rollout", () -> store.parked() == 6);
+    Http.await("three items, each with its rollout", () -> store.waitingWatches() == 6);
     Http.put(namespace, "y", "1");
     Http.put(other, "a/z", "1");
     assertEquals(x, Http.put(namespace, "x", "1"));
     assertEquals(1, watchers.count());
     assertFalse(poll.isDone());
     long y = Http.put(other, "a/y", "new");
-    JsonPath told = answer(poll);
-    assertEquals(List.of("a/y"), told.getList("changed.name"));
-    assertEquals("new", told.getString("changed[0].content"));
-    assertEquals(y, told.getLong("changed[0].revision"));
-    assertEquals(y, told.getLong("revision"));
+    JsonPath result = awaitResponse(poll);
+    assertEquals(List.of("a/y"), result.getList("changed.name"));
+    assertEquals("new", result.getString("changed[0].content"));
+    assertEquals(y, result.getLong("changed[0].revision"));
+    assertEquals(y, result.getLong("revision"));
     assertEquals("wait=50", poll.get().headers().firstValue("Preference-Applied").orElseThrow());
   }
 
   @Test
-  void ofManyItemsTheirNamespaceIsWaitedForAndTheOthersInItWakeNobody() throws Exception {
+  void longListWatchesNamespaceAndIgnoresOtherItems() throws Exception {
     String namespace = Http.namespace();
     List<String> items = new ArrayList<>();
     for (int i = 0; i < 3_000; i++) {
@@ -71,19 +71,19 @@ class BatchPollsTest extends WaitingRequests {
     String body = body(items.toArray(new String[0]));
     var poll = pollLater(50, body);
     awaitParked(1);
-    Http.await("one watch for items and one for rollouts", () -> store.parked() == 2);
+    Http.await("one watch for items and one for rollouts", () -> store.waitingWatches() == 2);
     Http.put(namespace, "folder-1/other", "1");
     Http.put(namespace, "folder-1", "1");
     assertFalse(poll.isDone());
     long revision = Http.put(namespace, "folder-7/item-2997", "found");
-    JsonPath told = answer(poll);
-    assertEquals(List.of("folder-7/item-2997"), told.getList("changed.name"));
-    assertEquals(revision, told.getLong("changed[0].revision"));
-    assertEquals("found", told.getString("changed[0].content"));
+    JsonPath result = awaitResponse(poll);
+    assertEquals(List.of("folder-7/item-2997"), result.getList("changed.name"));
+    assertEquals(revision, result.getLong("changed[0].revision"));
+    assertEquals("found", result.getString("changed[0].content"));
   }
 
   @Test
-  void ofManyNamespacesAllOfThemAreWaitedFor() throws Exception {
+  void listOfManyNamespacesWatchesTheRoot() throws Exception {
     String namespace = Http.namespace();
     List<String> items = new ArrayList<>();
     for (int i = 0; i < 30; i++) {
@@ -92,10 +92,10 @@ class BatchPollsTest extends WaitingRequests {
     items.add(known(namespace, "x", 0));
     var poll = pollLater(50, body(items.toArray(new String[0])));
     awaitParked(1);
-    Http.await("one watch for items and one for rollouts", () -> store.parked() == 2);
+    Http.await("one watch for items and one for rollouts", () -> store.waitingWatches() == 2);
     Http.put(namespace, "y", "1");
     Http.put(namespace, "x", "1");
-    assertEquals(List.of("x"), answer(poll).getList("changed.name"));
+    assertEquals(List.of("x"), awaitResponse(poll).getList("changed.name"));
   }
 
   @Test
@@ -105,11 +105,11 @@ class BatchPollsTest extends WaitingRequests {
     var poll = pollLater(50, body(known(namespace, "a/x", revision)));
     awaitParked(1);
     given().delete(Http.item(namespace, "a/x")).then().statusCode(200);
-    assertEquals(true, answer(poll).getBoolean("changed[0].deleted"));
+    assertEquals(true, awaitResponse(poll).getBoolean("changed[0].deleted"));
     var again = pollLater(50, body(known(namespace, "a/x", 0)));
     awaitParked(1);
     long created = Http.put(namespace, "a/x", "1");
-    assertEquals(created, answer(again).getLong("changed[0].revision"));
+    assertEquals(created, awaitResponse(again).getLong("changed[0].revision"));
     // A recreated item has a new revision, although its content is the same.
     poll(body(known(namespace, "a/x", revision)))
         .body("changed[0].revision", equalTo((int) created));
@@ -117,7 +117,7 @@ class BatchPollsTest extends WaitingRequests {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 17})
-  void aNamespaceThatGoesTakesItsItemsAlong(int items) throws Exception {
+  void reportsItemsOfDeletedNamespaceAsDeleted(int items) throws Exception {
     String namespace = Http.namespace();
     List<String> known = new ArrayList<>();
     for (int i = 0; i < items; i++) {
@@ -126,24 +126,24 @@ class BatchPollsTest extends WaitingRequests {
     var poll = pollLater(50, body(known.toArray(new String[0])));
     awaitParked(1);
     given().delete("/api/v1/namespaces/" + namespace + "?force=true").then().statusCode(200);
-    JsonPath told = answer(poll);
-    assertEquals(items, told.getList("changed.deleted").size());
-    assertEquals(Set.of(0), new HashSet<>(told.getList("changed.revision")));
+    JsonPath result = awaitResponse(poll);
+    assertEquals(items, result.getList("changed.deleted").size());
+    assertEquals(Set.of(0), new HashSet<>(result.getList("changed.revision")));
   }
 
   @Test
-  void withoutAChangeItEndsWithNothingChanged() throws Exception {
+  void returnsNoChangesOnTimeout() throws Exception {
     String namespace = Http.namespace();
     long revision = Http.put(namespace, "x", "1");
-    JsonPath told = answer(pollLater(1, body(known(namespace, "x", revision))));
-    assertEquals(List.of(), told.getList("changed"));
-    assertEquals(false, told.getBoolean("more"));
-    assertTrue(told.getLong("revision") >= revision);
+    JsonPath result = awaitResponse(pollLater(1, body(known(namespace, "x", revision))));
+    assertEquals(List.of(), result.getList("changed"));
+    assertEquals(false, result.getBoolean("more"));
+    assertTrue(result.getLong("revision") >= revision);
     poll(body(known(namespace, "x", revision))).statusCode(200).body("changed", hasSize(0));
   }
 
   @Test
-  void afterASnapshotAllIsLookedThrough() throws Exception {
+  void comparesAllItemsAfterSnapshotRestore() throws Exception {
     String namespace = Http.namespace();
     String[] items = new String[20];
     for (int i = 0; i < items.length; i++) {
@@ -153,7 +153,7 @@ class BatchPollsTest extends WaitingRequests {
     var one = pollLater(50, body(items[3]));
     awaitParked(2);
     store.holdBack();
-    store.submitElsewhere(
+    store.submitFromOtherNode(
         new Command.Transact(
             List.of(),
             List.of(
@@ -162,25 +162,25 @@ class BatchPollsTest extends WaitingRequests {
                     Bytes.utf8("new"),
                     Change.attributes(Map.of("content-type", "text/plain"))))));
     store.restoreFromSnapshot();
-    assertEquals(List.of("x-3"), answer(many).getList("changed.name"));
-    assertEquals(List.of("x-3"), answer(one).getList("changed.name"));
+    assertEquals(List.of("x-3"), awaitResponse(many).getList("changed.name"));
+    assertEquals(List.of("x-3"), awaitResponse(one).getList("changed.name"));
   }
 
   @Test
-  void aNodeThatStopsAnswersThoseWhoWait() throws Exception {
+  void drainingCompletesWaitingPolls() throws Exception {
     String namespace = Http.namespace();
     var poll = pollLater(50, body(known(namespace, "x", 0)));
     awaitParked(1);
     try {
       watchers.drain(true);
-      assertEquals(List.of(), answer(poll).getList("changed"));
+      assertEquals(List.of(), awaitResponse(poll).getList("changed"));
     } finally {
       watchers.drain(false);
     }
   }
 
   @Test
-  void aClientThatGoesIsForgotten() throws IOException {
+  void releasesPollWhenClientDisconnects() throws IOException {
     String body = body(known(Http.namespace(), "x", 0));
     try (Socket socket = Http.connect()) {
       Http.write(
@@ -205,14 +205,14 @@ class BatchPollsTest extends WaitingRequests {
     }
     var poll = pollLater(50, body(items));
     awaitParked(8);
-    Http.await("a watch for each item and its rollout", () -> store.parked() == 32);
+    Http.await("a watch for each item and its rollout", () -> store.waitingWatches() == 32);
     Http.put(namespace, "x-15", "1");
-    answer(poll);
+    awaitResponse(poll);
   }
 
   /** After random changes, every client has the current revisions and never saw an older one. */
   @Test
-  void nobodyMissesTheLastRevision() throws Exception {
+  void everyClientReachesTheLatestRevision() throws Exception {
     String namespace = Http.namespace();
     Random random = new Random(7);
     List<Client> clients = new ArrayList<>();
@@ -233,24 +233,24 @@ class BatchPollsTest extends WaitingRequests {
     }
     for (Client client : clients) {
       Http.await(client.items + "-item client has the revisions " + last, () -> client.has(last));
-      client.over = true;
+      client.stopping = true;
     }
     for (int i = 0; i < 40; i++) {
       Http.put(namespace, "x-" + i, "the end");
     }
     for (Client client : clients) {
       Http.await(client.items + "-item client has stopped", () -> client.ended);
-      assertEquals(List.of(), client.wrong);
+      assertEquals(List.of(), client.violations);
     }
   }
 
   private static final class Client {
     final Map<String, Long> known = new LinkedHashMap<>();
-    final List<String> wrong = new ArrayList<>();
+    final List<String> violations = new ArrayList<>();
     final String namespace;
     final int items;
     long revision;
-    volatile boolean over;
+    volatile boolean stopping;
     volatile boolean ended;
 
     Client(String namespace, int items) {
@@ -269,24 +269,24 @@ class BatchPollsTest extends WaitingRequests {
                   .map(item -> known(namespace, item.getKey(), item.getValue()))
                   .toList());
       pollLater(50, "{\"revision\":" + revision + ",\"items\":[" + all + "]}")
-          .thenAccept(this::take);
+          .thenAccept(this::onResponse);
     }
 
-    private synchronized void take(HttpResponse<String> answer) {
-      JsonPath told = JsonPath.from(answer.body());
-      if (told.getLong("revision") < revision) {
-        wrong.add("back to " + answer.body());
+    private synchronized void onResponse(HttpResponse<String> response) {
+      JsonPath result = JsonPath.from(response.body());
+      if (result.getLong("revision") < revision) {
+        violations.add("back to " + response.body());
       }
-      revision = told.getLong("revision");
-      List<Map<String, Object>> changed = told.getList("changed");
+      revision = result.getLong("revision");
+      List<Map<String, Object>> changed = result.getList("changed");
       for (Map<String, Object> item : changed) {
         long now = ((Number) item.get("revision")).longValue();
         long before = known.put((String) item.get("name"), now);
         if (now != 0 && now <= before) {
-          wrong.add("after " + before + " " + item);
+          violations.add("after " + before + " " + item);
         }
       }
-      if (over) {
+      if (stopping) {
         ended = true;
       } else {
         poll();

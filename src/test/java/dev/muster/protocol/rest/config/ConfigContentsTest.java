@@ -44,7 +44,7 @@ class ConfigContentsTest {
   }
 
   @Test
-  void aListWithContents() throws Exception {
+  void listIncludesContentsOnRequest() throws Exception {
     String namespace = Http.namespace();
     Http.put(namespace, "a/x", "ä1");
     Http.put(namespace, "b", "no");
@@ -80,7 +80,7 @@ class ConfigContentsTest {
   }
 
   @Test
-  void aPageWithContentsEndsEarlyRatherThanGrow() {
+  void pageEndsEarlyAtContentSizeLimit() {
     String namespace = Http.namespace();
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
@@ -135,7 +135,7 @@ class ConfigContentsTest {
   }
 
   @Test
-  void oneSearchLooksAtSoMuchAndTheNextGoesOn() {
+  void searchResumesAfterScanLimit() {
     String namespace = Http.namespace();
     List<String> expected = new ArrayList<>();
     for (int i = 10; i < 30; i++) {
@@ -152,13 +152,13 @@ class ConfigContentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"search=", "searchContent=", "search", "Search=x"})
-  void malformedSearchesAreRefused(String query) {
+  void rejectsMalformedSearches(String query) {
     given().get(list(Http.namespace()) + "?" + query).then().statusCode(400);
     given().get(list(Http.namespace()) + "?search=" + "x".repeat(257)).then().statusCode(400);
   }
 
   @Test
-  void streamsTellContents() throws Exception {
+  void streamsIncludeContentsInOrder() throws Exception {
     String namespace = Http.namespace();
     for (String path : List.of(list(namespace), Http.item(namespace, "a/x"))) {
       try (Socket socket = Http.connect()) {
@@ -172,8 +172,8 @@ class ConfigContentsTest {
         // The large event is encoded on a worker, and the next one must not overtake it.
         Http.put(namespace, "a/x", text);
         Http.put(namespace, "a/x", "small " + path);
-        String told = Http.readUntil(socket, "small " + path);
-        assertTrue(told.contains("\"content\":\"" + text + "\""), path);
+        String events = Http.readUntil(socket, "small " + path);
+        assertTrue(events.contains("\"content\":\"" + text + "\""), path);
         given().delete(Http.item(namespace, "a/x")).then().statusCode(200);
         Http.readUntil(socket, "event: delete");
       }

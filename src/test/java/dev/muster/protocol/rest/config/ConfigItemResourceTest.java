@@ -144,7 +144,7 @@ class ConfigItemResourceTest {
         "W/\"1\"",
         ""
       })
-  void malformedTagsAreRefused(String tag) {
+  void rejectsMalformedEtags(String tag) {
     given()
         .header("If-Match", tag)
         .body("x")
@@ -156,17 +156,17 @@ class ConfigItemResourceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"nonsense", "text/*", "*/*", "text/plain; charset", "text/"})
-  void malformedTypesAreRefused(String type) throws IOException {
+  void rejectsMalformedContentTypes(String type) throws IOException {
     String namespace = Http.namespace();
-    String answer =
+    String response =
         Http.raw(
             "PUT "
                 + Http.item(namespace, "x")
                 + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 1\r\nContent-Type: "
                 + type
                 + "\r\n\r\nx");
-    assertTrue(answer.startsWith("HTTP/1.1 415"), answer);
-    assertTrue(answer.contains("\"code\":\"unsupported-media-type\""), answer);
+    assertTrue(response.startsWith("HTTP/1.1 415"), response);
+    assertTrue(response.contains("\"code\":\"unsupported-media-type\""), response);
   }
 
   @Test
@@ -191,7 +191,7 @@ class ConfigItemResourceTest {
   }
 
   @Test
-  void unknownNamespacesAreTold() {
+  void reportsUnknownNamespace() {
     given()
         .body("x")
         .put(Http.item("nowhere", "x"))

@@ -44,7 +44,7 @@ class ConfigPatchResourceTest {
   }
 
   @Test
-  void whatThePatchDoesNotNameStays() {
+  void preservesUnpatchedText() {
     String namespace = Http.namespace();
     put(namespace, "a/app.yaml", YAML);
     patch(namespace, "a/app.yaml", "{\"port\": 8080}")
@@ -77,7 +77,7 @@ class ConfigPatchResourceTest {
   }
 
   @Test
-  void whatCannotBePatchedIsRefused() {
+  void rejectsInapplicablePatches() {
     String namespace = Http.namespace();
     put(namespace, "app.yaml", YAML);
     put(namespace, "app.toml", "a = 1\n");
@@ -117,7 +117,7 @@ class ConfigPatchResourceTest {
   }
 
   @Test
-  void aLargePatchIsMadeToo() {
+  void patchesLargeItem() {
     String namespace = Http.namespace();
     StringBuilder yaml = new StringBuilder();
     for (int i = 0; i < 4_000; i++) {
@@ -133,32 +133,32 @@ class ConfigPatchResourceTest {
 
   /** Without a guard on the content that was read, one writer would overwrite the other's keys. */
   @Test
-  void patchesOfSeveralWritersAtOnceAreAllMade() {
+  void appliesAllConcurrentPatches() {
     String namespace = Http.namespace();
     put(namespace, "app.yaml", "a0: 0\n");
-    int each = 200;
-    atOnce(
+    int writes = 200;
+    runConcurrently(
         writer -> {
-          for (int i = 0; i < each; i++) {
+          for (int i = 0; i < writes; i++) {
             String key = (writer == 0 ? "a" : "b") + i;
             patch(namespace, "app.yaml", "{\"" + key + "\": " + i + "}").statusCode(200);
           }
         });
     String content = given().get(Http.item(namespace, "app.yaml")).then().extract().asString();
-    for (int i = 0; i < each; i++) {
+    for (int i = 0; i < writes; i++) {
       assertTrue(content.contains("a" + i + ": " + i + "\n"), "a" + i);
       assertTrue(content.contains("b" + i + ": " + i + "\n"), "b" + i);
     }
   }
 
   @Test
-  void aContentAndADescriptionWrittenAtOnceBothStay() {
+  void concurrentContentAndMetadataWritesBothSurvive() {
     String namespace = Http.namespace();
     put(namespace, "x", "0");
-    int each = 50;
-    atOnce(
+    int writes = 50;
+    runConcurrently(
         writer -> {
-          for (int i = 1; i <= each; i++) {
+          for (int i = 1; i <= writes; i++) {
             if (writer == 0) {
               Http.put(namespace, "x", "" + i);
             } else {
@@ -175,14 +175,14 @@ class ConfigPatchResourceTest {
             }
           }
         });
-    given().get(Http.item(namespace, "x")).then().body(equalTo("" + each));
+    given().get(Http.item(namespace, "x")).then().body(equalTo("" + writes));
     given()
         .get(Http.API + "/namespaces/" + namespace + "/metadata/x")
         .then()
-        .body("labels.n", equalTo("" + each));
+        .body("labels.n", equalTo("" + writes));
   }
 
-  private static void atOnce(IntConsumer writer) {
+  private static void runConcurrently(IntConsumer writer) {
     List<CompletableFuture<Void>> writers = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
       int number = i;

@@ -67,7 +67,7 @@ class ConfigsResourceTest {
   }
 
   @Test
-  void aPrefixIsOneOfText() {
+  void prefixMatchesPartialSegments() {
     String namespace = Http.namespace();
     for (String name : List.of("checkout", "checkout/a", "checkout/ab", "checkout/b/c", "other")) {
       Http.put(namespace, name, "x");
@@ -99,7 +99,7 @@ class ConfigsResourceTest {
   }
 
   @Test
-  void theTagIsTheCollectionsOwn() {
+  void etagChangesOnlyWithTheListedFolder() {
     String namespace = Http.namespace();
     Http.put(namespace, "a/x", "1");
     Response first = given().get(list(namespace) + "?prefix=a/");

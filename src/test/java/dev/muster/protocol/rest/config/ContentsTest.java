@@ -25,7 +25,7 @@ class ContentsTest {
         "application/xml | <a>\\n<b></a> | 2",
         "text/x-java-properties | a=1\\nb=\\u12x4 | 2",
       })
-  void whatIsNotOfItsFormatIsRefusedWithTheLine(String type, String content, int line) {
+  void rejectsMalformedContentWithLineNumber(String type, String content, int line) {
     String namespace = Http.namespace();
     given()
         .config(Http.AS_IS)
@@ -45,7 +45,7 @@ class ContentsTest {
   }
 
   @Test
-  void withoutATypeTheNameSaysWhatItIs() {
+  void infersTypeFromName() {
     String namespace = Http.namespace();
     byte[] broken = "a: [".getBytes(StandardCharsets.UTF_8);
     put(namespace, "a/app.yaml", broken).statusCode(422);
@@ -56,7 +56,7 @@ class ContentsTest {
   }
 
   @Test
-  void textIsValidInItsCharset() {
+  void validatesTextInItsCharset() {
     String namespace = Http.namespace();
     put(namespace, "x.txt", new byte[] {'a', '\n', (byte) 0xC3, '('})
         .statusCode(422)
@@ -73,7 +73,7 @@ class ContentsTest {
   }
 
   @Test
-  void aLargeContentIsCheckedToo() {
+  void validatesLargeContent() {
     String namespace = Http.namespace();
     String many = "key: value\n".repeat(5_000); // The repeated key makes it invalid.
     put(namespace, "x.yaml", many.getBytes(StandardCharsets.UTF_8))

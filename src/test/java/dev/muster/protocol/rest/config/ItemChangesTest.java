@@ -16,7 +16,7 @@ import org.junit.jupiter.api.function.Executable;
 
 /** Checks that previews and change requests validate their item names in the same way. */
 class ItemChangesTest {
-  private static Executable requested(String... items) {
+  private static Executable changeRequest(String... items) {
     List<ProposedChange> changes =
         Arrays.stream(items)
             .map(
@@ -27,23 +27,23 @@ class ItemChangesTest {
     return () -> new ChangeRequestBody(changes).toChanges();
   }
 
-  private static Executable tried(String... items) {
+  private static Executable preview(String... items) {
     List<ItemChange> changes =
         Arrays.stream(items).map(item -> new ItemChange(item, null, "1", null)).toList();
     return () -> new PreviewBody(changes, null).edits();
   }
 
-  private static void refused(ErrorCode code, Executable read) {
+  private static void assertRejected(ErrorCode code, Executable read) {
     MusterException problem = assertThrows(MusterException.class, read);
     assertEquals(code, problem.code());
     assertEquals("changes[1].item", problem.members().get("field"));
   }
 
   @Test
-  void eachChangeNamesAnItemOfItsOwn() {
-    refused(ErrorCode.MISSING_FIELD, requested("a", null));
-    refused(ErrorCode.MISSING_FIELD, tried("a", null));
-    refused(ErrorCode.INVALID_FIELD, requested("a", "a"));
-    refused(ErrorCode.INVALID_FIELD, tried("a", "a"));
+  void rejectsMissingOrRepeatedItemNames() {
+    assertRejected(ErrorCode.MISSING_FIELD, changeRequest("a", null));
+    assertRejected(ErrorCode.MISSING_FIELD, preview("a", null));
+    assertRejected(ErrorCode.INVALID_FIELD, changeRequest("a", "a"));
+    assertRejected(ErrorCode.INVALID_FIELD, preview("a", "a"));
   }
 }

@@ -39,12 +39,12 @@ class MetadataResourceTest {
         .then();
   }
 
-  private static ValidatableResponse describe(String namespace, String item, String json) {
+  private static ValidatableResponse putMetadata(String namespace, String item, String json) {
     return given().contentType("application/json").body(json).put(metadata(namespace, item)).then();
   }
 
   @Test
-  void aPutSetsWhatItNamesAndKeepsTheRest() {
+  void putChangesOnlyTheGivenFields() {
     String namespace = Http.namespace();
     put(namespace, "a/b", "1", Map.of("owner", "ann", "labels", "team=pay,zone=eu"))
         .statusCode(201);
@@ -68,14 +68,14 @@ class MetadataResourceTest {
   }
 
   @Test
-  void theSameAgainChangesNothing() {
+  void identicalMetadataChangesNothing() {
     String namespace = Http.namespace();
     put(namespace, "x", "1", Map.of("owner", "ann", "labels", "zone=eu"));
     long before = store.local().revision();
     put(namespace, "x", "1", Map.of("owner", "ann", "labels", "zone=eu"))
         .body("result", equalTo("unchanged"));
     put(namespace, "x", "1", Map.of()).body("result", equalTo("unchanged"));
-    describe(namespace, "x", "{\"owner\":\"ann\",\"labels\":{\"zone\":\"eu\"}}")
+    putMetadata(namespace, "x", "{\"owner\":\"ann\",\"labels\":{\"zone\":\"eu\"}}")
         .statusCode(200)
         .body("result", equalTo("unchanged"))
         .body("release", nullValue());
@@ -83,11 +83,11 @@ class MetadataResourceTest {
   }
 
   @Test
-  void describingReplacesAllThreeAndMakesARelease() {
+  void metadataPutReplacesAllFieldsAndCreatesRelease() {
     String namespace = Http.namespace();
     put(namespace, "x", "1", Map.of("owner", "ann", "description", "d", "labels", "zone=eu"));
     String etag =
-        describe(namespace, "x", "{\"labels\":{\"zone\":\"us\"}}")
+        putMetadata(namespace, "x", "{\"labels\":{\"zone\":\"us\"}}")
             .statusCode(200)
             .body("release", equalTo(2))
             .extract()
@@ -120,8 +120,8 @@ class MetadataResourceTest {
         .put(metadata(namespace, "x"))
         .then()
         .statusCode(412);
-    describe(namespace, "none", "{}").statusCode(404).body("code", equalTo("unknown-item"));
-    describe("none-such", "x", "{}").statusCode(404).body("code", equalTo("unknown-namespace"));
+    putMetadata(namespace, "none", "{}").statusCode(404).body("code", equalTo("unknown-item"));
+    putMetadata("none-such", "x", "{}").statusCode(404).body("code", equalTo("unknown-namespace"));
   }
 
   @Test
@@ -179,7 +179,7 @@ class MetadataResourceTest {
               + "/configs?from="
               + from
               + " HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n");
-      describe(namespace, "x", "{\"labels\":{\"zone\":\"eu\"}}").statusCode(200);
+      putMetadata(namespace, "x", "{\"labels\":{\"zone\":\"eu\"}}").statusCode(200);
       String events = Http.readUntil(socket, "}}");
       assertTrue(events.contains("event: put"), events);
       assertTrue(events.contains("\"labels\":{\"zone\":\"eu\"}"), events);
@@ -197,20 +197,20 @@ class MetadataResourceTest {
         "{\"labels\":{\"a\":null}}            | labels.a",
         "{\"owner\":\"a\\nb\"}                | owner",
       })
-  void whatNoItemCanHaveIsRefused(String json, String field) {
+  void rejectsInvalidMetadata(String json, String field) {
     String namespace = Http.namespace();
     Http.put(namespace, "x", "1");
-    describe(namespace, "x", json)
+    putMetadata(namespace, "x", json)
         .statusCode(400)
         .body("code", equalTo("invalid-field"))
         .body("field", equalTo(field));
   }
 
   @Test
-  void limitsAreKept() {
+  void enforcesLimits() {
     String namespace = Http.namespace();
     Http.put(namespace, "x", "1");
-    describe(namespace, "x", "{\"owner\":\"" + "a".repeat(257) + "\"}")
+    putMetadata(namespace, "x", "{\"owner\":\"" + "a".repeat(257) + "\"}")
         .statusCode(400)
         .body("limit", equalTo("item.owner"));
     StringBuilder labels = new StringBuilder();

@@ -1,7 +1,7 @@
 package dev.muster.protocol.rest.config;
 
 import static dev.muster.protocol.rest.config.BatchPollRequests.POLL;
-import static dev.muster.protocol.rest.config.BatchPollRequests.answer;
+import static dev.muster.protocol.rest.config.BatchPollRequests.awaitResponse;
 import static dev.muster.protocol.rest.config.BatchPollRequests.body;
 import static dev.muster.protocol.rest.config.BatchPollRequests.known;
 import static dev.muster.protocol.rest.config.BatchPollRequests.poll;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @QuarkusTest
 class PollResourceTest extends WaitingRequests {
   @Test
-  void whatDiffersIsTold() {
+  void returnsItemsThatDiffer() {
     String namespace = Http.namespace();
     long same = Http.put(namespace, "same", "1");
     long other = Http.put(namespace, "a/other", "ä\u0000\uD83D\uDE00");
@@ -70,7 +70,7 @@ class PollResourceTest extends WaitingRequests {
   }
 
   @Test
-  void contentsComeOnlyIfAskedFor() {
+  void includesContentsOnlyOnRequest() {
     String namespace = Http.namespace();
     Http.put(namespace, "x", "1");
     poll("{\"items\":[" + known(namespace, "x", 0) + "]}")
@@ -81,7 +81,7 @@ class PollResourceTest extends WaitingRequests {
   }
 
   @Test
-  void whatDoesNotFitComesWithTheNextPolls() {
+  void splitsLargeResultsOverSeveralPolls() {
     String namespace = Http.namespace();
     Map<String, Long> known = new LinkedHashMap<>();
     Map<String, Long> written = new LinkedHashMap<>();
@@ -99,22 +99,22 @@ class PollResourceTest extends WaitingRequests {
               known.entrySet().stream()
                   .map(item -> known(namespace, item.getKey(), item.getValue()))
                   .toArray(String[]::new));
-      JsonPath told = poll(body).statusCode(200).extract().jsonPath();
-      List<Map<String, Object>> changed = told.getList("changed");
+      JsonPath result = poll(body).statusCode(200).extract().jsonPath();
+      List<Map<String, Object>> changed = result.getList("changed");
       assertFalse(changed.isEmpty());
       for (Map<String, Object> item : changed) {
         String name = (String) item.get("name");
         assertEquals(large + name.substring(6), item.get("content"));
         assertEquals(0L, known.put(name, ((Number) item.get("revision")).longValue()));
       }
-      more = told.getBoolean("more");
+      more = result.getBoolean("more");
     }
     assertEquals(3, polls);
     assertEquals(written, known);
   }
 
   @Test
-  void oneItemAloneAlwaysFits() {
+  void returnsAtLeastOneItem() {
     String namespace = Http.namespace();
     // JSON escapes each of these bytes as six characters.
     String content = "\u0001".repeat(1 << 20);
@@ -128,16 +128,16 @@ class PollResourceTest extends WaitingRequests {
 
   @Test
   void aNodeThatIsBehindCatchesUpFirst() throws Exception {
-    whileSomeWaitForARevision(this::catchUpWithTwo);
+    retryIfPaused(this::pollWhileNodeIsBehind);
   }
 
-  private void catchUpWithTwo() throws Exception {
+  private void pollWhileNodeIsBehind() throws Exception {
     String namespace = Http.namespace();
     long old = Http.put(namespace, "x", "old");
     store.holdBack();
     Reply.Done done =
         (Reply.Done)
-            store.submitElsewhere(
+            store.submitFromOtherNode(
                 new Command.Transact(
                     List.of(),
                     List.of(
@@ -158,12 +158,12 @@ class PollResourceTest extends WaitingRequests {
     Http.await("both wait", () -> watchers.count() == 2 || byItem.isDone() || byState.isDone());
     assertFalse(byState.isDone());
     store.catchUp();
-    assertEquals("new", answer(byState).getString("changed[0].content"));
-    assertEquals(List.of(), answer(byItem).getList("changed"));
+    assertEquals("new", awaitResponse(byState).getString("changed[0].content"));
+    assertEquals(List.of(), awaitResponse(byItem).getList("changed"));
   }
 
   @Test
-  void aRevisionThatDoesNotComeIs503() {
+  void returns503ForUnreachedRevision() {
     poll(body(known("n", "x", Long.MAX_VALUE)))
         .statusCode(503)
         .body("code", equalTo("revision-not-reached"));
@@ -191,12 +191,12 @@ class PollResourceTest extends WaitingRequests {
           {"items":[{"namespace":"n","name":"x","etag":"1"}]}          | unknown-field
           {"items":{}}                                                 | invalid-field
           """)
-  void whatIsWrongIsSaid(String body, String code) {
+  void rejectsInvalidBodies(String body, String code) {
     poll(body).statusCode(400).body("code", equalTo(code));
   }
 
   @Test
-  void thereAreLimits() {
+  void enforcesLimits() {
     List<String> items = new ArrayList<>();
     for (int i = 0; i <= 3_000; i++) {
       items.add(known("n", "x-" + i, 0));

@@ -67,7 +67,7 @@ class PropertiesResourceTest {
   }
 
   @Test
-  void aPropertyIsSetWhereItStands() {
+  void setsPropertyInPlace() {
     String namespace = Http.namespace();
     publish(namespace, "app.properties", "# one\na=1\n\n# two\nb = 2\n");
     put(namespace, "app.properties", "b", "größer")
@@ -90,7 +90,7 @@ class PropertiesResourceTest {
   }
 
   @Test
-  void aPropertyIsRemovedWhereItStands() {
+  void removesPropertyInPlace() {
     String namespace = Http.namespace();
     publish(namespace, "app.yaml", "# one\na: 1 # first\nb: two\n");
     String etag = given().get(Http.item(namespace, "app.yaml")).header("ETag");
@@ -124,7 +124,7 @@ class PropertiesResourceTest {
   }
 
   @Test
-  void whatCannotBeReadOrSetIsRefused() {
+  void rejectsInvalidReadsAndEdits() {
     String namespace = Http.namespace();
     publish(namespace, "app.yaml", "a:\n  b: 1\n");
     publish(namespace, "app.toml", "a = 1\n");

@@ -24,7 +24,7 @@ class PublishWarningsTest extends EffectiveRequests {
         .then();
   }
 
-  private static void warns(ValidatableResponse response, String text) {
+  private static void assertWarns(ValidatableResponse response, String text) {
     response.body("warnings", contains(containsString(text)));
   }
 
@@ -41,7 +41,7 @@ class PublishWarningsTest extends EffectiveRequests {
       })
   void aLayerThatBreaksAConfigurationIsPublishedWithAWarning(
       String item, String content, String warning) {
-    warns(send("PUT", "configs/" + item, content).statusCode(201), warning);
+    assertWarns(send("PUT", "configs/" + item, content).statusCode(201), warning);
   }
 
   @Test
@@ -50,10 +50,11 @@ class PublishWarningsTest extends EffectiveRequests {
     send("PUT", "configs/cart/application.yml", "muster.include: shared/db.yml\nurl: ${host}")
         .statusCode(201)
         .body("warnings", nullValue());
-    warns(send("PUT", "rollouts/shared/db.yml?percent=1", "host: ${url}"), "host -> url -> host");
-    warns(send("POST", "rollouts/shared/db.yml?promote=true", ""), "host -> url -> host");
-    warns(send("PUT", "properties/shared/db.yml?key=host", "${host}"), "host -> host");
-    warns(send("DELETE", "configs/shared/db.yml", ""), "includes 'shared/db.yml'");
+    assertWarns(
+        send("PUT", "rollouts/shared/db.yml?percent=1", "host: ${url}"), "host -> url -> host");
+    assertWarns(send("POST", "rollouts/shared/db.yml?promote=true", ""), "host -> url -> host");
+    assertWarns(send("PUT", "properties/shared/db.yml?key=host", "${host}"), "host -> host");
+    assertWarns(send("DELETE", "configs/shared/db.yml", ""), "includes 'shared/db.yml'");
   }
 
   @Test
@@ -75,7 +76,7 @@ class PublishWarningsTest extends EffectiveRequests {
             .statusCode(201)
             .extract()
             .path("number");
-    warns(
+    assertWarns(
         given().get(Http.API + "/namespaces/" + namespace + "/change-requests/" + number).then(),
         "includes 'shared/db.yml'");
   }
@@ -84,7 +85,7 @@ class PublishWarningsTest extends EffectiveRequests {
   void aTransferPointsOutProfileFilesInTheWrongFolder() {
     String source = Http.namespace();
     Http.put(source, "gateway/shop-gateway-prod.yml", "k: 1");
-    warns(send("POST", "copy?from=" + source, ""), "root=FOLDER");
+    assertWarns(send("POST", "copy?from=" + source, ""), "root=FOLDER");
   }
 
   @Test
@@ -93,19 +94,20 @@ class PublishWarningsTest extends EffectiveRequests {
     Http.put(source, "billing.yml", "muster.include: shared/db.yml");
     Http.put(source, "cart.yml", "muster.include: shared/mq.yml");
     Http.put(source, "shared/db.yml", "host: db1");
-    warns(send("POST", "copy?from=" + source, "").statusCode(200), "includes 'shared/mq.yml'");
+    assertWarns(
+        send("POST", "copy?from=" + source, "").statusCode(200), "includes 'shared/mq.yml'");
   }
 
   @Test
   void theLastDefinitionOfARepeatedPropertyWinsWithAWarning() {
     String content = "pool=1\ntimeout=5\npool=3\n";
     String warning = "shop.properties, line 3: Key 'pool' overrides its definition on line 1.";
-    warns(send("PUT", "configs/shop.properties", content).statusCode(201), warning);
+    assertWarns(send("PUT", "configs/shop.properties", content).statusCode(201), warning);
     send("GET", "effective/shop?as=flat", "").body("pool", equalTo("3"));
     send("PUT", "properties/shop.properties?key=pool", "4").statusCode(200);
     send("GET", "effective/shop?as=flat", "").body("pool", equalTo("4"));
     send("DELETE", "properties/shop.properties?key=pool", "").body("warnings", nullValue());
     send("GET", "configs/shop.properties", "").body(equalTo("timeout=5\n"));
-    warns(send("PUT", "rollouts/shop.properties?percent=1", content), warning);
+    assertWarns(send("PUT", "rollouts/shop.properties?percent=1", content), warning);
   }
 }

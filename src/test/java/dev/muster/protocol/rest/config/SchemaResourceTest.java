@@ -30,7 +30,7 @@ class SchemaResourceTest {
     return Http.API + "/namespaces/" + namespace + "/schemas";
   }
 
-  private static ValidatableResponse schema(String namespace, String target, String json) {
+  private static ValidatableResponse putSchema(String namespace, String target, String json) {
     return given()
         .config(Http.AS_IS)
         .contentType("application/octet-stream")
@@ -55,9 +55,9 @@ class SchemaResourceTest {
 
   /** Clients parse a plain-text item by its extension, so it is validated in that format. */
   @Test
-  void theTypeOfPlainTextDoesNotLeadPastChecks() {
+  void plainTextTypeDoesNotBypassValidation() {
     String namespace = Http.namespace();
-    schema(namespace, "app?scope=prefix", "{\"properties\":{\"a\":{\"type\":\"integer\"}}}")
+    putSchema(namespace, "app?scope=prefix", "{\"properties\":{\"a\":{\"type\":\"integer\"}}}")
         .statusCode(201);
     for (String type : new String[] {"text/plain", "text/x-yaml; charset=utf-8"}) {
       publish(namespace, "app/application.yaml", type, "a: bad")
@@ -73,10 +73,10 @@ class SchemaResourceTest {
   }
 
   @Test
-  void aSchemaIsKeptAsItWasSent() {
+  void storesSchemaVerbatim() {
     String namespace = Http.namespace();
     String etag =
-        schema(namespace, "a/b?scope=prefix", PORT)
+        putSchema(namespace, "a/b?scope=prefix", PORT)
             .statusCode(201)
             .body("target", equalTo("a/b"))
             .body("scope", equalTo("prefix"))
@@ -84,7 +84,7 @@ class SchemaResourceTest {
             .extract()
             .header("ETag");
     long before = store.local().revision();
-    schema(namespace, "a/b?scope=prefix", PORT)
+    putSchema(namespace, "a/b?scope=prefix", PORT)
         .statusCode(200)
         .header("ETag", etag)
         .body("result", equalTo("unchanged"));
@@ -97,8 +97,8 @@ class SchemaResourceTest {
         .header("ETag", etag)
         .header("Muster-Schema-Scope", "prefix")
         .body(equalTo(PORT));
-    schema(namespace, "x.json", "true").statusCode(201).body("scope", equalTo("item"));
-    schema(namespace, "y", "true").statusCode(201);
+    putSchema(namespace, "x.json", "true").statusCode(201).body("scope", equalTo("item"));
+    putSchema(namespace, "y", "true").statusCode(201);
     String next =
         given()
             .get(schemas(namespace) + "?limit=2")
@@ -132,10 +132,10 @@ class SchemaResourceTest {
         "app.properties | a=1\\nport=70000\\n | 2",
         "app.conf | a=1\\nport=70000\\n | 2",
       })
-  void whatViolatesItIsNotPublished(String item, String content, int line) {
+  void rejectsViolatingContent(String item, String content, int line) {
     String namespace = Http.namespace();
-    schema(namespace, "a?scope=prefix", PORT).statusCode(201);
-    schema(namespace, item, PORT).statusCode(201);
+    putSchema(namespace, "a?scope=prefix", PORT).statusCode(201);
+    putSchema(namespace, item, PORT).statusCode(201);
     String text = content.replace("\\n", "\n");
     for (String name : new String[] {item, "a/" + item, "a/b/" + item}) {
       publish(namespace, name, text)
@@ -153,11 +153,11 @@ class SchemaResourceTest {
   }
 
   @Test
-  void allSchemasThatCoverAnItemHold() {
+  void appliesAllCoveringSchemas() {
     String namespace = Http.namespace();
-    schema(namespace, "a?scope=prefix", "{\"required\":[\"x\"]}");
-    schema(namespace, "a/b?scope=prefix", "{\"required\":[\"y\"]}");
-    schema(namespace, "a/b/c.json", "{\"required\":[\"z\"]}");
+    putSchema(namespace, "a?scope=prefix", "{\"required\":[\"x\"]}");
+    putSchema(namespace, "a/b?scope=prefix", "{\"required\":[\"y\"]}");
+    putSchema(namespace, "a/b/c.json", "{\"required\":[\"z\"]}");
     publish(namespace, "a/b/c.json", "{}")
         .statusCode(422)
         .body("problems.schema", contains("a", "a/b", "a/b/c.json"));
@@ -170,7 +170,7 @@ class SchemaResourceTest {
     String namespace = Http.namespace();
     publish(namespace, "app.yaml", "port: 70000\n").statusCode(201);
     publish(namespace, "app.yaml", "port: 80\n").statusCode(200);
-    schema(namespace, "app.yaml", PORT).statusCode(201);
+    putSchema(namespace, "app.yaml", PORT).statusCode(201);
     given()
         .config(Http.AS_IS)
         .contentType(ConfigItemResource.MERGE_PATCH)
@@ -196,12 +196,12 @@ class SchemaResourceTest {
   }
 
   @Test
-  void contentsWithoutSchemasAreFreeBelowAPrefixOnly() {
+  void onlyPrefixSchemasSkipUnstructuredContent() {
     String namespace = Http.namespace();
-    schema(namespace, "a?scope=prefix", PORT);
+    putSchema(namespace, "a?scope=prefix", PORT);
     publish(namespace, "a/x.xml", "<a/>").statusCode(201);
     publish(namespace, "a/x.bin", "x").statusCode(201);
-    schema(namespace, "b.txt", PORT);
+    putSchema(namespace, "b.txt", PORT);
     publish(namespace, "b.txt", "x").statusCode(422).body("code", equalTo("schema-violation"));
     publish(namespace, "a/two.yaml", "a: 1\n---\nport: x\n")
         .statusCode(422)
@@ -209,18 +209,18 @@ class SchemaResourceTest {
   }
 
   @Test
-  void itemsThatAreThereMustSatisfyANewSchemaUnlessAllowed() {
+  void existingItemsMustSatisfyNewSchemaUnlessAllowed() {
     String namespace = Http.namespace();
     publish(namespace, "a/good.yaml", "port: 80\n");
     publish(namespace, "a/b/bad.yaml", "x: 1\nport: 70000\n");
     publish(namespace, "a/x.xml", "<a/>");
-    schema(namespace, "a?scope=prefix", PORT)
+    putSchema(namespace, "a?scope=prefix", PORT)
         .statusCode(409)
         .body("code", equalTo("items-violate-schema"))
         .body("problems.item", contains("a/b/bad.yaml"))
         .body("problems[0].line", equalTo(2));
     given().get(schemas(namespace)).then().body("schemas", hasSize(0));
-    schema(namespace, "a?scope=prefix&existing=allow", PORT).statusCode(201);
+    putSchema(namespace, "a?scope=prefix&existing=allow", PORT).statusCode(201);
     given().get(Http.item(namespace, "a/b/bad.yaml")).then().statusCode(200);
     publish(namespace, "a/b/bad.yaml", "x: 2\nport: 70000\n").statusCode(422);
     publish(namespace, "a/b/bad.yaml", "x: 1\nport: 70000\n").body("result", equalTo("unchanged"));
@@ -228,15 +228,18 @@ class SchemaResourceTest {
   }
 
   @Test
-  void whatIsNoSchemaIsRefused() {
+  void rejectsInvalidSchemas() {
     String namespace = Http.namespace();
-    schema(namespace, "x", "{\"type\":").statusCode(422).body("code", equalTo("invalid-schema"));
-    schema(namespace, "x", "{\"type\":17}").statusCode(422).body("code", equalTo("invalid-schema"));
-    schema(namespace, "x", "{\"$ref\":\"http://example.org/s\"}").statusCode(422);
-    schema(namespace, "x?scope=all", "true").statusCode(400).body("parameter", equalTo("scope"));
-    schema(namespace, "x?existing=maybe", "true").statusCode(400);
-    schema(namespace, "x", "{\"description\":\"" + "x".repeat(256 << 10) + "\"}").statusCode(413);
-    schema("none-such", "x", "true").statusCode(404).body("code", equalTo("unknown-namespace"));
+    putSchema(namespace, "x", "{\"type\":").statusCode(422).body("code", equalTo("invalid-schema"));
+    putSchema(namespace, "x", "{\"type\":17}")
+        .statusCode(422)
+        .body("code", equalTo("invalid-schema"));
+    putSchema(namespace, "x", "{\"$ref\":\"http://example.org/s\"}").statusCode(422);
+    putSchema(namespace, "x?scope=all", "true").statusCode(400).body("parameter", equalTo("scope"));
+    putSchema(namespace, "x?existing=maybe", "true").statusCode(400);
+    putSchema(namespace, "x", "{\"description\":\"" + "x".repeat(256 << 10) + "\"}")
+        .statusCode(413);
+    putSchema("none-such", "x", "true").statusCode(404).body("code", equalTo("unknown-namespace"));
     given()
         .config(Http.AS_IS)
         .contentType("text/html")
@@ -248,9 +251,9 @@ class SchemaResourceTest {
   }
 
   @Test
-  void aNamespaceTakesItsSchemasWithIt() {
+  void deletesSchemasWithNamespace() {
     String namespace = Http.namespace();
-    schema(namespace, "x.json", "false").statusCode(201);
+    putSchema(namespace, "x.json", "false").statusCode(201);
     given().delete(Http.API + "/namespaces/" + namespace).then().statusCode(200);
     given().put(Http.API + "/namespaces/" + namespace).then().statusCode(201);
     given().get(schemas(namespace)).then().body("schemas", hasSize(0));
@@ -262,21 +265,21 @@ class SchemaResourceTest {
    * items, both writes could succeed.
    */
   @Test
-  void aSchemaAndWhatViolatesItAreNeverBothPutInRaces() {
+  void racingSchemaAndViolatingItemNeverBothSucceed() {
     String namespace = Http.namespace();
     for (int i = 0; i < 60; i++) {
       String folder = "f" + i;
       CompletableFuture<Integer> put =
-          later(() -> publish(namespace, folder + "/x.yaml", "port: 70000\n"));
+          sendAsync(() -> publish(namespace, folder + "/x.yaml", "port: 70000\n"));
       CompletableFuture<Integer> schema =
-          later(() -> schema(namespace, folder + "?scope=prefix", PORT));
+          sendAsync(() -> putSchema(namespace, folder + "?scope=prefix", PORT));
       boolean published = put.join() == 201;
-      boolean forbidden = schema.join() == 201;
-      assertNotEquals(published, forbidden, "one of them wins, in " + folder);
+      boolean schemaStored = schema.join() == 201;
+      assertNotEquals(published, schemaStored, "one of them wins, in " + folder);
     }
   }
 
-  private static CompletableFuture<Integer> later(Supplier<ValidatableResponse> request) {
+  private static CompletableFuture<Integer> sendAsync(Supplier<ValidatableResponse> request) {
     return CompletableFuture.supplyAsync(
         () -> request.get().extract().statusCode(), task -> new Thread(task).start());
   }

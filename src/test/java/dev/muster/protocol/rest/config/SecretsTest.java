@@ -100,8 +100,8 @@ class SecretsTest {
     return as(admin).contentType(ContentType.JSON).body(body);
   }
 
-  private static void demandsReveal(ValidatableResponse answer) {
-    answer
+  private static void assertRequiresReveal(ValidatableResponse response) {
+    response
         .statusCode(403)
         .body("code", equalTo("not-allowed"))
         .body("detail", containsString("reveal"));
@@ -118,18 +118,22 @@ class SecretsTest {
         "/effective/web?as=yaml",
         "/effective/web?as=flat",
       })
-  void isToldToWhoMayReveal(String path) {
-    Response told = as(app).get(shop + path);
-    told.then().statusCode(200).header("Cache-Control", "no-store").body(containsString("hunter2"));
-    demandsReveal(as(reader).get(shop + path).then());
-    String etag = told.header("ETag");
+  void readingRequiresRevealPermission(String path) {
+    Response response = as(app).get(shop + path);
+    response
+        .then()
+        .statusCode(200)
+        .header("Cache-Control", "no-store")
+        .body(containsString("hunter2"));
+    assertRequiresReveal(as(reader).get(shop + path).then());
+    String etag = response.header("ETag");
     if (etag != null) { // A conditional read must not confirm a cached copy either.
-      demandsReveal(as(reader).header("If-None-Match", etag).get(shop + path).then());
+      assertRequiresReveal(as(reader).header("If-None-Match", etag).get(shop + path).then());
     }
   }
 
   @Test
-  void theAuditTrailTellsWhichPeopleHaveSeenIt() {
+  void auditsRevealsByUsers() {
     String jane = "jane-" + System.nanoTime();
     String user = "{\"roles\":[\"admin\"],\"password\":\"correct horse battery\"}";
     json(user).put(API + "/access/users/" + jane).then().statusCode(201);
@@ -162,16 +166,16 @@ class SecretsTest {
         "/metadata/db.yaml",
         "/history/db.yaml",
       })
-  void itsMarkIsForAllAndListsHaveNothingMore(String path) {
+  void listsShowSecretFlagButNoContent(String path) {
     for (String token : new String[] {app, reader}) {
-      String told = as(token).get(shop + path).then().statusCode(200).extract().asString();
-      assertEquals(true, told.contains("\"secret\":true"), told);
-      assertEquals(false, told.contains("hunter2"), told);
+      String response = as(token).get(shop + path).then().statusCode(200).extract().asString();
+      assertEquals(true, response.contains("\"secret\":true"), response);
+      assertEquals(false, response.contains("hunter2"), response);
     }
   }
 
   @Test
-  void whoExplainsAConfigurationIsToldWhatIsMissing() {
+  void effectiveConfigurationReportsWithheldLayers() {
     as(app)
         .get(shop + "/effective/web")
         .then()
@@ -208,7 +212,7 @@ class SecretsTest {
 
   @ParameterizedTest
   @CsvSource({"/configs/cart.yaml, 403", "/configs, 200"})
-  void aCanaryThatIncludesWhatTheClientMayNotSeeIsReportedAsFailed(String readable, int status) {
+  void reportsCanaryWithUnreadableIncludeAsFailed(String readable, int status) {
     String client =
         token("client-" + NAMES.get(), "\"read\"", shop.substring(API.length()) + readable);
     as(writer).body("k: 1").put(shop + "/configs/cart.yaml").then().statusCode(201);
@@ -232,7 +236,7 @@ class SecretsTest {
   }
 
   @Test
-  void nobodyIsToldItsKeyNorTheItemByTheTree() {
+  void treeApiHidesDataKeysAndSecrets() {
     String name = shop.substring(shop.lastIndexOf('/') + 1);
     as(admin).get(API + "/tree/muster/secrets/" + name + "/000000001").then().statusCode(403);
     json("{\"changes\":[{\"item\":\"db.yaml\",\"content\":\"db: 2\"}]}")
@@ -243,10 +247,10 @@ class SecretsTest {
     for (String branch :
         List.of("config", "history", "muster/rollouts", "muster/change-requests")) {
       String node = firstLeaf(API + "/tree/" + branch + "/" + name);
-      demandsReveal(as(admin).get(node).then());
+      assertRequiresReveal(as(admin).get(node).then());
       Response stat = as(admin).get(node + "?stat=true");
       stat.then().statusCode(200).body("attributes.secret", equalTo("true"));
-      demandsReveal(as(admin).header("If-None-Match", stat.header("ETag")).get(node).then());
+      assertRequiresReveal(as(admin).header("If-None-Match", stat.header("ETag")).get(node).then());
     }
   }
 
@@ -269,25 +273,25 @@ class SecretsTest {
   }
 
   @Test
-  void pollsTellItToWhoMayReveal() throws Exception {
+  void pollsRequireRevealPermission() throws Exception {
     String etag = as(app).get(item).header("ETag");
-    var ofApp = later(app, etag);
-    var ofReader = later(reader, etag);
+    var appPoll = longPoll(app, etag);
+    var readerPoll = longPoll(reader, etag);
     as(writer).body("db: 2").put(item).then().statusCode(200);
-    assertEquals("db: 2", ofApp.get(40, TimeUnit.SECONDS).body());
-    assertEquals(403, ofReader.get(40, TimeUnit.SECONDS).statusCode());
+    assertEquals("db: 2", appPoll.get(40, TimeUnit.SECONDS).body());
+    assertEquals(403, readerPoll.get(40, TimeUnit.SECONDS).statusCode());
 
     String items = "{\"items\":[{\"namespace\":\"%s\",\"name\":\"db.yaml\"}],\"content\":%b}";
     String name = shop.substring(shop.lastIndexOf('/') + 1);
     poll(app, items.formatted(name, true)).body("changed[0].content", equalTo("db: 2"));
-    demandsReveal(poll(reader, items.formatted(name, true)));
+    assertRequiresReveal(poll(reader, items.formatted(name, true)));
     poll(reader, items.formatted(name, false))
         .statusCode(200)
         .body("changed[0].revision", notNullValue())
         .body("changed[0].content", nullValue());
   }
 
-  private CompletableFuture<HttpResponse<String>> later(String token, String etag) {
+  private CompletableFuture<HttpResponse<String>> longPoll(String token, String etag) {
     return Http.getLater(
         item, "Authorization", "Bearer " + token, "If-None-Match", etag, "Prefer", "wait=30");
   }
@@ -297,10 +301,10 @@ class SecretsTest {
   }
 
   @Test
-  void isChangedInPartByWhoMayRevealAndReplacedByOthers() {
+  void partialEditRequiresRevealButReplacementDoesNot() {
     String password = shop + "/properties/db.yaml?key=db.password";
-    demandsReveal(as(writer).contentType("text/plain").body("x").put(password).then());
-    demandsReveal(as(writer).body("db: 1").post(shop + "/diff/db.yaml").then());
+    assertRequiresReveal(as(writer).contentType("text/plain").body("x").put(password).then());
+    assertRequiresReveal(as(writer).body("db: 1").post(shop + "/diff/db.yaml").then());
     as(admin).contentType("text/plain").body("hunter3").put(password).then().statusCode(200);
     as(app).get(item).then().body(equalTo(CONTENT.replace('2', '3')));
     as(writer).post(shop + "/history/db.yaml?rollback=1").then().statusCode(200);
@@ -310,7 +314,7 @@ class SecretsTest {
   }
 
   @Test
-  void aRolloutTellsWhoMayReveal() {
+  void rolloutContentRequiresRevealPermission() {
     String rollout = shop + "/rollouts/db.yaml";
     as(writer).body("db: new").put(rollout + "?percent=100").then().statusCode(201);
     as(app).get(rollout).then().body("content", equalTo("db: new"));
@@ -324,7 +328,7 @@ class SecretsTest {
   }
 
   @Test
-  void copiesLeaveItOut() {
+  void copySkipsSecrets() {
     String other = shop + "-copy";
     as(admin).put(other).then().statusCode(201);
     String from = shop.substring(shop.lastIndexOf('/') + 1);

@@ -15,7 +15,7 @@ import dev.muster.service.coordination.BarrierService;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import java.net.Socket;
@@ -32,7 +32,7 @@ class BarriersResourceTest extends WaitingRequests {
   private String release;
 
   @BeforeEach
-  void nameThem() {
+  void createNamespace() {
     namespace = Http.namespace();
     barriers = Http.API + "/namespaces/" + namespace + "/barriers";
     release = barriers + "/release";
@@ -75,11 +75,11 @@ class BarriersResourceTest extends WaitingRequests {
   }
 
   private long barrierRevision() {
-    return BarrierService.place(namespace, "release").find(store.local()).stat().subtreeRevision();
+    return BarrierService.key(namespace, "release").find(store.local()).stat().subtreeRevision();
   }
 
   @Test
-  void allWhoWaitPassWhenItIsLifted() throws Exception {
+  void releasesAllWaitersWhenLifted() throws Exception {
     given().put(release).then().statusCode(201);
     CompletableFuture<HttpResponse<String>> one = Http.getLater(release, "Prefer", "wait=30");
     CompletableFuture<HttpResponse<String>> two = Http.getLater(release, "Prefer", "wait=30");
@@ -95,15 +95,15 @@ class BarriersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void waitsInVain() throws Exception {
+  void reportsRaisedAfterTimeout() throws Exception {
     given().put(release).then().statusCode(201);
-    HttpResponse<String> answer = Http.getLater(release, "Prefer", "wait=1").get();
-    assertEquals(200, answer.statusCode());
-    assertTrue(answer.body().contains("\"raised\":true"), answer.body());
+    HttpResponse<String> response = Http.getLater(release, "Prefer", "wait=1").get();
+    assertEquals(200, response.statusCode());
+    assertTrue(response.body().contains("\"raised\":true"), response.body());
   }
 
   @Test
-  void aClientThatGoesAwayLeavesNothing() throws Exception {
+  void cancelsWaitOnDisconnect() throws Exception {
     given().put(release).then().statusCode(201);
     try (Socket socket = Http.connect()) {
       Http.write(socket, "GET " + release + " HTTP/1.1\r\nHost: a\r\nPrefer: wait=60\r\n\r\n");
@@ -113,15 +113,15 @@ class BarriersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void nobodyPassesOnlyBecauseTheNodeIsBehind() throws Exception {
-    var place = BarrierService.place(namespace, "release");
+  void laggingNodeDoesNotReleaseWaiter() throws Exception {
+    var key = BarrierService.key(namespace, "release");
     store.holdBack();
-    store.submitElsewhere(
+    store.submitFromOtherNode(
         new Command.Transact(
             List.of(),
             List.of(
-                new Change.Ensure(place.path(), Life.persistent()),
-                Change.Create.persistent(place.path().child("raised"), Bytes.EMPTY))));
+                new Change.Ensure(key.path(), NodeLifetime.persistent()),
+                Change.Create.persistent(key.path().child("raised"), Bytes.EMPTY))));
     CompletableFuture<HttpResponse<String>> waiting = Http.getLater(release, "Prefer", "wait=30");
     given().get(release).then().body("raised", equalTo(false));
     assertFalse(waiting.isDone());
@@ -132,7 +132,7 @@ class BarriersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void aLongPollSeesItRaised() throws Exception {
+  void longPollReturnsWhenRaised() throws Exception {
     CompletableFuture<HttpResponse<String>> poll =
         Http.getLater(release, "If-None-Match", "\"0\"", "Prefer", "wait=30");
     awaitParked(1);
@@ -141,7 +141,7 @@ class BarriersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void refusesWhatIsWrong() {
+  void rejectsInvalidRequests() {
     problem(given().put(barriers + "/_a"), 400, "invalid-name");
     problem(given().header("Prefer", "wait=61").get(release), 400, "wait-too-long");
     problem(given().header("Prefer", "wait=x").get(release), 400, "invalid-header");

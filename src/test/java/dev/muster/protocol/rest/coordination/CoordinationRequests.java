@@ -27,16 +27,16 @@ public final class CoordinationRequests {
       return new Client(opened.path("id"), opened.path("secret"));
     }
 
-    public RequestSpecification with() {
+    public RequestSpecification request() {
       return given().header(SessionSecrets.HEADER, secret);
     }
 
-    public RequestSpecification with(String json) {
-      return with().contentType("application/json").body(json);
+    public RequestSpecification request(String json) {
+      return request().contentType("application/json").body(json);
     }
 
     /** Sends a request with {@code Prefer: wait} asynchronously. */
-    CompletableFuture<HttpResponse<String>> later(
+    CompletableFuture<HttpResponse<String>> sendAsync(
         String method, String path, String json, int waitSeconds) {
       return Http.later(
           method,
@@ -51,7 +51,7 @@ public final class CoordinationRequests {
     }
 
     void end() {
-      with().delete(Http.API + "/sessions/" + id).then().statusCode(200);
+      request().delete(Http.API + "/sessions/" + id).then().statusCode(200);
     }
   }
 
@@ -81,7 +81,7 @@ public final class CoordinationRequests {
 
   /** Acquires a lock that is free. */
   public long acquire(String name, Client client) {
-    Response held = client.with().put(claim(name, client));
+    Response held = client.request().put(claim(name, client));
     held.then().statusCode(200);
     return held.jsonPath().getLong("token");
   }

@@ -26,7 +26,7 @@ class CountersResourceTest extends WaitingRequests {
   private String orders;
 
   @BeforeEach
-  void nameThem() {
+  void createNamespace() {
     counters = Http.API + "/namespaces/" + Http.namespace() + "/counters";
     orders = counters + "/orders";
   }
@@ -73,7 +73,7 @@ class CountersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void keepsAllOf64Bits() {
+  void supportsFull64BitRange() {
     String max = Long.toString(Long.MAX_VALUE);
     json("{\"value\":" + max + "}").put(orders).then().statusCode(201);
     assertTrue(given().get(orders).asString().contains("\"value\":" + max + ","));
@@ -83,7 +83,7 @@ class CountersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void listsThoseThatAreSet() {
+  void listsOnlySetCounters() {
     for (String name : new String[] {"b", "a", "c", "d"}) {
       json("{\"add\":1}").post(counters + "/" + name).then().statusCode(200);
     }
@@ -99,7 +99,7 @@ class CountersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void aLongPollSeesTheNextValue() throws Exception {
+  void longPollReturnsNextValue() throws Exception {
     CompletableFuture<HttpResponse<String>> poll =
         Http.getLater(orders, "If-None-Match", "\"0\"", "Prefer", "wait=30");
     awaitParked(1);
@@ -122,13 +122,13 @@ class CountersResourceTest extends WaitingRequests {
         "{\"value\":1} | unknown-field",
         "[] | invalid-json",
       })
-  void refusesBodies(String body, String code) {
+  void rejectsInvalidBodies(String body, String code) {
     problem(json(body).post(orders), 400, code);
     given().get(orders).then().body("revision", equalTo(0));
   }
 
   @Test
-  void refusesNamesAndWaits() {
+  void rejectsInvalidNamesAndWaitTimes() {
     problem(given().get(counters + "/-a"), 400, "invalid-name");
     problem(json("{\"add\":1}").post(counters + "/a%20b"), 400, "invalid-name");
     problem(given().header("Prefer", "wait=61").get(orders), 400, "wait-too-long")

@@ -29,7 +29,7 @@ class DoubleBarriersResourceTest extends WaitingRequests {
   private String start;
 
   @BeforeEach
-  void nameThem() {
+  void createNamespace() {
     barriers = Http.API + "/namespaces/" + Http.namespace() + "/double-barriers";
     start = barriers + "/start";
   }
@@ -39,15 +39,15 @@ class DoubleBarriersResourceTest extends WaitingRequests {
   }
 
   private Response enter(Client session, int members) {
-    return session.with("{\"members\":" + members + "}").put(member(session));
+    return session.request("{\"members\":" + members + "}").put(member(session));
   }
 
-  private CompletableFuture<HttpResponse<String>> enterLater(Client session, int members) {
-    return session.later("PUT", member(session), "{\"members\":" + members + "}", 30);
+  private CompletableFuture<HttpResponse<String>> enterAsync(Client session, int members) {
+    return session.sendAsync("PUT", member(session), "{\"members\":" + members + "}", 30);
   }
 
-  private CompletableFuture<HttpResponse<String>> leaveLater(Client session) {
-    return session.later("DELETE", member(session), "", 30);
+  private CompletableFuture<HttpResponse<String>> leaveAsync(Client session) {
+    return session.sendAsync("DELETE", member(session), "", 30);
   }
 
   @Test
@@ -56,7 +56,7 @@ class DoubleBarriersResourceTest extends WaitingRequests {
     List<CompletableFuture<HttpResponse<String>>> entering = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       sessions.add(Client.open());
-      entering.add(enterLater(sessions.get(i), 5));
+      entering.add(enterAsync(sessions.get(i), 5));
     }
     awaitParked(4);
     given()
@@ -69,7 +69,7 @@ class DoubleBarriersResourceTest extends WaitingRequests {
         .body("members.inside", contains(false, false, false, false));
     assertTrue(entering.stream().noneMatch(CompletableFuture::isDone));
     sessions.add(Client.open());
-    entering.add(enterLater(sessions.get(4), 5));
+    entering.add(enterAsync(sessions.get(4), 5));
     for (CompletableFuture<HttpResponse<String>> each : entering) {
       assertEquals(200, each.get().statusCode(), each.get().body());
       JsonPath body = JsonPath.from(each.get().body());
@@ -84,7 +84,7 @@ class DoubleBarriersResourceTest extends WaitingRequests {
 
     List<CompletableFuture<HttpResponse<String>>> leaving = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      leaving.add(leaveLater(sessions.get(i)));
+      leaving.add(leaveAsync(sessions.get(i)));
     }
     awaitParked(4);
     assertTrue(leaving.stream().noneMatch(CompletableFuture::isDone));
@@ -97,7 +97,7 @@ class DoubleBarriersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void tellsHowItStandsToThoseWhoDoNotWait() {
+  void reportsStatusWithoutWaiting() {
     Client one = Client.open();
     Client two = Client.open();
     enter(one, 2)
@@ -110,15 +110,15 @@ class DoubleBarriersResourceTest extends WaitingRequests {
     Response opened = enter(two, 2);
     opened.then().statusCode(200).body("open", equalTo(true)).body("members", equalTo(2));
     enter(one, 2).then().statusCode(200).body("round", equalTo(opened.path("round")));
-    one.with()
+    one.request()
         .delete(member(one))
         .then()
         .statusCode(200)
         .body("left", equalTo(true))
         .body("remaining", equalTo(1))
         .body("round", equalTo(opened.path("round")));
-    two.with().delete(member(two)).then().body("remaining", equalTo(0));
-    one.with()
+    two.request().delete(member(two)).then().body("remaining", equalTo(0));
+    one.request()
         .delete(member(one) + "?round=" + opened.path("round"))
         .then()
         .statusCode(200)
@@ -126,11 +126,11 @@ class DoubleBarriersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void whoComesLateWaitsForTheNextRoundEvenIfTheLastOneDies() throws Exception {
+  void admitsLateMemberWhenLastSessionOfRoundEnds() throws Exception {
     Client one = Client.open();
     enter(one, 1).then().statusCode(200);
     Client two = Client.open();
-    CompletableFuture<HttpResponse<String>> late = enterLater(two, 1);
+    CompletableFuture<HttpResponse<String>> late = enterAsync(two, 1);
     awaitParked(1);
     assertFalse(late.isDone());
     one.end();
@@ -139,9 +139,9 @@ class DoubleBarriersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void oneWhoseSessionEndsWaitsNoLonger() throws Exception {
+  void failsWaitWhenSessionEnds() throws Exception {
     Client one = Client.open();
-    CompletableFuture<HttpResponse<String>> waiting = enterLater(one, 2);
+    CompletableFuture<HttpResponse<String>> waiting = enterAsync(one, 2);
     awaitParked(1);
     one.end();
     assertEquals(404, waiting.get().statusCode());
@@ -149,41 +149,43 @@ class DoubleBarriersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void oneWhoLeavesElsewhereWaitsNoLonger() throws Exception {
+  void failsWaitWhenMemberLeaves() throws Exception {
     Client one = Client.open();
-    CompletableFuture<HttpResponse<String>> waiting = enterLater(one, 2);
+    CompletableFuture<HttpResponse<String>> waiting = enterAsync(one, 2);
     awaitParked(1);
-    one.with().delete(member(one)).then().statusCode(200).body("remaining", equalTo(0));
+    one.request().delete(member(one)).then().statusCode(200).body("remaining", equalTo(0));
     assertEquals(409, waiting.get().statusCode());
     assertTrue(waiting.get().body().contains("\"not-held\""), waiting.get().body());
   }
 
   @Test
-  void waitsInVain() throws Exception {
+  void remainsMemberAfterTimeout() throws Exception {
     Client one = Client.open();
-    HttpResponse<String> answer = one.later("PUT", member(one), "{\"members\":2}", 1).get();
-    assertEquals(202, answer.statusCode(), answer.body());
+    HttpResponse<String> response = one.sendAsync("PUT", member(one), "{\"members\":2}", 1).get();
+    assertEquals(202, response.statusCode(), response.body());
     given().get(start).then().body("members.session", contains(one.id()));
   }
 
   @Test
-  void refusesWhatIsWrong() {
+  void rejectsInvalidRequests() {
     Client one = Client.open();
     Client two = Client.open();
     enter(one, 2).then().statusCode(202);
     problem(enter(two, 3), 409, "members-differ").body("needed", equalTo(2));
     problem(enter(two, 0), 400, "invalid-members");
     problem(enter(two, 1_001), 400, "invalid-members").body("max", equalTo(1_000));
-    problem(two.with("{}").put(member(two)), 400, "missing-field");
-    problem(two.with("{\"members\":\"2\"}").put(member(two)), 400, "invalid-field");
-    problem(one.with("{\"members\":2}").put(member(two)), 403, "invalid-secret");
-    problem(one.with().delete(member(two)), 403, "invalid-secret");
-    problem(one.with().delete(start + "/members/1"), 404, "unknown-session");
+    problem(two.request("{}").put(member(two)), 400, "missing-field");
+    problem(two.request("{\"members\":\"2\"}").put(member(two)), 400, "invalid-field");
+    problem(one.request("{\"members\":2}").put(member(two)), 403, "invalid-secret");
+    problem(one.request().delete(member(two)), 403, "invalid-secret");
+    problem(one.request().delete(start + "/members/1"), 404, "unknown-session");
     problem(
-        two.with("{\"members\":2}").header("Prefer", "wait=61").put(member(two)),
+        two.request("{\"members\":2}").header("Prefer", "wait=61").put(member(two)),
         400,
         "wait-too-long");
     problem(
-        two.with("{\"members\":2}").put(barriers + "/+/members/" + two.id()), 400, "invalid-name");
+        two.request("{\"members\":2}").put(barriers + "/+/members/" + two.id()),
+        400,
+        "invalid-name");
   }
 }

@@ -28,14 +28,14 @@ class GroupsResourceTest extends WaitingRequests {
   private String workers;
 
   @BeforeEach
-  void nameThem() {
+  void createNamespace() {
     groups = Http.API + "/namespaces/" + Http.namespace() + "/groups";
     workers = groups + "/workers";
   }
 
   private Response join(Client session, String id, String data) {
     return session
-        .with("{\"session\":\"" + session.id() + "\",\"data\":" + data + "}")
+        .request("{\"session\":\"" + session.id() + "\",\"data\":" + data + "}")
         .put(workers + "/members/" + id);
   }
 
@@ -68,9 +68,9 @@ class GroupsResourceTest extends WaitingRequests {
 
     Client two = Client.open();
     problem(join(two, "w1", "1"), 409, "member-taken").body("session", equalTo(one.id()));
-    problem(two.with().delete(workers + "/members/w1"), 403, "invalid-secret");
-    one.with().delete(workers + "/members/w1").then().statusCode(200).body("id", equalTo("w1"));
-    problem(one.with().delete(workers + "/members/w1"), 404, "unknown-member");
+    problem(two.request().delete(workers + "/members/w1"), 403, "invalid-secret");
+    one.request().delete(workers + "/members/w1").then().statusCode(200).body("id", equalTo("w1"));
+    problem(one.request().delete(workers + "/members/w1"), 404, "unknown-member");
     problem(given().get(workers + "/members/w1"), 404, "unknown-member");
     one.end();
     given().get(workers).then().body("members", empty());
@@ -90,12 +90,12 @@ class GroupsResourceTest extends WaitingRequests {
       })
   void keepsDataAsItWasSent(String data) {
     join(Client.open(), "w1", data).then().statusCode(201);
-    String shown = given().get(workers + "/members/w1").asString();
-    assertTrue(shown.contains("\"data\":" + data + ","), shown);
+    String body = given().get(workers + "/members/w1").asString();
+    assertTrue(body.contains("\"data\":" + data + ","), body);
   }
 
   @Test
-  void aLongPollSeesWhoComesAndGoes() throws Exception {
+  void longPollReturnsOnMembershipChange() throws Exception {
     Client one = Client.open();
     CompletableFuture<HttpResponse<String>> poll =
         Http.getLater(workers, "If-None-Match", "\"0\"", "Prefer", "wait=30");
@@ -111,7 +111,7 @@ class GroupsResourceTest extends WaitingRequests {
   }
 
   @Test
-  void aStreamTellsWhoJoinsChangesAndLeaves() throws Exception {
+  void streamsMembershipChanges() throws Exception {
     Client one = Client.open();
     try (Socket socket = Http.connect()) {
       Http.write(
@@ -130,19 +130,19 @@ class GroupsResourceTest extends WaitingRequests {
   }
 
   @Test
-  void refusesWhatIsWrong() {
+  void rejectsInvalidRequests() {
     Client one = Client.open();
     String member = workers + "/members/w1";
-    problem(one.with("{}").put(member), 400, "missing-field");
-    problem(one.with("{\"session\":\"x\"}").put(member), 404, "unknown-session");
-    problem(one.with("{\"session\":7}").put(member), 400, "invalid-field");
-    problem(one.with("{\"session\":\"1\",\"date\":7}").put(member), 400, "unknown-field");
+    problem(one.request("{}").put(member), 400, "missing-field");
+    problem(one.request("{\"session\":\"x\"}").put(member), 404, "unknown-session");
+    problem(one.request("{\"session\":7}").put(member), 400, "invalid-field");
+    problem(one.request("{\"session\":\"1\",\"date\":7}").put(member), 400, "unknown-field");
     problem(join(one, "w1", "\"\\ud800\""), 400, "invalid-field").body("field", equalTo("data"));
     problem(join(one, "w1", "{\"a\":1,\"a\":2}"), 400, "invalid-json");
     problem(join(one, "w1", "\"" + "x".repeat(32 << 10) + "\""), 400, "limit-exceeded")
         .body("limit", equalTo("member.data"));
     problem(join(one, "-w", "1"), 400, "invalid-name");
-    problem(one.with().delete(workers + "/members/-w"), 400, "invalid-name");
+    problem(one.request().delete(workers + "/members/-w"), 400, "invalid-name");
     problem(given().get(workers + "/members/-w"), 400, "invalid-name");
     problem(given().delete(member), 403, "invalid-secret");
     problem(given().header("Prefer", "wait=99").get(workers), 400, "wait-too-long");

@@ -13,16 +13,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.coordination.sync.Claims;
-import dev.muster.coordination.sync.Kind;
-import dev.muster.coordination.sync.Released;
+import dev.muster.coordination.sync.ReleasedKeys;
 import dev.muster.coordination.sync.SyncKey;
+import dev.muster.coordination.sync.SyncKind;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.coordination.CoordinationRequests.Client;
 import dev.muster.protocol.rest.session.SessionSecrets;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.replicated.LocalStore;
-import dev.muster.store.replicated.Steps;
-import dev.muster.store.replicated.Turns;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteQueues;
 import dev.muster.store.session.SessionId;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
@@ -41,35 +41,35 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class LocksResourceTest {
-  @Inject WaitingCalls watchers;
+  @Inject WaitingCalls waitingCalls;
   @Inject LocalStore store;
 
-  private CoordinationRequests world;
+  private CoordinationRequests requests;
   private Client one;
   private Client two;
 
   @BeforeEach
   void open() {
-    world = new CoordinationRequests();
+    requests = new CoordinationRequests();
     one = Client.open();
     two = Client.open();
   }
 
   @Test
   void acquiresShowsAndReleases() {
-    given().get(world.lock("orders")).then().statusCode(200).body("held", equalTo(false));
-    Response held = one.with("{\"note\":\"nightly run\"}").put(world.claim("orders", one));
+    given().get(requests.lock("orders")).then().statusCode(200).body("held", equalTo(false));
+    Response held = one.request("{\"note\":\"nightly run\"}").put(requests.claim("orders", one));
     held.then().statusCode(200).body("held", equalTo(true));
     long token = held.jsonPath().getLong("token");
 
-    one.with().put(world.claim("orders", one)).then().statusCode(200);
+    one.request().put(requests.claim("orders", one)).then().statusCode(200);
     given()
-        .get(world.claim("orders", one))
+        .get(requests.claim("orders", one))
         .then()
         .statusCode(200)
         .body("token", equalTo((int) token));
     given()
-        .get(world.lock("orders"))
+        .get(requests.lock("orders"))
         .then()
         .statusCode(200)
         .body("held", equalTo(true))
@@ -81,40 +81,40 @@ class LocksResourceTest {
         .body("holders[0].token", equalTo((int) token))
         .body("waiters", empty());
     given()
-        .get(world.base + "/locks")
+        .get(requests.base + "/locks")
         .then()
         .statusCode(200)
         .body("locks.name", contains("orders"))
         .body("total", equalTo(1));
 
-    problem(two.with().put(world.claim("orders", two)), 409, "not-acquired");
-    problem(two.with().delete(world.claim("orders", two)), 409, "not-held");
+    problem(two.request().put(requests.claim("orders", two)), 409, "not-acquired");
+    problem(two.request().delete(requests.claim("orders", two)), 409, "not-held");
     problem(
-        one.with().delete(world.claim("orders", one) + "?token=" + (token - 1)),
+        one.request().delete(requests.claim("orders", one) + "?token=" + (token - 1)),
         412,
         "stale-token");
-    one.with()
-        .delete(world.claim("orders", one) + "?token=" + token)
+    one.request()
+        .delete(requests.claim("orders", one) + "?token=" + token)
         .then()
         .statusCode(200)
         .body("released", contains("orders"));
-    problem(one.with().delete(world.claim("orders", one)), 409, "not-held");
-    assertTrue(world.acquire("orders", two) > token, "tokens increase");
+    problem(one.request().delete(requests.claim("orders", one)), 409, "not-held");
+    assertTrue(requests.acquire("orders", two) > token, "tokens increase");
   }
 
   @Test
-  void whoWaitsGetsItWhenItIsReleased() throws Exception {
-    world.acquire("orders", one);
-    CompletableFuture<HttpResponse<String>> waiting = claimLater("orders", two, 50, "");
+  void grantsWaiterOnRelease() throws Exception {
+    requests.acquire("orders", one);
+    CompletableFuture<HttpResponse<String>> waiting = claimAsync("orders", two, 50, "");
     awaitWaiters("orders", 1);
     given()
-        .get(world.lock("orders"))
+        .get(requests.lock("orders"))
         .then()
         .body("waiters[0].session", equalTo(two.id()))
         .body("waiters[0].position", equalTo(1))
         .body("waiters[0].waitsFor", contains(one.id()));
 
-    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+    one.request().delete(requests.claim("orders", one)).then().statusCode(200);
 
     HttpResponse<String> granted = waiting.get();
     assertEquals(200, granted.statusCode(), granted.body());
@@ -122,190 +122,207 @@ class LocksResourceTest {
   }
 
   @Test
-  void whoWaitedInVainHasLeftTheQueue() throws Exception {
-    world.acquire("orders", one);
+  void dequeuesWaiterAfterTimeout() throws Exception {
+    requests.acquire("orders", one);
 
-    HttpResponse<String> refused = claimLater("orders", two, 1, "").get();
+    HttpResponse<String> response = claimAsync("orders", two, 1, "").get();
 
-    assertEquals(409, refused.statusCode());
-    assertEquals("not-acquired", JsonPath.from(refused.body()).getString("code"));
-    assertEquals(one.id(), JsonPath.from(refused.body()).getString("holders[0].session"));
-    given().get(world.lock("orders")).then().body("waitersTotal", equalTo(0));
+    assertEquals(409, response.statusCode());
+    assertEquals("not-acquired", JsonPath.from(response.body()).getString("code"));
+    assertEquals(one.id(), JsonPath.from(response.body()).getString("holders[0].session"));
+    given().get(requests.lock("orders")).then().body("waitersTotal", equalTo(0));
   }
 
   @Test
-  void whoStaysKeepsItsPlace() throws Exception {
+  void keepsPositionWithStay() throws Exception {
     Client three = Client.open();
-    world.acquire("orders", one);
-    two.with()
-        .put(world.claim("orders", two) + "?stay=true")
+    requests.acquire("orders", one);
+    two.request()
+        .put(requests.claim("orders", two) + "?stay=true")
         .then()
         .statusCode(202)
         .body("held", equalTo(false))
         .body("position", equalTo(1));
-    HttpResponse<String> still = claimLater("orders", two, 1, "?stay=true").get();
+    HttpResponse<String> still = claimAsync("orders", two, 1, "?stay=true").get();
     assertEquals(202, still.statusCode());
     three
-        .with()
-        .put(world.claim("orders", three) + "?stay=true")
+        .request()
+        .put(requests.claim("orders", three) + "?stay=true")
         .then()
         .statusCode(202)
         .body("position", equalTo(2));
 
-    one.with().delete(world.claim("orders", one)).then().statusCode(200);
-    two.with().put(world.claim("orders", two)).then().statusCode(200).body("held", equalTo(true));
-    given().get(world.claim("orders", three)).then().statusCode(202).body("position", equalTo(1));
+    one.request().delete(requests.claim("orders", one)).then().statusCode(200);
+    two.request()
+        .put(requests.claim("orders", two))
+        .then()
+        .statusCode(200)
+        .body("held", equalTo(true));
+    given()
+        .get(requests.claim("orders", three))
+        .then()
+        .statusCode(202)
+        .body("position", equalTo(1));
   }
 
   @Test
-  void aClientThatGoesAwayWhileItWaitsLeavesTheQueue() throws IOException {
-    world.acquire("orders", one);
-    waitFor("orders", two).close();
+  void dequeuesWaiterOnDisconnect() throws IOException {
+    requests.acquire("orders", one);
+    claimOnSocket("orders", two).close();
     awaitWaiters("orders", 0);
   }
 
   @Test
-  void aClientThatGoesAwayWhileItIsGrantedDoesNotHoldIt() throws IOException {
-    world.acquire("orders", one);
-    CompletableFuture<Released> released;
-    Socket leaving = waitFor("orders", two);
+  void releasesGrantThatRacesWithDisconnect() throws IOException {
+    requests.acquire("orders", one);
+    CompletableFuture<ReleasedKeys> released;
+    Socket leaving = claimOnSocket("orders", two);
     try (leaving) {
       store.holdBack(); // The grant commits before this node applies it.
       released =
-          new Claims(new Steps(store, new Turns()))
+          new Claims(new OptimisticWriter(store, new WriteQueues()))
               .release(
-                  List.of(new SyncKey(world.namespace, Kind.LOCK, "orders")),
+                  List.of(new SyncKey(requests.namespace, SyncKind.LOCK, "orders")),
                   SessionId.parse(one.id()).orElseThrow(),
                   null);
     }
-    Http.await("no request is waiting", () -> watchers.count() == 0);
+    Http.await("no request is waiting", () -> waitingCalls.count() == 0);
     store.catchUp();
     assertEquals(1, released.join().keys().size());
     Http.await(
-        "the lock is free", () -> !given().get(world.lock("orders")).jsonPath().getBoolean("held"));
+        "the lock is free",
+        () -> !given().get(requests.lock("orders")).jsonPath().getBoolean("held"));
   }
 
   @Test
-  void whoAsksAgainKeepsItsPlaceWhenTheFirstRequestEnds() throws Exception {
-    world.acquire("orders", one);
+  void retryKeepsPositionWhenFirstRequestEnds() throws Exception {
+    requests.acquire("orders", one);
     CompletableFuture<HttpResponse<String>> again;
-    Socket leaving = waitFor("orders", two);
+    Socket leaving = claimOnSocket("orders", two);
     try (leaving) {
-      again = claimLater("orders", two, 50, "");
-      Http.await("both requests are waiting", () -> watchers.count() == 2);
+      again = claimAsync("orders", two, 50, "");
+      Http.await("both requests are waiting", () -> waitingCalls.count() == 2);
     }
-    Http.await("one request is waiting", () -> watchers.count() == 1);
-    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+    Http.await("one request is waiting", () -> waitingCalls.count() == 1);
+    one.request().delete(requests.claim("orders", one)).then().statusCode(200);
     assertEquals(200, again.get().statusCode(), again.get().body());
   }
 
   @Test
-  void aNodeThatStopsTakesNobodysPlace() throws Exception {
-    world.acquire("orders", one);
-    CompletableFuture<HttpResponse<String>> waiting = claimLater("orders", two, 50, "");
+  void keepsPositionWhenNodeShutsDown() throws Exception {
+    requests.acquire("orders", one);
+    CompletableFuture<HttpResponse<String>> waiting = claimAsync("orders", two, 50, "");
     awaitWaiters("orders", 1);
     try {
-      watchers.drain(true);
+      waitingCalls.drain(true);
 
       assertEquals(503, waiting.get().statusCode(), waiting.get().body());
       assertEquals("unknown", JsonPath.from(waiting.get().body()).getString("outcome"));
     } finally {
-      watchers.drain(false);
+      waitingCalls.drain(false);
     }
-    given().get(world.claim("orders", two)).then().statusCode(202).body("position", equalTo(1));
+    given().get(requests.claim("orders", two)).then().statusCode(202).body("position", equalTo(1));
   }
 
   @Test
-  void aSessionThatEndsWhileItWaitsIsTold() throws Exception {
-    world.acquire("orders", one);
-    CompletableFuture<HttpResponse<String>> waiting = claimLater("orders", two, 50, "");
+  void failsWaitWhenSessionEnds() throws Exception {
+    requests.acquire("orders", one);
+    CompletableFuture<HttpResponse<String>> waiting = claimAsync("orders", two, 50, "");
     awaitWaiters("orders", 1);
 
     two.end();
 
     assertEquals(404, waiting.get().statusCode());
     assertEquals("unknown-session", JsonPath.from(waiting.get().body()).getString("code"));
-    given().get(world.lock("orders")).then().body("waitersTotal", equalTo(0));
+    given().get(requests.lock("orders")).then().body("waitersTotal", equalTo(0));
   }
 
   @Test
-  void readersShareIt() {
+  void readersShareLock() {
     String read = "{\"mode\":\"read\"}";
-    one.with(read).put(world.claim("orders", one)).then().statusCode(200);
-    two.with(read).put(world.claim("orders", two)).then().statusCode(200);
-    given().get(world.lock("orders")).then().body("holders.mode", contains("read", "read"));
-    problem(one.with("{\"mode\":\"write\"}").put(world.claim("orders", one)), 409, "claim-differs")
+    one.request(read).put(requests.claim("orders", one)).then().statusCode(200);
+    two.request(read).put(requests.claim("orders", two)).then().statusCode(200);
+    given().get(requests.lock("orders")).then().body("holders.mode", contains("read", "read"));
+    problem(
+            one.request("{\"mode\":\"write\"}").put(requests.claim("orders", one)),
+            409,
+            "claim-differs")
         .body(
             "detail",
             startsWith(
                 "The session holds lock 'orders' in read mode, but now requests lock 'orders' in"));
     Client writer = Client.open();
-    problem(writer.with().put(world.claim("orders", writer)), 409, "not-acquired");
+    problem(writer.request().put(requests.claim("orders", writer)), 409, "not-acquired");
   }
 
   @Test
-  void severalAreAcquiredTogether() {
-    world.acquire("b", one);
-    problem(two.with().put(world.claim("a,b", two)), 409, "not-acquired");
-    given().get(world.lock("a")).then().body("held", equalTo(false));
-    two.with().put(world.claim("a,b", two) + "?stay=true").then().statusCode(202);
-    given().get(world.lock("a")).then().body("waiters[0].together", contains("a", "b"));
-    one.with().delete(world.claim("b", one)).then().statusCode(200);
-    Response held = given().get(world.claim("a,b", two));
+  void acquiresSeveralLocksAtomically() {
+    requests.acquire("b", one);
+    problem(two.request().put(requests.claim("a,b", two)), 409, "not-acquired");
+    given().get(requests.lock("a")).then().body("held", equalTo(false));
+    two.request().put(requests.claim("a,b", two) + "?stay=true").then().statusCode(202);
+    given().get(requests.lock("a")).then().body("waiters[0].together", contains("a", "b"));
+    one.request().delete(requests.claim("b", one)).then().statusCode(200);
+    Response held = given().get(requests.claim("a,b", two));
     held.then().statusCode(200).body("held", equalTo(true));
     assertEquals(
         (Integer) held.path("tokens.a"), held.<Integer>path("tokens.b"), "in one revision");
-    two.with().delete(world.claim("a,b", two)).then().statusCode(200);
-    given().get(world.lock("b")).then().body("held", equalTo(false));
+    two.request().delete(requests.claim("a,b", two)).then().statusCode(200);
+    given().get(requests.lock("b")).then().body("held", equalTo(false));
 
-    two.with("{\"mode\":\"read\",\"modes\":{\"b\":\"write\"}}")
-        .put(world.claim("a,b", two))
+    two.request("{\"mode\":\"read\",\"modes\":{\"b\":\"write\"}}")
+        .put(requests.claim("a,b", two))
         .then()
         .statusCode(200);
-    given().get(world.lock("a")).then().body("holders[0].mode", equalTo("read"));
-    given().get(world.lock("b")).then().body("holders[0].mode", equalTo("write"));
+    given().get(requests.lock("a")).then().body("holders[0].mode", equalTo("read"));
+    given().get(requests.lock("b")).then().body("holders[0].mode", equalTo("write"));
   }
 
   @Test
-  void whatIsStillHeldOfSeveralIsReleased() {
-    int token = one.with().put(world.claim("a,b,c", one)).path("tokens.a");
-    given().delete(world.claim("b", one) + "?force=true").then().statusCode(200);
+  void releasesRemainingLocksOfClaim() {
+    int token = one.request().put(requests.claim("a,b,c", one)).path("tokens.a");
+    given().delete(requests.claim("b", one) + "?force=true").then().statusCode(200);
 
-    one.with()
-        .delete(world.claim("a,b,c", one) + "?token=" + token)
+    one.request()
+        .delete(requests.claim("a,b,c", one) + "?token=" + token)
         .then()
         .statusCode(200)
         .body("released", contains("a", "c"))
         .body("notHeld", contains("b"));
-    problem(one.with().delete(world.claim("a,b,c", one) + "?token=" + token), 412, "stale-token");
+    problem(
+        one.request().delete(requests.claim("a,b,c", one) + "?token=" + token), 412, "stale-token");
   }
 
   @Test
-  void anOperatorReleasesByForceAndThatIsRecorded() {
-    world.acquire("orders", one);
-    problem(two.with().delete(world.claim("orders", one)), 403, "invalid-secret");
-    problem(given().delete(world.claim("orders", one)), 403, "invalid-secret");
+  void auditsForcedRelease() {
+    requests.acquire("orders", one);
+    problem(two.request().delete(requests.claim("orders", one)), 403, "invalid-secret");
+    problem(given().delete(requests.claim("orders", one)), 403, "invalid-secret");
     given()
         .queryParam("message", "it hangs")
-        .delete(world.claim("orders", one) + "?force=true&author=anna")
+        .delete(requests.claim("orders", one) + "?force=true&author=anna")
         .then()
         .statusCode(200);
-    given().get(world.lock("orders")).then().body("held", equalTo(false));
+    given().get(requests.lock("orders")).then().body("held", equalTo(false));
 
     given()
         .get(Http.API + "/audit/acts?limit=1")
         .then()
         .statusCode(200)
         .body("records[0].action", equalTo("lock.force-release"))
-        .body("records[0].subject", equalTo("namespaces/" + world.namespace + "/locks/orders"))
+        .body("records[0].subject", equalTo("namespaces/" + requests.namespace + "/locks/orders"))
         .body("records[0].author", equalTo("anna"))
         .body("records[0].message", equalTo("it hangs"))
         .body("records[0].from", startsWith("127."))
         .body("records[0].facts.session", equalTo(one.id()));
     problem(
-        one.with().delete(world.claim("orders", one) + "?author=anna"), 400, "invalid-parameter");
+        one.request().delete(requests.claim("orders", one) + "?author=anna"),
+        400,
+        "invalid-parameter");
     problem(
-        given().queryParam("author", "a\u0007").delete(world.claim("orders", one) + "?force=true"),
+        given()
+            .queryParam("author", "a\u0007")
+            .delete(requests.claim("orders", one) + "?force=true"),
         400,
         "invalid-parameter");
   }
@@ -313,8 +330,8 @@ class LocksResourceTest {
   @Test
   void auditRecordsArePagedFromTheNewest() {
     for (int i = 0; i < 3; i++) {
-      world.acquire("paged-" + i, one);
-      given().delete(world.claim("paged-" + i, one) + "?force=true").then().statusCode(200);
+      requests.acquire("paged-" + i, one);
+      given().delete(requests.claim("paged-" + i, one) + "?force=true").then().statusCode(200);
     }
     Response first = given().get(Http.API + "/audit/acts?limit=2");
     first.then().body("records", hasSize(2));
@@ -322,24 +339,24 @@ class LocksResourceTest {
     given()
         .get(Http.API + "/audit/acts?limit=2&cursor=" + first.path("next"))
         .then()
-        .body("records.subject", hasItem("namespaces/" + world.namespace + "/locks/paged-0"));
+        .body("records.subject", hasItem("namespaces/" + requests.namespace + "/locks/paged-0"));
   }
 
   @Test
-  void streamsWhatHappens() throws IOException {
+  void streamsLockEvents() throws IOException {
     try (Socket socket = Http.connect()) {
       Http.write(
           socket,
           "GET "
-              + world.lock("orders")
+              + requests.lock("orders")
               + " HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream\r\n\r\n");
       Http.readUntil(socket, "\r\n\r\n");
-      long token = world.acquire("orders", one);
+      long token = requests.acquire("orders", one);
       String granted = Http.readUntil(socket, "\"token\":" + token);
       assertTrue(granted.contains("event: granted"), granted);
-      two.with().put(world.claim("orders", two) + "?stay=true").then().statusCode(202);
+      two.request().put(requests.claim("orders", two) + "?stay=true").then().statusCode(202);
       Http.readUntil(socket, "event: queued");
-      one.with().delete(world.claim("orders", one)).then().statusCode(200);
+      one.request().delete(requests.claim("orders", one)).then().statusCode(200);
       String handedOver = Http.readUntil(socket, "event: granted");
       assertTrue(handedOver.contains("event: gone"), handedOver);
       assertTrue(handedOver.contains("event: left"), handedOver);
@@ -348,27 +365,27 @@ class LocksResourceTest {
 
   @Test
   void pollsForChanges() throws Exception {
-    world.acquire("orders", one);
-    String etag = given().get(world.lock("orders")).header("ETag");
+    requests.acquire("orders", one);
+    String etag = given().get(requests.lock("orders")).header("ETag");
     CompletableFuture<HttpResponse<String>> poll =
-        Http.getLater(world.lock("orders"), "If-None-Match", etag, "Prefer", "wait=50");
-    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+        Http.getLater(requests.lock("orders"), "If-None-Match", etag, "Prefer", "wait=50");
+    one.request().delete(requests.claim("orders", one)).then().statusCode(200);
     assertEquals(200, poll.get().statusCode());
     assertFalse(JsonPath.from(poll.get().body()).getBoolean("held"));
   }
 
   @Test
-  void aNamespaceThatIsCoordinatedInIsDeletedByForceOnly() {
-    world.acquire("orders", one);
-    problem(given().delete(world.base), 409, "namespace-not-empty");
-    one.with().delete(world.claim("orders", one)).then().statusCode(200);
-    given().delete(world.base).then().statusCode(200);
-    problem(one.with().put(world.claim("orders", one)), 404, "unknown-namespace");
+  void deletesNamespaceWithHeldLockOnlyByForce() {
+    requests.acquire("orders", one);
+    problem(given().delete(requests.base), 409, "namespace-not-empty");
+    one.request().delete(requests.claim("orders", one)).then().statusCode(200);
+    given().delete(requests.base).then().statusCode(200);
+    problem(one.request().put(requests.claim("orders", one)), 404, "unknown-namespace");
 
-    given().put(world.base).then().statusCode(201);
-    given().get(world.lock("orders")).then().body("held", equalTo(false));
-    world.acquire("orders", one);
-    given().delete(world.base + "?force=true").then().statusCode(200);
+    given().put(requests.base).then().statusCode(201);
+    given().get(requests.lock("orders")).then().body("held", equalTo(false));
+    requests.acquire("orders", one);
+    given().delete(requests.base + "?force=true").then().statusCode(200);
     given()
         .get(Http.API + "/sessions/" + one.id())
         .then()
@@ -377,25 +394,25 @@ class LocksResourceTest {
   }
 
   @Test
-  void settingsAreKeptAndForgotten() {
+  void storesAndDeletesSettings() {
     given()
         .contentType("application/json")
         .body("{\"lockDelaySeconds\":15}")
-        .put(world.lock("orders"))
+        .put(requests.lock("orders"))
         .then()
         .statusCode(200)
         .body("lockDelaySeconds", equalTo(15));
-    given().get(world.lock("orders")).then().body("lockDelaySeconds", equalTo(15));
-    world.acquire("orders", one);
-    problem(given().delete(world.lock("orders")), 409, "in-use");
-    one.with().delete(world.claim("orders", one)).then().statusCode(200);
-    given().delete(world.lock("orders")).then().statusCode(200);
-    given().get(world.lock("orders")).then().body("lockDelaySeconds", equalTo(0));
+    given().get(requests.lock("orders")).then().body("lockDelaySeconds", equalTo(15));
+    requests.acquire("orders", one);
+    problem(given().delete(requests.lock("orders")), 409, "in-use");
+    one.request().delete(requests.claim("orders", one)).then().statusCode(200);
+    given().delete(requests.lock("orders")).then().statusCode(200);
+    given().get(requests.lock("orders")).then().body("lockDelaySeconds", equalTo(0));
     problem(
         given()
             .contentType("application/json")
             .body("{\"lockDelaySeconds\":601}")
-            .put(world.lock("orders")),
+            .put(requests.lock("orders")),
         400,
         "limit-exceeded");
   }
@@ -409,7 +426,7 @@ class LocksResourceTest {
     "'a,', 400, invalid-name",
   })
   void namesAreChecked(String name, int status, String code) {
-    problem(one.with().urlEncodingEnabled(false).put(world.claim(name, one)), status, code);
+    problem(one.request().urlEncodingEnabled(false).put(requests.claim(name, one)), status, code);
   }
 
   @ParameterizedTest
@@ -420,37 +437,39 @@ class LocksResourceTest {
         "{\"note\":\"a\\u0007\"}"
       })
   void bodiesAreChecked(String body) {
-    problem(one.with(body).put(world.claim("orders", one)), 400, "invalid-field");
+    problem(one.request(body).put(requests.claim("orders", one)), 400, "invalid-field");
   }
 
   @Test
   void requestsAreChecked() {
     problem(
-        one.with().header("Prefer", "wait=61").put(world.claim("orders", one)),
+        one.request().header("Prefer", "wait=61").put(requests.claim("orders", one)),
         400,
         "wait-too-long");
-    problem(given().put(world.claim("orders", one)), 403, "invalid-secret");
+    problem(given().put(requests.claim("orders", one)), 403, "invalid-secret");
     problem(
-        one.with().put(world.lock("orders") + "/claims/fffffffffffffff"), 404, "unknown-session");
-    problem(one.with().put(world.lock("orders") + "/claims/nobody"), 404, "unknown-session");
-    problem(one.with().put(world.claim("orders", one) + "?wait=1"), 400, "unknown-parameter");
+        one.request().put(requests.lock("orders") + "/claims/fffffffffffffff"),
+        404,
+        "unknown-session");
+    problem(one.request().put(requests.lock("orders") + "/claims/nobody"), 404, "unknown-session");
+    problem(one.request().put(requests.claim("orders", one) + "?wait=1"), 400, "unknown-parameter");
     Client ended = Client.open();
     ended.end();
-    problem(ended.with().put(world.claim("orders", ended)), 404, "unknown-session");
+    problem(ended.request().put(requests.claim("orders", ended)), 404, "unknown-session");
     StringBuilder many = new StringBuilder("l0");
     for (int i = 1; i <= 16; i++) {
       many.append(",l").append(i);
     }
-    problem(one.with().put(world.claim(many.toString(), one)), 400, "limit-exceeded");
+    problem(one.request().put(requests.claim(many.toString(), one)), 400, "limit-exceeded");
   }
 
   /** Sends a waiting claim on its own socket, so that the test can disconnect. */
-  private Socket waitFor(String lock, Client client) throws IOException {
+  private Socket claimOnSocket(String lock, Client client) throws IOException {
     Socket socket = Http.connect();
     Http.write(
         socket,
         "PUT "
-            + world.claim(lock, client)
+            + requests.claim(lock, client)
             + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\nPrefer: wait=50\r\n"
             + SessionSecrets.HEADER
             + ": "
@@ -463,13 +482,13 @@ class LocksResourceTest {
   private void awaitWaiters(String lock, int waiters) {
     Http.await(
         waiters + " waiters",
-        () -> given().get(world.lock(lock)).jsonPath().getInt("waitersTotal") == waiters);
+        () -> given().get(requests.lock(lock)).jsonPath().getInt("waitersTotal") == waiters);
   }
 
-  private CompletableFuture<HttpResponse<String>> claimLater(
+  private CompletableFuture<HttpResponse<String>> claimAsync(
       String lock, Client client, int seconds, String query) {
     return Http.putLater(
-        world.claim(lock, client) + query,
+        requests.claim(lock, client) + query,
         "Prefer",
         "wait=" + seconds,
         SessionSecrets.HEADER,

@@ -34,7 +34,7 @@ class QueuesResourceTest extends WaitingRequests {
   private String mails;
 
   @BeforeEach
-  void nameThem() {
+  void createNamespace() {
     queues = Http.API + "/namespaces/" + Http.namespace() + "/queues";
     mails = queues + "/mails";
   }
@@ -54,18 +54,18 @@ class QueuesResourceTest extends WaitingRequests {
     return mails + "/consumers/" + session.id();
   }
 
-  private CompletableFuture<HttpResponse<String>> takeLater(Client session, int seconds) {
-    return session.later("PUT", consumer(session), "", seconds);
+  private CompletableFuture<HttpResponse<String>> takeAsync(Client session, int seconds) {
+    return session.sendAsync("PUT", consumer(session), "", seconds);
   }
 
   @Test
-  void givesAcknowledgesAndPutsBack() {
+  void takesAcknowledgesAndRequeues() {
     long first = add("ä");
     long second = add("b");
     assertTrue(second > first);
     Client one = Client.open();
     Client two = Client.open();
-    Response taken = one.with().put(consumer(one));
+    Response taken = one.request().put(consumer(one));
     taken
         .then()
         .statusCode(200)
@@ -73,13 +73,13 @@ class QueuesResourceTest extends WaitingRequests {
         .body("item.contentType", equalTo("text/plain"))
         .body("item.content", equalTo("ä"))
         .body("item.contentBase64", nullValue());
-    one.with()
+    one.request()
         .put(consumer(one))
         .then()
         .statusCode(200)
         .body("item.id", equalTo((int) first))
         .body("token", equalTo(taken.path("token")));
-    two.with().put(consumer(two)).then().statusCode(200).body("item.content", equalTo("b"));
+    two.request().put(consumer(two)).then().statusCode(200).body("item.content", equalTo("b"));
     given()
         .get(mails)
         .then()
@@ -89,29 +89,30 @@ class QueuesResourceTest extends WaitingRequests {
         .body("items.holder.session", contains(one.id(), two.id()))
         .body("items[0].holder.token", equalTo(taken.path("token")));
 
-    problem(one.with().delete(consumer(one) + "?token=1"), 412, "stale-token")
+    problem(one.request().delete(consumer(one) + "?token=1"), 412, "stale-token")
         .body("actual", equalTo(taken.path("token")));
-    one.with()
+    one.request()
         .delete(consumer(one) + "?token=" + taken.path("token") + "&requeue=true")
         .then()
         .statusCode(200)
         .body("requeued", equalTo(true));
-    Response again = one.with().put(consumer(one));
+    Response again = one.request().put(consumer(one));
     again.then().body("item.content", equalTo("ä"));
     assertNotEquals(taken.<Integer>path("token"), again.<Integer>path("token"));
-    one.with()
+    one.request()
         .delete(consumer(one) + "?token=" + again.path("token"))
         .then()
         .statusCode(200)
         .body("requeued", equalTo(false));
-    problem(one.with().delete(consumer(one) + "?token=" + again.path("token")), 412, "stale-token");
-    problem(one.with().put(consumer(one)), 404, "queue-empty");
+    problem(
+        one.request().delete(consumer(one) + "?token=" + again.path("token")), 412, "stale-token");
+    problem(one.request().put(consumer(one)), 404, "queue-empty");
     two.end();
-    one.with().put(consumer(one)).then().statusCode(200).body("item.content", equalTo("b"));
+    one.request().put(consumer(one)).then().statusCode(200).body("item.content", equalTo("b"));
   }
 
   @Test
-  void tellsBytesInBase64() {
+  void returnsBinaryContentAsBase64() {
     given()
         .config(Http.AS_IS)
         .contentType("image/png")
@@ -120,7 +121,7 @@ class QueuesResourceTest extends WaitingRequests {
         .then()
         .statusCode(201);
     Client one = Client.open();
-    one.with()
+    one.request()
         .put(consumer(one))
         .then()
         .body("item.contentBase64", equalTo("/wA="))
@@ -131,7 +132,7 @@ class QueuesResourceTest extends WaitingRequests {
   @Test
   void waitsForAnItem() throws Exception {
     Client one = Client.open();
-    CompletableFuture<HttpResponse<String>> waiting = takeLater(one, 30);
+    CompletableFuture<HttpResponse<String>> waiting = takeAsync(one, 30);
     awaitParked(1);
     add("a");
     assertEquals(200, waiting.get().statusCode(), waiting.get().body());
@@ -140,10 +141,10 @@ class QueuesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void manyWaitAndEachGetsAnItemOfItsOwn() throws Exception {
+  void givesEachWaiterDistinctItem() throws Exception {
     List<CompletableFuture<HttpResponse<String>>> waiting = new ArrayList<>();
     for (int i = 0; i < 40; i++) {
-      waiting.add(takeLater(Client.open(), 50));
+      waiting.add(takeAsync(Client.open(), 50));
     }
     awaitParked(40);
     TreeSet<Long> added = new TreeSet<>();
@@ -162,40 +163,40 @@ class QueuesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void oneWhoWaitsGetsWhatADeadOneHad() throws Exception {
+  void givesWaiterItemOfEndedSession() throws Exception {
     add("a");
-    Client dead = Client.open();
-    dead.with().put(consumer(dead)).then().statusCode(200);
+    Client expired = Client.open();
+    expired.request().put(consumer(expired)).then().statusCode(200);
     Client one = Client.open();
-    CompletableFuture<HttpResponse<String>> waiting = takeLater(one, 30);
+    CompletableFuture<HttpResponse<String>> waiting = takeAsync(one, 30);
     awaitParked(1);
-    dead.end();
+    expired.end();
     assertEquals(200, waiting.get().statusCode(), waiting.get().body());
-    problem(dead.with().put(consumer(dead)), 404, "unknown-session");
+    problem(expired.request().put(consumer(expired)), 404, "unknown-session");
   }
 
   @Test
-  void aSessionThatEndsWhileItWaitsIsToldAtOnce() throws Exception {
+  void failsWaitWhenSessionEnds() throws Exception {
     Client one = Client.open();
-    CompletableFuture<HttpResponse<String>> waiting = takeLater(one, 60);
+    CompletableFuture<HttpResponse<String>> waiting = takeAsync(one, 60);
     awaitParked(1);
 
     one.end();
 
-    HttpResponse<String> told = waiting.get(20, TimeUnit.SECONDS);
-    assertEquals(404, told.statusCode());
-    assertEquals("unknown-session", JsonPath.from(told.body()).getString("code"));
+    HttpResponse<String> response = waiting.get(20, TimeUnit.SECONDS);
+    assertEquals(404, response.statusCode());
+    assertEquals("unknown-session", JsonPath.from(response.body()).getString("code"));
   }
 
   @Test
-  void waitsInVain() throws Exception {
+  void claimsNothingAfterTimeoutOrSessionEnd() throws Exception {
     Client one = Client.open();
-    HttpResponse<String> answer = takeLater(one, 1).get();
-    assertEquals(404, answer.statusCode());
-    assertTrue(answer.body().contains("\"queue-empty\""), answer.body());
+    HttpResponse<String> response = takeAsync(one, 1).get();
+    assertEquals(404, response.statusCode());
+    assertTrue(response.body().contains("\"queue-empty\""), response.body());
 
     Client two = Client.open();
-    CompletableFuture<HttpResponse<String>> waiting = takeLater(two, 30);
+    CompletableFuture<HttpResponse<String>> waiting = takeAsync(two, 30);
     awaitParked(1);
     two.end();
     add("for nobody");
@@ -205,7 +206,7 @@ class QueuesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void aClientThatGoesAwayLeavesNothing() throws Exception {
+  void cancelsWaitOnDisconnect() throws Exception {
     Client one = Client.open();
     try (Socket socket = Http.connect()) {
       Http.write(
@@ -248,18 +249,18 @@ class QueuesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void refusesWhatIsWrong() {
+  void rejectsInvalidRequests() {
     Client one = Client.open();
     Client two = Client.open();
     problem(given().put(consumer(one)), 403, "invalid-secret");
-    problem(two.with().put(consumer(one)), 403, "invalid-secret");
-    problem(one.with().put(mails + "/consumers/xyz"), 404, "unknown-session");
-    problem(one.with().put(mails + "/consumers/1"), 404, "unknown-session");
-    problem(one.with().put(queues + "/.x/consumers/" + one.id()), 400, "invalid-name");
-    problem(one.with().delete(consumer(one)), 400, "invalid-parameter");
-    problem(one.with().delete(consumer(one) + "?token=x"), 400, "invalid-parameter");
-    problem(one.with().delete(consumer(one) + "?token=7"), 412, "stale-token");
-    problem(one.with().header("Prefer", "wait=100").put(consumer(one)), 400, "wait-too-long");
+    problem(two.request().put(consumer(one)), 403, "invalid-secret");
+    problem(one.request().put(mails + "/consumers/xyz"), 404, "unknown-session");
+    problem(one.request().put(mails + "/consumers/1"), 404, "unknown-session");
+    problem(one.request().put(queues + "/.x/consumers/" + one.id()), 400, "invalid-name");
+    problem(one.request().delete(consumer(one)), 400, "invalid-parameter");
+    problem(one.request().delete(consumer(one) + "?token=x"), 400, "invalid-parameter");
+    problem(one.request().delete(consumer(one) + "?token=7"), 412, "stale-token");
+    problem(one.request().header("Prefer", "wait=100").put(consumer(one)), 400, "wait-too-long");
     problem(given().body(new byte[64 * 1024 + 1]).post(mails + "/items"), 413, "body-too-large");
     problem(
         given().body("a").post(Http.API + "/namespaces/nowhere/queues/a/items"),

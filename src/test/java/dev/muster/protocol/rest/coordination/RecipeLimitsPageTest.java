@@ -4,7 +4,7 @@ import static dev.muster.LimitsPage.number;
 import static dev.muster.LimitsPage.row;
 
 import dev.muster.LimitsPage;
-import dev.muster.audit.AuditTrail;
+import dev.muster.audit.AuditEvents;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.service.RequestLimits;
 import java.util.List;
@@ -25,25 +25,25 @@ class RecipeLimitsPageTest {
 
   @Test
   void documentsLockLimits() {
-    LimitsPage.assertTells(
+    LimitsPage.assertTable(
         "limits.md",
         "Locks, elections, semaphores",
         List.of(
             row("Name", number(CoordinationLimits.NAME_LENGTH_MAX) + " characters"),
             row("Holders, waiters (each)", number(CoordinationLimits.CONTENDERS_MAX)),
             row("Locks acquired together", number(CoordinationLimits.LOCKS_TOGETHER_MAX)),
-            row("Fences per write", number(CoordinationLimits.FENCES_MAX)),
+            row("Fences per write", number(CoordinationLimits.FENCES_PER_WRITE_MAX)),
             row("Permits per semaphore", number(CoordinationLimits.PERMITS_MAX)),
             row("Lock delay", number(CoordinationLimits.LOCK_DELAY_MILLIS_MAX / 1_000) + " s"),
             row("Claim note", number(CoordinationLimits.NOTE_BYTES_MAX) + " bytes"),
             row("Leader proclamation", kibibytes(CoordinationLimits.PROCLAMATION_BYTES_MAX)),
             row("Wait per request in seconds", number(RequestLimits.WAIT_SECONDS_MAX)),
-            row("Records of forced operations", number(AuditTrail.RECORDS_MAX))));
+            row("Records of forced operations", number(AuditEvents.RECORDS_MAX))));
   }
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTells("limits.md", "Counters, queues, groups, barriers", rows());
+    LimitsPage.assertTable("limits.md", "Counters, queues, groups, barriers", rows());
   }
 
   private static String kibibytes(long value) {

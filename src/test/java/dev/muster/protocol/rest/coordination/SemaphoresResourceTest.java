@@ -14,13 +14,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class SemaphoresResourceTest {
-  private CoordinationRequests world;
+  private CoordinationRequests requests;
   private Client one;
   private Client two;
 
   @BeforeEach
   void open() {
-    world = new CoordinationRequests();
+    requests = new CoordinationRequests();
     one = Client.open();
     two = Client.open();
   }
@@ -29,59 +29,61 @@ class SemaphoresResourceTest {
     given()
         .contentType("application/json")
         .body("{\"permits\":" + permits + "}")
-        .put(world.semaphore("pool"))
+        .put(requests.semaphore("pool"))
         .then()
         .statusCode(200)
         .body("permits", equalTo((int) permits));
   }
 
   @Test
-  void grantsAsManyPermitsAsThereAre() {
-    problem(given().get(world.semaphore("pool")), 404, "unknown-semaphore");
-    problem(one.with().put(world.permits("pool", one)), 404, "unknown-semaphore");
+  void grantsUpToConfiguredPermits() {
+    problem(given().get(requests.semaphore("pool")), 404, "unknown-semaphore");
+    problem(one.request().put(requests.permits("pool", one)), 404, "unknown-semaphore");
     define(3);
-    one.with("{\"permits\":2}").put(world.permits("pool", one)).then().statusCode(200);
-    problem(two.with("{\"permits\":2}").put(world.permits("pool", two)), 409, "not-acquired");
-    problem(two.with("{\"permits\":4}").put(world.permits("pool", two)), 400, "invalid-permits");
-    two.with().put(world.permits("pool", two)).then().statusCode(200);
+    one.request("{\"permits\":2}").put(requests.permits("pool", one)).then().statusCode(200);
+    problem(two.request("{\"permits\":2}").put(requests.permits("pool", two)), 409, "not-acquired");
+    problem(
+        two.request("{\"permits\":4}").put(requests.permits("pool", two)), 400, "invalid-permits");
+    two.request().put(requests.permits("pool", two)).then().statusCode(200);
     given()
-        .get(world.semaphore("pool"))
+        .get(requests.semaphore("pool"))
         .then()
         .body("permits", equalTo(3))
         .body("free", equalTo(0))
         .body("holders.permits", contains(2, 1));
-    problem(two.with("{\"permits\":2}").put(world.permits("pool", two)), 409, "claim-differs");
-    one.with().delete(world.permits("pool", one)).then().statusCode(200);
-    given().get(world.semaphore("pool")).then().body("free", equalTo(2));
-    given().get(world.base + "/semaphores").then().body("semaphores.free", contains(2));
+    problem(
+        two.request("{\"permits\":2}").put(requests.permits("pool", two)), 409, "claim-differs");
+    one.request().delete(requests.permits("pool", one)).then().statusCode(200);
+    given().get(requests.semaphore("pool")).then().body("free", equalTo(2));
+    given().get(requests.base + "/semaphores").then().body("semaphores.free", contains(2));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"0", "-1", "1000001", "9223372036854775807"})
-  void aSemaphoreHasAtLeastOnePermitAndNotTooMany(String permits) {
+  void rejectsCapacityOutOfRange(String permits) {
     problem(
         given()
             .contentType("application/json")
             .body("{\"permits\":" + permits + "}")
-            .put(world.semaphore("pool")),
+            .put(requests.semaphore("pool")),
         400,
         "invalid-permits");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"0", "-1", "-9223372036854775808"})
-  void aClaimIsForAtLeastOnePermit(String permits) {
+  void rejectsClaimForFewerThanOnePermit(String permits) {
     define(3);
     problem(
-        one.with("{\"permits\":" + permits + "}").put(world.permits("pool", one)),
+        one.request("{\"permits\":" + permits + "}").put(requests.permits("pool", one)),
         400,
         "invalid-permits");
   }
 
   @Test
-  void theNumberOfPermitsIsNeeded() {
+  void requiresNumberOfPermits() {
     problem(
-        given().contentType("application/json").body("{}").put(world.semaphore("pool")),
+        given().contentType("application/json").body("{}").put(requests.semaphore("pool")),
         400,
         "missing-field");
   }

@@ -14,7 +14,7 @@ import dev.muster.protocol.rest.WaitingRequests;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
@@ -53,7 +53,7 @@ class AllServicesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void listsThoseOfAllNamespaces() {
+  void listsServicesOfAllNamespaces() {
     String one = Http.namespace();
     String two = Http.namespace();
     register(one, "every-b", "1");
@@ -73,11 +73,11 @@ class AllServicesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void whatClientsOfZooKeeperKeepBesideIsNoService() {
+  void ignoresZooKeeperClientsNodes() {
     Path application = Path.of("/services/dubbo-app");
     List<Change> changes =
         List.of(
-            new Change.Ensure(application, Life.persistent()),
+            new Change.Ensure(application, NodeLifetime.persistent()),
             Change.Create.persistent(application.child("10.0.0.1:20880"), Bytes.utf8("{}")));
     store.submit(new Command.Transact(List.of(), changes)).join();
     get(ALL + "?search=20880").body("services", empty());
@@ -98,7 +98,7 @@ class AllServicesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void tellsWhoseAServiceIsAndWhatItDoes() {
+  void listsOwnerAndDescription() {
     String namespace = Http.namespace();
     String services = Http.API + "/namespaces/" + namespace + "/services";
     register(namespace, "told-not", "1");
@@ -128,7 +128,7 @@ class AllServicesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void tellsHowManyAreOutOnPurpose() {
+  void countsDrainedInstances() {
     String namespace = Http.namespace();
     for (String id : List.of("1", "2", "3")) {
       register(namespace, "out-on-purpose", id);
@@ -161,7 +161,7 @@ class AllServicesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void findsThoseThatFail() {
+  void filtersFailingServices() {
     String namespace = Http.namespace();
     String services = Http.API + "/namespaces/" + namespace + "/services";
     for (String service : List.of("ill-drained", "ill-guarded", "ill-kept", "ill-not")) {
@@ -173,17 +173,20 @@ class AllServicesResourceTest extends WaitingRequests {
     get(services + "?failing=true").body("services", empty());
     given().put(instance(namespace, "ill-drained", "2") + "/drain").then().statusCode(200);
     Path path = Path.of("/services/" + namespace);
-    Bytes guard =
+    Bytes protection =
         Bytes.utf8("{\"sinceMillis\":1,\"lost\":2,\"of\":3,\"threshold\":0.5,\"untilMillis\":9}");
-    Map<String, String> kept = Map.of("health", "critical", "kept", "zone");
+    Map<String, String> protectedAttributes = Map.of("health", "critical", "kept", "zone");
     store
         .submit(
             new Command.Transact(
                 List.of(),
                 List.of(
                     new Change.Put(
-                        path.resolve("ill-guarded/.guard"), guard, Change.attributes(Map.of())),
-                    new Change.SetAttributes(path.resolve("ill-kept/1"), Change.attributes(kept)))))
+                        path.resolve("ill-guarded/.guard"),
+                        protection,
+                        Change.attributes(Map.of())),
+                    new Change.SetAttributes(
+                        path.resolve("ill-kept/1"), Change.attributes(protectedAttributes)))))
         .join();
     for (String listing : List.of(services + "?failing=true", ALL + "?search=ill-&failing")) {
       get(listing)
@@ -201,7 +204,7 @@ class AllServicesResourceTest extends WaitingRequests {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5, 6})
-  void pagesGoOnWhereTheyWereWhileOthersRegister(int limit) {
+  void paginatesDuringConcurrentRegistrations(int limit) {
     List<String> namespaces = Stream.of(Http.namespace(), Http.namespace()).sorted().toList();
     String prefix = "paged-" + limit + "-";
     List<String> expected = new ArrayList<>();
@@ -227,7 +230,7 @@ class AllServicesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void aPollIsAnsweredByTheNextRegistration() throws Exception {
+  void registrationWakesLongPoll() throws Exception {
     String namespace = Http.namespace();
     register(namespace, "polled", "1");
     String path = ALL + "?search=polled";
@@ -248,7 +251,7 @@ class AllServicesResourceTest extends WaitingRequests {
     "cursor=AAAA, invalid-cursor",
     "namespace=shop, unknown-parameter"
   })
-  void strangeParametersAreRefused(String query, String code) {
+  void rejectsInvalidParameters(String query, String code) {
     problem(given().get(ALL + "?" + query), 400, code);
     String namespace = Http.API + "/namespaces/" + Http.namespace();
     problem(given().get(namespace + "/services?" + query), 400, code);

@@ -59,7 +59,7 @@ class BulkResourceTest {
 
   /** Hundreds of realistic registrations exceed the body limit of other requests. */
   @Test
-  void hundredsThatHaveMuchToTellAreRegistered() {
+  void acceptsHundredsOfLargeRegistrations() {
     String metadata = ",\"metadata\":{\"about\":\"" + "a".repeat(1_000) + "\"}}}";
     String body = many("register", 500).replace("80}}", "80" + metadata);
     assertTrue(body.length() > 500_000, () -> "only " + body.length());
@@ -80,7 +80,7 @@ class BulkResourceTest {
     List<String> sessions =
         bulk(many("renew", 500)).body("failed", equalTo(0)).extract().path("results.session");
     sessions.forEach(
-        session -> assertTrue(heartbeats.heard().contains(SessionId.parse(session).getAsLong())));
+        session -> assertTrue(heartbeats.renewed().contains(SessionId.parse(session).getAsLong())));
     bulk(many("deregister", 500)).body("results.status", everyItem(equalTo(200)));
     given().get(namespace + "/services").then().body("services.instances.sum()", equalTo(0));
     bulk(many("renew", 500))
@@ -91,7 +91,7 @@ class BulkResourceTest {
   }
 
   @Test
-  void eachFailsForItself() {
+  void entriesFailIndependently() {
     bulk("{\"register\":["
             + register("cart", "good")
             + ","
@@ -116,10 +116,10 @@ class BulkResourceTest {
 
   /** A malformed entry gets the same error as a single request, and the other entries succeed. */
   @Test
-  void oneThatIsMalformedFailsForItself() {
+  void malformedEntryFailsAlone() {
     bulk("{\"register\":[" + register("cart", "good") + "]}").body("failed", equalTo(0));
     String instance = namespace + "/services/cart/instances/a";
-    List<String> wrong =
+    List<String> malformed =
         List.of(
             "{\"address\":\"x\",\"port\":\"80\"}",
             "{\"address\":\"x\",\"port\":80,\"tll\":5}",
@@ -130,7 +130,7 @@ class BulkResourceTest {
             "{\"address\":\"\\ud800\",\"port\":80}",
             "{\"address\":\"x\",\"port\":80,\"checks\":5}");
     String entries =
-        wrong.stream()
+        malformed.stream()
             .map(body -> "{\"service\":\"cart\",\"id\":\"a\",\"instance\":" + body + "}")
             .collect(Collectors.joining(","));
     ValidatableResponse all =
@@ -140,12 +140,12 @@ class BulkResourceTest {
                 + "{\"service\":\"cart\",\"id\":\"good\",\"tll\":5},5],"
                 + "\"deregister\":[{\"service\":7,\"id\":\"good\"}]}")
             .statusCode(200)
-            .body("failed", equalTo(wrong.size() + 3));
-    for (int i = 0; i < wrong.size(); i++) {
-      JsonPath alone =
+            .body("failed", equalTo(malformed.size() + 3));
+    for (int i = 0; i < malformed.size(); i++) {
+      JsonPath singleResponse =
           given()
               .contentType("application/json")
-              .body(wrong.get(i))
+              .body(malformed.get(i))
               .put(instance)
               .then()
               .statusCode(400)
@@ -154,11 +154,11 @@ class BulkResourceTest {
       all.body("results[" + i + "].status", equalTo(400))
           .body("results[" + i + "].service", equalTo("cart"))
           .body("results[" + i + "].id", equalTo("a"))
-          .body("results[" + i + "].problem.code", equalTo(alone.get("code")))
-          .body("results[" + i + "].problem.field", equalTo(alone.get("field")))
-          .body("results[" + i + "].problem.detail", equalTo(alone.get("detail")));
+          .body("results[" + i + "].problem.code", equalTo(singleResponse.get("code")))
+          .body("results[" + i + "].problem.field", equalTo(singleResponse.get("field")))
+          .body("results[" + i + "].problem.detail", equalTo(singleResponse.get("detail")));
     }
-    int renewed = wrong.size();
+    int renewed = malformed.size();
     all.body("results[" + renewed + "].status", equalTo(200))
         .body("results[" + (renewed + 1) + "].problem.code", equalTo("unknown-field"))
         .body("results[" + (renewed + 1) + "].problem.field", equalTo("tll"))
@@ -170,7 +170,7 @@ class BulkResourceTest {
   }
 
   @Test
-  void whatIsWrongAroundTheEntriesIsRefused() {
+  void rejectsMalformedEnvelope() {
     bulk("{\"renew\":[{\"service\":\"cart\",\"id\":\"a\"}").statusCode(400);
     bulk("{\"renew\":{\"service\":\"cart\",\"id\":\"a\"}}")
         .statusCode(400)
@@ -181,7 +181,7 @@ class BulkResourceTest {
   }
 
   @Test
-  void aRenewalMayTellHowTheInstanceDoes() {
+  void renewalCanReportHealth() {
     bulk("{\"register\":[" + register("cart", "a") + "," + register("cart", "b") + "]}")
         .body("failed", equalTo(0));
     bulk("{\"renew\":[{\"service\":\"cart\",\"id\":\"a\",\"status\":\"fail\",\"output\":\"db is gone\"},"
@@ -198,7 +198,7 @@ class BulkResourceTest {
   }
 
   @Test
-  void whereThereIsNoNamespaceThereIsNothingToRenew() {
+  void rejectsRenewalInUnknownNamespace() {
     namespace += "-none";
     bulk("{\"renew\":[{\"service\":\"cart\",\"id\":\"a\"}]}")
         .body("results[0].status", equalTo(404))
@@ -206,7 +206,7 @@ class BulkResourceTest {
   }
 
   @Test
-  void isBounded() {
+  void rejectsOversizedOrEmptyRequest() {
     bulk(many("register", 501))
         .statusCode(400)
         .body("limit", equalTo("bulk.instances"))
@@ -216,7 +216,7 @@ class BulkResourceTest {
   }
 
   @Test
-  void aNamespaceHasNoMoreInstancesThanItMay() {
+  void enforcesInstanceQuota() {
     given()
         .contentType("application/json")
         .body("{\"instancesMax\":3}")

@@ -76,7 +76,7 @@ class ChecksTest {
     return given().get(INSTANCE).path("health");
   }
 
-  private static String why() {
+  private static String checkOutput() {
     return given().get(INSTANCE).path("components.'check:web'.output");
   }
 
@@ -85,7 +85,7 @@ class ChecksTest {
   }
 
   @Test
-  void aServerThatGetsWellAndIllIsListedSo() {
+  void healthFollowsServerStatus() {
     register(
         "[{\"id\":\"web\",\"type\":\"http\",\"path\":\"/health\",\"intervalSeconds\":1,"
             + "\"timeoutMillis\":900,\"unhealthyThreshold\":1}]");
@@ -107,7 +107,9 @@ class ChecksTest {
     awaitHealth("warning");
     status = 500;
     awaitHealth("critical");
-    for (int i = 0; i < 10 && !why().contains("500"); i++) { // A probe timed out on a busy machine.
+    for (int i = 0;
+        i < 10 && !checkOutput().contains("500");
+        i++) { // A probe timed out on a busy machine.
       status = 200;
       awaitHealth("passing");
       status = 500;
@@ -124,7 +126,7 @@ class ChecksTest {
   }
 
   @Test
-  void saysWhatIsWrongWithChecks() {
+  void rejectsInvalidChecks() {
     given()
         .contentType("application/json")
         .body(

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.WaitingRequests;
-import dev.muster.store.replicated.MemoryPeers;
+import dev.muster.store.replicated.peer.MemoryPeers;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.restassured.path.json.JsonPath;
@@ -42,7 +42,7 @@ class DrainResourceTest extends WaitingRequests {
   private String instances;
 
   @BeforeEach
-  void inANamespaceOfItsOwn() {
+  void createNamespace() {
     services = Http.API + "/namespaces/" + Http.namespace() + "/services";
     instances = services + "/cart/instances";
   }
@@ -67,10 +67,10 @@ class DrainResourceTest extends WaitingRequests {
   }
 
   private CompletableFuture<JsonPath> drainLater(String id) {
-    return drainAnswer(id).thenApply(answer -> new JsonPath(answer.body()));
+    return drainResponse(id).thenApply(response -> new JsonPath(response.body()));
   }
 
-  private CompletableFuture<HttpResponse<String>> drainAnswer(String id) {
+  private CompletableFuture<HttpResponse<String>> drainResponse(String id) {
     HttpRequest request =
         HttpRequest.newBuilder(
                 URI.create(
@@ -98,8 +98,8 @@ class DrainResourceTest extends WaitingRequests {
   }
 
   private static long etag(CompletableFuture<HttpResponse<String>> poll) throws Exception {
-    HttpResponse<String> answer = poll.get(40, TimeUnit.SECONDS);
-    return Long.parseLong(answer.headers().firstValue("ETag").orElseThrow().replace("\"", ""));
+    HttpResponse<String> response = poll.get(40, TimeUnit.SECONDS);
+    return Long.parseLong(response.headers().firstValue("ETag").orElseThrow().replace("\"", ""));
   }
 
   private long list() {
@@ -111,7 +111,7 @@ class DrainResourceTest extends WaitingRequests {
   }
 
   @Test
-  void aDrainedInstanceIsInNoNewAnswerAndGoesOnToLive() {
+  void drainedInstanceLeavesTrafficButStaysRegistered() {
     register("a");
     register("b");
     long revision =
@@ -142,7 +142,7 @@ class DrainResourceTest extends WaitingRequests {
   }
 
   @Test
-  void aNewProcessIsNotDrained() {
+  void newRegistrationIsNotDrained() {
     register("a");
     drain("a", 0);
     given().delete(instances + "/a").then().statusCode(200);
@@ -158,7 +158,7 @@ class DrainResourceTest extends WaitingRequests {
   }
 
   @Test
-  void theAnswerComesOnceAllSubscribersHaveConfirmed() throws Exception {
+  void respondsOnceAllSubscribersConfirm() throws Exception {
     register("a");
     long known = list();
     var one = poll("one", known);
@@ -171,30 +171,30 @@ class DrainResourceTest extends WaitingRequests {
         .body("total", equalTo(2))
         .body("silentNodes", empty());
     CompletableFuture<JsonPath> drained = drainLater("a");
-    long without = etag(one);
-    assertEquals(without, etag(two));
+    long drainedRevision = etag(one);
+    assertEquals(drainedRevision, etag(two));
     assertFalse(one.get().body().contains("\"a\""), one.get().body());
-    var oneAgain = poll("one", without);
+    var oneAgain = poll("one", drainedRevision);
     awaitParked(2); // The poll and the waiting drain request.
     drain("a", 1)
         .body("drained", equalTo(false))
         .body("unconfirmed.client", contains("two"))
         .body("unconfirmed.kind", contains("poll"))
-        .body("unconfirmed.told", contains((int) without))
+        .body("unconfirmed.told", contains((int) drainedRevision))
         .body("unconfirmed.confirmed", contains((int) known))
         .header("Preference-Applied", equalTo("wait=1"));
     assertFalse(drained.isDone());
-    var twoAgain = poll("two", without);
-    JsonPath proof = drained.get(40, TimeUnit.SECONDS);
-    assertTrue(proof.getBoolean("drained"));
-    assertEquals(0, proof.getList("unconfirmed").size());
+    var twoAgain = poll("two", drainedRevision);
+    JsonPath result = drained.get(40, TimeUnit.SECONDS);
+    assertTrue(result.getBoolean("drained"));
+    assertEquals(0, result.getList("unconfirmed").size());
     register("b");
     etag(oneAgain);
     etag(twoAgain);
   }
 
   @Test
-  void theCompactFormHasNobodyWhoIsDrained() throws Exception {
+  void compactFormOmitsDrainedInstances() throws Exception {
     register("a");
     register("b");
     long known = list();
@@ -203,18 +203,18 @@ class DrainResourceTest extends WaitingRequests {
     var poll = poll("proxy", known, compact);
     awaitParked(1);
     CompletableFuture<JsonPath> drained = drainLater("a");
-    long without = etag(poll);
+    long drainedRevision = etag(poll);
     assertFalse(poll.get().body().contains("\"a\""), poll.get().body());
     drain("a", 0).body("drained", equalTo(false)).body("unconfirmed.client", contains("proxy"));
     assertFalse(drained.isDone());
-    var again = poll("proxy", without, compact);
+    var again = poll("proxy", drainedRevision, compact);
     assertTrue(drained.get(40, TimeUnit.SECONDS).getBoolean("drained"));
     register("c");
     etag(again);
   }
 
   @Test
-  void whoHasTheFirstOfSeveralPagesIsNotTakenForKnowingTheOthers() throws Exception {
+  void unchangedFirstPageDoesNotConfirmDrain() throws Exception {
     register("a");
     register("b");
     register("c");
@@ -225,9 +225,9 @@ class DrainResourceTest extends WaitingRequests {
         .body("drained", equalTo(false))
         .body("unconfirmed.client", contains("pager"))
         .body("unconfirmed.confirmed", contains((int) known));
-    long without = etag(page);
-    assertTrue(without > known);
-    var again = poll("pager", without, "?limit=2");
+    long drainedRevision = etag(page);
+    assertTrue(drainedRevision > known);
+    var again = poll("pager", drainedRevision, "?limit=2");
     awaitParked(1);
     drain("c", 0).body("drained", equalTo(true));
     register("d");
@@ -236,38 +236,38 @@ class DrainResourceTest extends WaitingRequests {
 
   @ParameterizedTest
   @ValueSource(strings = {"undrained", "registered again", "deregistered"})
-  void aDrainThatWasEndedMeanwhileProvesNothing(String how) throws Exception {
+  void cancelledDrainIsNotReportedAsDrained(String ending) throws Exception {
     register("a");
     register("b");
     long known = list();
     var poll = poll("one", known);
     awaitParked(1);
-    CompletableFuture<HttpResponse<String>> drained = drainAnswer("a");
+    CompletableFuture<HttpResponse<String>> drained = drainResponse("a");
     etag(poll);
-    if (how.equals("undrained")) {
+    if (ending.equals("undrained")) {
       given().delete(instances + "/a/drain").then().statusCode(200);
     } else {
       given().delete(instances + "/a").then().statusCode(200);
     }
-    if (how.equals("registered again")) {
+    if (ending.equals("registered again")) {
       register("a");
     }
     var again = poll("one", list());
-    HttpResponse<String> answer = drained.get(40, TimeUnit.SECONDS);
-    if (how.equals("deregistered")) {
-      assertEquals(404, answer.statusCode());
-      assertEquals("unknown-instance", new JsonPath(answer.body()).getString("code"));
+    HttpResponse<String> response = drained.get(40, TimeUnit.SECONDS);
+    if (ending.equals("deregistered")) {
+      assertEquals(404, response.statusCode());
+      assertEquals("unknown-instance", new JsonPath(response.body()).getString("code"));
     } else {
-      assertEquals(200, answer.statusCode());
-      assertFalse(new JsonPath(answer.body()).getBoolean("draining"), answer.body());
-      assertFalse(answer.body().contains("\"drained\""), answer.body());
+      assertEquals(200, response.statusCode());
+      assertFalse(new JsonPath(response.body()).getBoolean("draining"), response.body());
+      assertFalse(response.body().contains("\"drained\""), response.body());
     }
     register("c");
     etag(again);
   }
 
   @Test
-  void aSubscriberThatIsGoneIsMissedForAWhile() throws Exception {
+  void disconnectedSubscriberStaysUnconfirmed() throws Exception {
     register("a");
     long known = list();
     try (Socket socket = Http.connect()) {
@@ -292,7 +292,7 @@ class DrainResourceTest extends WaitingRequests {
   }
 
   @Test
-  void aStreamConfirmsByASecondRequest() throws Exception {
+  void streamConfirmsWithSeparateRequest() throws Exception {
     register("a");
     try (Socket socket = Http.connect()) {
       Http.write(
@@ -301,7 +301,7 @@ class DrainResourceTest extends WaitingRequests {
               + instances
               + " HTTP/1.1\r\nHost: x\r\nMuster-Client: s1\r\nAccept: text/event-stream\r\n\r\n");
       Http.readUntil(socket, "bookmark");
-      long without =
+      long drainedRevision =
           drain("a", 0)
               .body("drained", equalTo(false))
               .body("unconfirmed.kind", contains("stream"))
@@ -311,9 +311,11 @@ class DrainResourceTest extends WaitingRequests {
               .getLong("revision");
       Http.readUntil(socket, "\"draining\"");
       drain("a", 0).body("drained", equalTo(false));
-      confirm("s1", without).statusCode(200).body("confirmed", equalTo((int) without));
+      confirm("s1", drainedRevision)
+          .statusCode(200)
+          .body("confirmed", equalTo((int) drainedRevision));
       drain("a", 0).body("drained", equalTo(true));
-      confirm("s2", without).statusCode(404).body("code", equalTo("unknown-subscriber"));
+      confirm("s2", drainedRevision).statusCode(404).body("code", equalTo("unknown-subscriber"));
       confirm("s1", Long.MAX_VALUE)
           .statusCode(400)
           .body("code", equalTo("invalid-field"))
@@ -331,7 +333,7 @@ class DrainResourceTest extends WaitingRequests {
   }
 
   @Test
-  void aNodeThatIsSilentIsNamed() {
+  void reportsUnresponsiveNode() {
     MemoryPeers other = peers.join("other");
     try {
       register("a");
@@ -347,7 +349,7 @@ class DrainResourceTest extends WaitingRequests {
   }
 
   @Test
-  void whoOnlyLooksIsNoSubscriber() {
+  void anonymousReadDoesNotSubscribe() {
     register("a");
     list();
     subscribers().body("total", equalTo(0));
@@ -361,7 +363,7 @@ class DrainResourceTest extends WaitingRequests {
 
   @ParameterizedTest
   @ValueSource(strings = {"with space", "a/b", "ä"})
-  void aMalformedNameIsRefused(String client) {
+  void rejectsMalformedClientName(String client) {
     given()
         .header("Muster-Client", client)
         .get(instances)
@@ -372,7 +374,7 @@ class DrainResourceTest extends WaitingRequests {
   }
 
   @Test
-  void inAnUnknownNamespaceNobodyFollows() {
+  void rejectsSubscriberListOfUnknownNamespace() {
     given()
         .get(Http.API + "/namespaces/none/services/cart/subscribers")
         .then()

@@ -49,7 +49,7 @@ class HostsResourceTest {
   }
 
   @Test
-  void aHostGetsNoTrafficUntilItIsBack() {
+  void hostGetsNoTrafficDuringMaintenance() {
     register("cart", "here", "10.7.0.1");
     register("cart", "there", "10.7.0.11");
     register("pay", "here", "10.7.0.1");
@@ -86,7 +86,7 @@ class HostsResourceTest {
   }
 
   @Test
-  void anAddressIsTheSameInEverySpelling() {
+  void matchesEquivalentAddressForms() {
     register("cart", "six", "2001:0db8:0:0:0:0:0:7");
     register("cart", "name", "Cart-7.Example");
     begin("2001:db8::7", "why not").statusCode(200).body("instances", equalTo(1));
@@ -106,7 +106,7 @@ class HostsResourceTest {
         "10.7.0.2 | '' | limit-exceeded",
         "10.7.0.2 | a\\u0001 | invalid-field"
       })
-  void saysWhatIsWrong(String address, String reason, String code) {
+  void rejectsInvalidAddressOrReason(String address, String reason, String code) {
     begin(address, reason).statusCode(400).body("code", equalTo(code));
   }
 }

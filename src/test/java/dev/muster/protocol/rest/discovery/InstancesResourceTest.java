@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.protocol.rest.RawRequest;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
@@ -65,8 +65,8 @@ public class InstancesResourceTest {
         "n" + Integer.toHexString((test.getTestMethod() + test.getDisplayName()).hashCode());
     List<Change> changes =
         List.of(
-            new Change.Ensure(NamespaceNodes.path(namespace), Life.persistent()),
-            new Change.Ensure(NamespaceNodes.services(namespace), Life.persistent()));
+            new Change.Ensure(NamespaceNodes.path(namespace), NodeLifetime.persistent()),
+            new Change.Ensure(NamespaceNodes.services(namespace), NodeLifetime.persistent()));
     store.submit(new Command.Transact(List.of(), changes)).join();
     services = "/api/v1/namespaces/" + namespace + "/services";
     instances = services + "/cart/instances";
@@ -112,7 +112,7 @@ public class InstancesResourceTest {
         .statusCode(200)
         .header("Muster-Lease-Seconds", "15")
         .body("session", equalTo(session));
-    assertTrue(heartbeats.heard().contains(SessionId.parse(session).getAsLong()));
+    assertTrue(heartbeats.renewed().contains(SessionId.parse(session).getAsLong()));
     list("").header("ETag", registered.header("ETag"));
 
     given().delete(instances + "/cart-1").then().statusCode(200).body("id", equalTo("cart-1"));
@@ -254,27 +254,27 @@ public class InstancesResourceTest {
     json(BODY).put(services + "/other/instances/x").then().statusCode(201);
     put("/cart-1", BODY);
 
-    HttpResponse<String> answer = poll.get(20, TimeUnit.SECONDS);
-    assertEquals(200, answer.statusCode());
-    assertTrue(answer.body().contains("cart-1"), answer.body());
+    HttpResponse<String> response = poll.get(20, TimeUnit.SECONDS);
+    assertEquals(200, response.statusCode());
+    assertTrue(response.body().contains("cart-1"), response.body());
   }
 
   @Test
-  void aPollEndsWith304AndHeartbeatsWakeNobody() throws Exception {
+  void heartbeatsDoNotWakeLongPoll() throws Exception {
     put("/cart-1", BODY);
     String etag = list("").extract().header("ETag");
     CompletableFuture<HttpResponse<String>> poll = poll(instances, etag, 1);
     given().put(instances + "/cart-1/lease").then().statusCode(200);
     put("/cart-1", BODY).then().statusCode(200);
 
-    HttpResponse<String> answer = poll.get(20, TimeUnit.SECONDS);
-    assertEquals(304, answer.statusCode());
-    assertEquals(etag, answer.headers().firstValue("ETag").orElse(""));
-    assertEquals("wait=1", answer.headers().firstValue("Preference-Applied").orElse(""));
+    HttpResponse<String> response = poll.get(20, TimeUnit.SECONDS);
+    assertEquals(304, response.statusCode());
+    assertEquals(etag, response.headers().firstValue("ETag").orElse(""));
+    assertEquals("wait=1", response.headers().firstValue("Preference-Applied").orElse(""));
   }
 
   @Test
-  void streamsWhoComesAndGoes() throws Exception {
+  void streamsInstanceChanges() throws Exception {
     long from = store.local().revision();
     put("/cart-1", BODY);
     put("/cart-1", "{\"address\":\"10.0.0.2\",\"port\":8080}");
@@ -287,7 +287,7 @@ public class InstancesResourceTest {
   }
 
   @Test
-  void aStreamTellsTheWeightThatTheServiceGives() throws Exception {
+  void streamAppliesWeightRules() throws Exception {
     put("/cart-1", BODY);
     given()
         .contentType("application/json")
@@ -378,7 +378,7 @@ public class InstancesResourceTest {
         "{\"address\":\"h\",\"port\":1,\"session\":\"1\",\"ttlSeconds\":5} | 400 | invalid-field",
         "{\"address\":\"h\",\"port\":1,\"session\":\"xyz\"} | 404 | unknown-session",
       })
-  void refusesRegistrations(String body, int status, String code) {
+  void rejectsInvalidRegistration(String body, int status, String code) {
     problem(json(body).put(instances + "/i"), status, code);
     list("").header("ETag", "\"0\"");
   }
@@ -397,7 +397,7 @@ public class InstancesResourceTest {
   }
 
   @Test
-  void refusesABodyThatIsTooLargeOrOfAnotherType() {
+  void rejectsOversizedOrNonJsonBody() {
     String large = "{\"address\":\"" + "x".repeat(100_000) + "\",\"port\":1}";
     problem(json(large).put(instances + "/i"), 413, "body-too-large");
     problem(
@@ -408,7 +408,7 @@ public class InstancesResourceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {".x", "-x", "%C3%A4", "a%20b", "a%22b"})
-  void refusesNames(String name) {
+  void rejectsInvalidName(String name) {
     problem(json(BODY).put(instances + "/" + name), 400, "invalid-name")
         .body("field", equalTo("id"));
     problem(
@@ -427,13 +427,13 @@ public class InstancesResourceTest {
     "/cart/instances/%C3%28, invalid-utf8",
     "/cart/instances/%00, invalid-character"
   })
-  void refusesPathTricks(String path, String code) throws Exception {
+  void rejectsAmbiguousPath(String path, String code) throws Exception {
     assertTrue(
         RawRequest.send(api, "GET " + services + path).contains("\"code\":\"" + code + "\""));
   }
 
   @Test
-  void refusesUnknownNamespacesParametersAndConditions() {
+  void rejectsUnknownNamespacesParametersAndConditions() {
     String nowhere = "/api/v1/namespaces/nowhere/services";
     problem(given().get(nowhere), 404, "unknown-namespace");
     problem(given().get(nowhere + "/cart/instances"), 404, "unknown-namespace");
@@ -450,7 +450,7 @@ public class InstancesResourceTest {
   }
 
   @Test
-  void deregistersOnlyTheRevisionDemanded() {
+  void deregistersOnlyExpectedRevision() {
     String first = put("/i", BODY).header("ETag");
     String second = put("/i", "{\"address\":\"h\",\"port\":2}").header("ETag");
     problem(given().header("If-Match", first).delete(instances + "/i"), 412, "revision-conflict")

@@ -39,36 +39,36 @@ class LeaseResourceTest {
     return instance;
   }
 
-  private static Response beat(String instance, String json) {
+  private static Response heartbeat(String instance, String json) {
     return given().contentType("application/json").body(json).put(instance + "/lease");
   }
 
   @Test
-  void anInstanceTellsHowItDoesAndTheSameIsNoNews() {
+  void storesReportedHealthOnlyWhenItChanges() {
     String instance = register(Http.namespace());
-    beat(instance, "{\"status\":\"fail\",\"output\":\"no disk\"}").then().statusCode(200);
+    heartbeat(instance, "{\"status\":\"fail\",\"output\":\"no disk\"}").then().statusCode(200);
     given()
         .get(instance)
         .then()
         .body("health", equalTo("critical"))
         .body("components.heartbeat.output", equalTo("no disk"));
     long revision = store.local().revision();
-    beat(instance, "{\"status\":\"fail\",\"output\":\"no disk yet\"}").then().statusCode(200);
+    heartbeat(instance, "{\"status\":\"fail\",\"output\":\"no disk yet\"}").then().statusCode(200);
     given().put(instance + "/lease").then().statusCode(200);
     assertEquals(revision, store.local().revision());
     given().get(instance).then().body("health", equalTo("critical"));
-    beat(instance, "{\"status\":\"warn\"}").then().statusCode(200);
+    heartbeat(instance, "{\"status\":\"warn\"}").then().statusCode(200);
     given().get(instance).then().body("health", equalTo("warning"));
-    beat(instance, "{\"status\":\"pass\"}").then().statusCode(200);
+    heartbeat(instance, "{\"status\":\"pass\"}").then().statusCode(200);
     given().get(instance).then().body("health", equalTo("passing")).body("history", hasSize(3));
   }
 
   @Test
-  void listsTellWhyAndWakeNobodyWithOtherWords() {
+  void listsShowReasonAndIgnoreOutputOnlyChanges() {
     String instance = register(Http.namespace());
     String list = instance.substring(0, instance.lastIndexOf('/'));
     given().get(list).then().body("instances[0].reason", nullValue());
-    beat(instance, "{\"status\":\"warn\",\"output\":\"80 \\\"%\\\"\"}").then().statusCode(200);
+    heartbeat(instance, "{\"status\":\"warn\",\"output\":\"80 \\\"%\\\"\"}").then().statusCode(200);
     String etag =
         given()
             .get(list)
@@ -77,18 +77,20 @@ class LeaseResourceTest {
             .body("instances[0].reason", equalTo("80 \"%\""))
             .extract()
             .header("ETag");
-    beat(instance, "{\"status\":\"warn\",\"output\":\"81 %\"}").then().statusCode(200);
+    heartbeat(instance, "{\"status\":\"warn\",\"output\":\"81 %\"}").then().statusCode(200);
     given().header("If-None-Match", etag).get(list).then().statusCode(304);
     given().get(instance).then().body("reason", equalTo("80 \"%\""));
-    beat(instance, "{\"status\":\"pass\",\"output\":\"fine\"}").then().statusCode(200);
+    heartbeat(instance, "{\"status\":\"pass\",\"output\":\"fine\"}").then().statusCode(200);
     given().get(list).then().body("instances[0].reason", nullValue());
   }
 
   @Test
-  void whoHasMuchToSayLives() {
+  void truncatesLongOutput() {
     String instance = register(Http.namespace());
-    String much = "x".repeat(5_000);
-    beat(instance, "{\"status\":\"warn\",\"output\":\"" + much + "\"}").then().statusCode(200);
+    String longOutput = "x".repeat(5_000);
+    heartbeat(instance, "{\"status\":\"warn\",\"output\":\"" + longOutput + "\"}")
+        .then()
+        .statusCode(200);
     given()
         .get(instance)
         .then()
@@ -98,19 +100,21 @@ class LeaseResourceTest {
   }
 
   @Test
-  void whatAProcessSaidIsTakenBackByTheNextOne() {
+  void changedRegistrationResetsReportedHealth() {
     String instance = register(Http.namespace());
-    beat(instance, "{\"status\":\"fail\",\"output\":\"shutting down\"}").then().statusCode(200);
+    heartbeat(instance, "{\"status\":\"fail\",\"output\":\"shutting down\"}")
+        .then()
+        .statusCode(200);
     String version = "{\"address\":\"127.0.0.1\",\"port\":80,\"version\":\"2\"}";
     given().contentType("application/json").body(version).put(instance).then().statusCode(200);
     given().get(instance).then().body("health", equalTo("passing")).body("history", hasSize(2));
-    beat(instance, "{\"status\":\"warn\"}").then().statusCode(200);
+    heartbeat(instance, "{\"status\":\"warn\"}").then().statusCode(200);
     given().contentType("application/json").body(version).put(instance).then().statusCode(200);
     given().get(instance).then().body("health", equalTo("warning"));
   }
 
   @Test
-  void aTagThatNobodyCouldAskForIsRefused() {
+  void rejectsTagWithComma() {
     String instance = "/api/v1/namespaces/" + Http.namespace() + "/services/s/instances/i";
     String tagged = "{\"address\":\"127.0.0.1\",\"port\":80,\"tags\":[\"a,b\"]}";
     problem(
@@ -118,15 +122,15 @@ class LeaseResourceTest {
   }
 
   @Test
-  void whatMakesNoSenseIsRefused() {
+  void rejectsInvalidHeartbeat() {
     String instance = register(Http.namespace());
-    problem(beat(instance, "{\"status\":\"well\"}"), 400, "invalid-field");
-    problem(beat(instance, "{\"output\":\"x\"}"), 400, "invalid-field");
-    problem(beat(instance + "x", "{\"status\":\"pass\"}"), 404, "unknown-instance");
+    problem(heartbeat(instance, "{\"status\":\"well\"}"), 400, "invalid-field");
+    problem(heartbeat(instance, "{\"output\":\"x\"}"), 400, "invalid-field");
+    problem(heartbeat(instance + "x", "{\"status\":\"pass\"}"), 404, "unknown-instance");
   }
 
   @Test
-  void listsSayThatAServiceIsProtectedUntilSomebodyEndsIt() {
+  void listsShowProtectionUntilEnded() {
     String namespace = Http.namespace();
     register(namespace);
     String services = "/api/v1/namespaces/" + namespace + "/services";
@@ -154,7 +158,7 @@ class LeaseResourceTest {
   }
 
   @Test
-  void checksThatDoNotGoTogetherAreRefused() {
+  void rejectsCheckOfUnknownPort() {
     String instance = "/api/v1/namespaces/" + Http.namespace() + "/services/s/instances/i";
     String check = "{\"id\":\"up\",\"type\":\"tcp\",\"port\":\"nope\"}";
     problem(

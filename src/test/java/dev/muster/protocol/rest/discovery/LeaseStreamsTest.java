@@ -27,7 +27,7 @@ class LeaseStreamsTest extends WaitingRequests {
   private String secret = "";
 
   @AfterEach
-  void goOn() {
+  void restoreNode() {
     watchers.drain(false);
     heartbeats.partition(false);
   }
@@ -60,50 +60,50 @@ class LeaseStreamsTest extends WaitingRequests {
     return socket;
   }
 
-  private long heardOf(long session) {
-    return heartbeats.heard().stream().filter(heard -> heard == session).count();
+  private long heartbeatCount(long session) {
+    return heartbeats.renewed().stream().filter(id -> id == session).count();
   }
 
-  private boolean lives(long session) {
+  private boolean isOpen(long session) {
     return store.local().sessions().containsKey(session);
   }
 
   @Test
-  void anOpenStreamIsHeardOfAgainAndAgain() throws Exception {
+  void openStreamKeepsRenewingSession() throws Exception {
     long session = open(2);
     try (Socket socket = stream(session, "")) {
       Http.readUntil(socket, "event: kept\ndata: {");
       for (int i = 0; i < 3; i++) {
-        long before = heardOf(session);
-        Http.await("another heartbeat", () -> heardOf(session) > before);
+        long before = heartbeatCount(session);
+        Http.await("another heartbeat", () -> heartbeatCount(session) > before);
       }
       Http.readUntil(socket, ":\n\n");
     }
     awaitParked(0);
-    assertTrue(lives(session), "the session stays until its TTL passes");
+    assertTrue(isOpen(session), "the session stays until its TTL passes");
   }
 
   @Test
-  void aSessionThatIsToEndWithItsStreamEndsAtOnce() throws Exception {
+  void closingStreamEndsSessionOnRequest() throws Exception {
     long session = open(3_600);
     try (Socket socket = stream(session, "?onClose=end")) {
       Http.readUntil(socket, "event: kept");
     }
-    Http.await("the session has ended", () -> !lives(session));
+    Http.await("the session has ended", () -> !isOpen(session));
   }
 
   @Test
-  void aConnectionThatIsResetIsAnEndToo() throws Exception {
+  void connectionResetEndsSession() throws Exception {
     long session = open(3_600);
     try (Socket socket = stream(session, "?onClose=end")) {
       Http.readUntil(socket, "event: kept");
       socket.setSoLinger(true, 0);
     }
-    Http.await("the session has ended", () -> !lives(session));
+    Http.await("the session has ended", () -> !isOpen(session));
   }
 
   @Test
-  void aNodeThatStopsEndsNoSession() throws Exception {
+  void nodeShutdownKeepsSession() throws Exception {
     long session = open(3_600);
     try (Socket socket = stream(session, "?onClose=end")) {
       Http.readUntil(socket, "event: kept");
@@ -113,11 +113,11 @@ class LeaseStreamsTest extends WaitingRequests {
     }
     awaitParked(0);
     store.linearizable().join();
-    assertTrue(lives(session));
+    assertTrue(isOpen(session));
   }
 
   @Test
-  void aNodeThatCannotReachTheLeaderSendsTheClientElsewhere() throws Exception {
+  void partitionedNodeTellsClientToReconnect() throws Exception {
     long session = open(2);
     try (Socket socket = stream(session, "?onClose=end")) {
       Http.readUntil(socket, "event: kept");
@@ -126,11 +126,11 @@ class LeaseStreamsTest extends WaitingRequests {
     }
     awaitParked(0);
     store.linearizable().join();
-    assertTrue(lives(session));
+    assertTrue(isOpen(session));
   }
 
   @Test
-  void theEndOfTheSessionIsToldAndEndsTheStream() throws Exception {
+  void reportsSessionEndAndClosesStream() throws Exception {
     long session = open(30);
     try (Socket socket = stream(session, "?onClose=end")) {
       Http.readUntil(socket, "event: kept");
@@ -145,7 +145,7 @@ class LeaseStreamsTest extends WaitingRequests {
   }
 
   @Test
-  void anInstanceLeavesWithItsStream() throws Exception {
+  void closingStreamRemovesInstanceOnRequest() throws Exception {
     String instance = "/api/v1/namespaces/" + Http.namespace() + "/services/s/instances/i";
     Response registered =
         given()
@@ -155,19 +155,19 @@ class LeaseStreamsTest extends WaitingRequests {
     long session = SessionId.parse(registered.path("session")).getAsLong();
     try (Socket socket = get(instance + "/lease", "")) {
       Http.readUntil(socket, "event: kept");
-      Http.await("a heartbeat", () -> heartbeats.heard().contains(session));
+      Http.await("a heartbeat", () -> heartbeats.renewed().contains(session));
     }
     awaitParked(0);
     given().get(instance).then().statusCode(200);
     try (Socket socket = get(instance + "/lease?onClose=end", "")) {
       Http.readUntil(socket, "event: kept");
     }
-    Http.await("the session has ended", () -> !lives(session));
+    Http.await("the session has ended", () -> !isOpen(session));
     given().get(instance).then().statusCode(404);
   }
 
   @Test
-  void whatIsNoStreamOrNotAllowedIsRefused() {
+  void rejectsInvalidStreamRequest() {
     long session = open(30);
     String path = SESSIONS + "/" + SessionId.format(session) + "/stream";
     problem(given().header("Muster-Session-Secret", secret).get(path), 400, "invalid-header")
@@ -182,7 +182,7 @@ class LeaseStreamsTest extends WaitingRequests {
         events().get("/api/v1/namespaces/" + Http.namespace() + "/services/s/instances/i/lease"),
         404,
         "unknown-instance");
-    assertFalse(heartbeats.heard().contains(1L));
+    assertFalse(heartbeats.renewed().contains(1L));
   }
 
   private static io.restassured.specification.RequestSpecification events() {

@@ -52,16 +52,16 @@ class PrometheusResourceTest extends WaitingRequests {
         .statusCode(201);
   }
 
-  private ValidatableResponse targets(String more) {
+  private ValidatableResponse targets(String extraQuery) {
     return given()
         .urlEncodingEnabled(false)
-        .get(SD + "?namespace=" + namespace + more)
+        .get(SD + "?namespace=" + namespace + extraQuery)
         .then()
         .statusCode(200);
   }
 
   @Test
-  void tellsAllThatPrometheusCanUse() {
+  void exportsAllLabels() {
     put(
         "cart",
         "cart-1",
@@ -94,7 +94,7 @@ class PrometheusResourceTest extends WaitingRequests {
   }
 
   @Test
-  void scrapesThePortForMetrics() {
+  void prefersMetricsPort() {
     String ports =
         "\"ports\":[{\"name\":\"admin\",\"port\":9000},{\"name\":\"metrics\",\"port\":9100}]";
     put("cart", "a", "{\"address\":\"10.0.0.1\",\"port\":80," + ports + "}");
@@ -128,7 +128,7 @@ class PrometheusResourceTest extends WaitingRequests {
   }
 
   @Test
-  void showsThoseThatAreIllUnlessAskedNotTo() {
+  void includesUnhealthyInstancesByDefault() {
     put("cart", "a", "{\"address\":\"10.0.0.1\",\"port\":80}");
     put("cart", "b", "{\"address\":\"10.0.0.2\",\"port\":80}");
     given()
@@ -144,7 +144,7 @@ class PrometheusResourceTest extends WaitingRequests {
   }
 
   @Test
-  void isSentAgainOnlyWhenItChanged() throws Exception {
+  void supportsConditionalRequestsAndLongPolls() throws Exception {
     put("cart", "a", "{\"address\":\"10.0.0.1\",\"port\":80}");
     String etag = targets("").extract().header("ETag");
     given()
@@ -161,7 +161,7 @@ class PrometheusResourceTest extends WaitingRequests {
 
   /** Checks unusual instances against https://prometheus.io/docs/prometheus/latest/http_sd/. */
   @Test
-  void isWhatPrometheusReads() throws IOException {
+  void conformsToHttpSdFormat() throws IOException {
     put(
         "cart",
         "odd",
@@ -196,7 +196,7 @@ class PrometheusResourceTest extends WaitingRequests {
     "?zone=a, 400, unknown-parameter, Supported parameters:",
     "?tag=, 400, invalid-parameter, must be a comma-separated list"
   })
-  void saysWhatIsWrong(String query, int status, String code, String detail) {
+  void rejectsInvalidQuery(String query, int status, String code, String detail) {
     given()
         .urlEncodingEnabled(false)
         .get(SD + query)

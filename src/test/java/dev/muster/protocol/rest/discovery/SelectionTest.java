@@ -11,14 +11,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.discovery.Health;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.InstanceStatus;
-import dev.muster.discovery.Verdicts;
+import dev.muster.discovery.health.InstanceStatusWriter;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.protocol.rest.WaitingRequests;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.namespace.NamespaceNodes;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Filtering, ordering and weighting of instance lists. */
 @QuarkusTest
 class SelectionTest extends WaitingRequests {
-  @Inject Verdicts verdicts;
+  @Inject InstanceStatusWriter statusWriter;
 
   private String namespace;
   private String service;
@@ -51,8 +51,8 @@ class SelectionTest extends WaitingRequests {
         "n" + Integer.toHexString((test.getTestMethod() + test.getDisplayName()).hashCode());
     List<Change> changes =
         List.of(
-            new Change.Ensure(NamespaceNodes.path(namespace), Life.persistent()),
-            new Change.Ensure(NamespaceNodes.services(namespace), Life.persistent()));
+            new Change.Ensure(NamespaceNodes.path(namespace), NodeLifetime.persistent()),
+            new Change.Ensure(NamespaceNodes.services(namespace), NodeLifetime.persistent()));
     store.submit(new Command.Transact(List.of(), changes)).join();
     service = "/api/v1/namespaces/" + namespace + "/services/cart";
     instances = service + "/instances";
@@ -74,23 +74,23 @@ class SelectionTest extends WaitingRequests {
             + "\"tags\":[\"new\"]");
   }
 
-  private void put(String id, String more) {
+  private void put(String id, String extraFields) {
     given()
         .contentType("application/json")
-        .body("{\"address\":\"10.0.0.1\",\"port\":8080," + more + "}")
+        .body("{\"address\":\"10.0.0.1\",\"port\":8080," + extraFields + "}")
         .put(instances + "/" + id)
         .then()
         .statusCode(201);
   }
 
-  private void find(String id, Health health) {
+  private void reportCheck(String id, Health health) {
     InstanceKey key = new InstanceKey(namespace, "cart", id);
     long created = store.local().tree().find(key.path()).stat().createdRevision();
     assertEquals(
-        Verdicts.Outcome.WRITTEN,
-        verdicts
+        InstanceStatusWriter.UpdateOutcome.WRITTEN,
+        statusWriter
             .report(
-                new Verdicts.Finding(
+                new InstanceStatusWriter.HealthResult(
                     key, created, InstanceStatus.CHECK + "web", health, "test output"))
             .join());
   }
@@ -131,33 +131,33 @@ class SelectionTest extends WaitingRequests {
         "?zone=c&region=eu&spillBelow=1 | a-1,a-2,b-1",
         "?zone=c&region=ap&spillBelow=1 | 0-us,a-1,a-2,b-1"
       })
-  void picksAndOrders(String query, String expected) {
+  void filtersAndOrders(String query, String expected) {
     registerFour();
     assertEquals(expected, String.join(",", ids(query)), query);
   }
 
   @Test
-  void pagesGoOnWhereTheyEndedWhateverTheOrder() {
+  void paginatesInEveryOrder() {
     registerFour();
     for (String query : List.of("?limit=1", "?zone=a&region=eu&limit=1", "?where=zone&limit=2")) {
       List<String> all = ids(query.replaceAll("&?limit=.", ""));
-      List<String> turned = new ArrayList<>();
+      List<String> paged = new ArrayList<>();
       String cursor = "";
       do {
         Response page =
             given().urlEncodingEnabled(false).get(instances + query + cursor).thenReturn();
-        turned.addAll(page.<List<String>>path("instances.id"));
+        paged.addAll(page.<List<String>>path("instances.id"));
         cursor = page.path("next") == null ? null : "&cursor=" + page.path("next");
       } while (cursor != null);
-      assertEquals(all, turned, query);
+      assertEquals(all, paged, query);
     }
   }
 
   @Test
-  void theSickAreServedToThoseWhoAskForThem() {
+  void filtersByHealth() {
     registerFour();
-    find("a-1", Health.CRITICAL);
-    find("a-2", Health.WARNING);
+    reportCheck("a-1", Health.CRITICAL);
+    reportCheck("a-2", Health.WARNING);
     assertEquals(List.of("0-us", "b-1"), ids("?health=passing"));
     assertEquals(List.of("0-us", "a-2", "b-1"), ids("?health=warning"));
     list("")
@@ -176,7 +176,7 @@ class SelectionTest extends WaitingRequests {
         .then()
         .body("services[0].instances", equalTo(4))
         .body("services[0].passing", equalTo(2));
-    find("a-1", Health.PASSING);
+    reportCheck("a-1", Health.PASSING);
     given()
         .get(instances + "/a-1")
         .then()
@@ -185,7 +185,7 @@ class SelectionTest extends WaitingRequests {
   }
 
   @Test
-  void theCompactFormIsWhatAProxyNeeds() {
+  void returnsCompactEndpoints() {
     registerFour();
     list("?form=compact&where=version=2&zone=b&port=grpc")
         .body("service", equalTo("cart"))
@@ -203,7 +203,7 @@ class SelectionTest extends WaitingRequests {
   }
 
   @Test
-  void aSubsetIsTheSameForAClientAndClientsSpread() {
+  void subsetsAreStableAndCoverAllInstances() {
     for (int i = 0; i < 10; i++) {
       put("i-" + i, "\"weight\":1");
     }
@@ -259,9 +259,9 @@ class SelectionTest extends WaitingRequests {
   }
 
   @Test
-  void aPollForThePassingSleepsWhileOthersChange() throws Exception {
+  void filteredPollIgnoresExcludedInstances() throws Exception {
     registerFour();
-    find("a-1", Health.CRITICAL);
+    reportCheck("a-1", Health.CRITICAL);
     String etag = list("?health=passing").extract().header("ETag");
     CompletableFuture<Response> poll =
         CompletableFuture.supplyAsync(
@@ -273,12 +273,12 @@ class SelectionTest extends WaitingRequests {
     awaitParked(1);
     given().delete(instances + "/a-1").then().statusCode(200);
     put("sick", "\"weight\":1,\"tags\":[\"never-passing\"]");
-    Response answer = poll.get(20, TimeUnit.SECONDS);
-    answer.then().statusCode(200).body("instances.id", contains("0-us", "a-2", "b-1", "sick"));
-    String newer = answer.header("ETag");
-    find("sick", Health.CRITICAL);
+    Response response = poll.get(20, TimeUnit.SECONDS);
+    response.then().statusCode(200).body("instances.id", contains("0-us", "a-2", "b-1", "sick"));
+    String newer = response.header("ETag");
+    reportCheck("sick", Health.CRITICAL);
 
-    CompletableFuture<Response> waits =
+    CompletableFuture<Response> secondPoll =
         CompletableFuture.supplyAsync(
             () ->
                 given()
@@ -290,7 +290,7 @@ class SelectionTest extends WaitingRequests {
     Response unchanged;
     try {
       watchers.drain(true); // Ends the wait as a timeout would.
-      unchanged = waits.get(20, TimeUnit.SECONDS);
+      unchanged = secondPoll.get(20, TimeUnit.SECONDS);
     } finally {
       watchers.drain(false);
     }
@@ -320,18 +320,18 @@ class SelectionTest extends WaitingRequests {
         "?form=json | compact",
         "?form=compact&limit=2 | cannot be combined"
       })
-  void saysWhatIsWrong(String query, String what) {
+  void rejectsInvalidQuery(String query, String expectedText) {
     given()
         .urlEncodingEnabled(false)
         .get(instances + (query.equals("?") ? "" : query))
         .then()
         .statusCode(400)
         .body("code", equalTo("invalid-parameter"))
-        .body("detail", containsString(what));
+        .body("detail", containsString(expectedText));
   }
 
   @Test
-  void aServiceIsThereAsLongAsItIsSetOrHasInstances() {
+  void serviceExistsWhileItHasSettings() {
     given().get(service).then().statusCode(404).body("code", equalTo("unknown-service"));
     Response set =
         given()
@@ -377,13 +377,13 @@ class SelectionTest extends WaitingRequests {
         "{\"owner\":\"a\\u0000\"} | owner",
         "{\"ownr\":\"a\"} | ownr"
       })
-  void refusesSettings(String body, String what) {
+  void rejectsInvalidSettings(String body, String expectedText) {
     given()
         .contentType("application/json")
         .body(body)
         .put(service)
         .then()
         .statusCode(400)
-        .body(containsString(what));
+        .body(containsString(expectedText));
   }
 }

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.LocalStore;
@@ -48,7 +48,7 @@ class ZonesResourceTest {
     return given().get("/api/v1/zones" + query).then();
   }
 
-  private static Object of(String zone, String field) {
+  private static Object zoneField(String zone, String field) {
     return list("").extract().path("zones.find { it.zone == '" + zone + "' }." + field);
   }
 
@@ -71,7 +71,7 @@ class ZonesResourceTest {
   }
 
   @Test
-  void listsSayThatAZoneIsProtectedUntilSomebodyEndsIt() {
+  void listsShowProtectionUntilEnded() {
     register("cart", 1, "zz-cut", 600);
     register("cart", 2, "zz-cut", 600);
     Path node = Path.of("/services/zones/cart/zz-cut1");
@@ -86,15 +86,15 @@ class ZonesResourceTest {
                 .plus("health", "critical")
                 .plus("kept", "zone")));
     write(
-        new Change.Ensure(Path.of("/muster/zones"), Life.persistent()),
+        new Change.Ensure(Path.of("/muster/zones"), NodeLifetime.persistent()),
         new Change.Put(
             Path.of("/muster/zones/zz-cut"),
             Bytes.utf8("{\"lost\":1,\"of\":2,\"threshold\":0.8}"),
             Change.attributes(Map.of())));
 
-    assertEquals(2, of("zz-cut", "serving"));
-    assertEquals(1, of("zz-cut", "kept"));
-    assertEquals(1, of("zz-cut", "protected.lost"));
+    assertEquals(2, zoneField("zz-cut", "serving"));
+    assertEquals(1, zoneField("zz-cut", "kept"));
+    assertEquals(1, zoneField("zz-cut", "protected.lost"));
     given()
         .get(SERVICES + "cart/instances?health=passing&where=zone=zz-cut")
         .then()
@@ -108,21 +108,21 @@ class ZonesResourceTest {
         .then()
         .statusCode(200)
         .body("zone", equalTo("zz-cut"));
-    assertNull(of("zz-cut", "protected"));
+    assertNull(zoneField("zz-cut", "protected"));
   }
 
   @Test
-  void aZoneThatNobodyIsInAnyMoreIsListedWhileItIsProtected() {
+  void listsEmptyZoneWhileProtected() {
     write(
-        new Change.Ensure(Path.of("/muster/zones"), Life.persistent()),
+        new Change.Ensure(Path.of("/muster/zones"), NodeLifetime.persistent()),
         new Change.Put(
             Path.of("/muster/zones/zz-empty"),
             Bytes.utf8("{\"lost\":9}"),
             Change.attributes(Map.of())));
-    assertEquals(0, of("zz-empty", "instances"));
-    assertEquals(9, of("zz-empty", "protected.lost"));
+    assertEquals(0, zoneField("zz-empty", "instances"));
+    assertEquals(9, zoneField("zz-empty", "protected.lost"));
     given().delete("/api/v1/zones/zz-empty/protection").then().statusCode(200);
-    assertNull(of("zz-empty", "zone"));
+    assertNull(zoneField("zz-empty", "zone"));
   }
 
   private void write(Change... changes) {
@@ -132,7 +132,7 @@ class ZonesResourceTest {
   }
 
   @Test
-  void endingWhatIsNotThereChangesNothingAndNamesAreChecked() {
+  void endingMissingProtectionSucceedsUnlessNameIsInvalid() {
     given().delete("/api/v1/zones/nowhere/protection").then().statusCode(200);
     given()
         .delete("/api/v1/zones/no.where/protection")

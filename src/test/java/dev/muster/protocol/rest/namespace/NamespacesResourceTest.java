@@ -26,7 +26,7 @@ class NamespacesResourceTest {
   private static final String ALL = "/api/v1/namespaces";
 
   @Test
-  void puttingIsIdempotent() {
+  void putIsIdempotent() {
     Response created =
         given()
             .contentType("application/json")
@@ -68,7 +68,7 @@ class NamespacesResourceTest {
   }
 
   @Test
-  void conditionsHold() {
+  void enforcesPreconditions() {
     given().header("If-Match", "*").put(ALL + "/cond").then().statusCode(412);
     given().header("If-None-Match", "*").put(ALL + "/cond").then().statusCode(201);
     given()
@@ -87,7 +87,7 @@ class NamespacesResourceTest {
   }
 
   @Test
-  void onlyAnEmptyOneIsDeletedUnlessForced() {
+  void deletingNonEmptyNamespaceRequiresForce() {
     String name = Http.namespace();
     Http.put(name, "a/b", "x");
     given()
@@ -107,7 +107,7 @@ class NamespacesResourceTest {
   }
 
   @Test
-  void whatCouldBeRestoredIsNotLostUnlessForced() {
+  void deletingRestorableItemsRequiresForce() {
     String name = Http.namespace();
     Http.put(name, "a", "x");
     given().delete(Http.item(name, "a")).then().statusCode(200);
@@ -125,7 +125,7 @@ class NamespacesResourceTest {
    * because leader tasks do not run in this test.
    */
   @Test
-  void untilItsHistoriesAreGoneTheNameOfADeletedOneIsNotFree() {
+  void nameIsReservedUntilHistoriesAreRemoved() {
     String name = Http.namespace();
     String[] files = new String[12_000];
     for (int i = 0; i < files.length; i += 2) {
@@ -155,10 +155,10 @@ class NamespacesResourceTest {
   }
 
   @Test
-  void theListComesInPages() {
-    List<String> made = new ArrayList<>();
+  void paginatesTheList() {
+    List<String> created = new ArrayList<>();
     for (int i = 0; i < 7; i++) {
-      made.add("page-" + i);
+      created.add("page-" + i);
       given().put(ALL + "/page-" + i).then().statusCode(201);
     }
     List<String> listed = new ArrayList<>();
@@ -175,11 +175,11 @@ class NamespacesResourceTest {
       next = page.getString("next");
     } while (next != null);
     assertEquals(listed.stream().sorted().distinct().toList(), listed);
-    assertTrue(listed.containsAll(made), listed.toString());
+    assertTrue(listed.containsAll(created), listed.toString());
   }
 
   @Test
-  void theListCountsIfAsked() {
+  void listIncludesCountsOnRequest() {
     String name = Http.namespace();
     Http.put(name, "a", "x");
     Http.put(name, "a/b/c", "x");
@@ -191,21 +191,21 @@ class NamespacesResourceTest {
         .put(ALL + "/" + name + "/services/s/instances/1")
         .then()
         .statusCode(201);
-    String its = "namespaces.find { it.name == '" + name + "' }";
+    String entry = "namespaces.find { it.name == '" + name + "' }";
     Response counted = given().get(ALL + "?counts=true&limit=1000");
     counted
         .then()
         .statusCode(200)
-        .body(its + ".items", equalTo(2))
-        .body(its + ".services", equalTo(1));
+        .body(entry + ".items", equalTo(2))
+        .body(entry + ".services", equalTo(1));
     assertNull(counted.header("ETag"), "counts change without a new list revision");
     Http.put(name, "d", "x");
-    given().get(ALL + "?counts=true&limit=1000").then().body(its + ".items", equalTo(3));
-    given().get(ALL + "?limit=1000").then().body(its, not(hasKey("items")));
+    given().get(ALL + "?counts=true&limit=1000").then().body(entry + ".items", equalTo(3));
+    given().get(ALL + "?limit=1000").then().body(entry, not(hasKey("items")));
   }
 
   @Test
-  void tellsAndKeepsHowMuchItMayHold() {
+  void reportsAndEnforcesQuota() {
     String name = Http.namespace();
     given()
         .contentType("application/json")
@@ -234,7 +234,7 @@ class NamespacesResourceTest {
   }
 
   @Test
-  void strangeParametersAreRefused() {
+  void rejectsInvalidParameters() {
     for (String limit : List.of("0", "-1", "1001", "99999999999999999999", "x", "", "1.5")) {
       given()
           .get(ALL + "?limit=" + limit)
@@ -256,7 +256,7 @@ class NamespacesResourceTest {
   }
 
   @Test
-  void namesHaveARule() {
+  void validatesNames() {
     given()
         .put(ALL + "/" + "x".repeat(129))
         .then()
@@ -268,7 +268,7 @@ class NamespacesResourceTest {
   }
 
   @Test
-  void otherMethodsAndPathsAreProblems() {
+  void rejectsUnsupportedMethodAndIgnoresAccept() {
     given()
         .post(ALL + "/x")
         .then()
@@ -285,7 +285,7 @@ class NamespacesResourceTest {
   }
 
   @Test
-  void whatIsRefusedAndWhatClientsInventDoNotMultiplyTheMeters() {
+  void invalidPathsAndMethodsDoNotAddMetricLabels() {
     given()
         .urlEncodingEnabled(false)
         .get("/api/v1/namespaces/only-here%2f9")
@@ -293,19 +293,19 @@ class NamespacesResourceTest {
         .statusCode(400);
     given().request("INVENTED", "/api/v1/ping").then().statusCode(405);
     // Requests are counted after the response is sent.
-    Http.await("the first is counted", () -> meters().contains("uri=\"/refused\""));
-    Http.await("the second is counted", () -> meters().contains("method=\"OTHER\""));
-    String meters = meters();
-    assertFalse(meters.contains("only-here"), meters);
-    assertFalse(meters.contains("INVENTED"), meters);
+    Http.await("the first is counted", () -> metrics().contains("uri=\"/refused\""));
+    Http.await("the second is counted", () -> metrics().contains("method=\"OTHER\""));
+    String metrics = metrics();
+    assertFalse(metrics.contains("only-here"), metrics);
+    assertFalse(metrics.contains("INVENTED"), metrics);
   }
 
-  private static String meters() {
+  private static String metrics() {
     return given().get("/q/metrics").then().statusCode(200).extract().asString();
   }
 
   @Test
-  void howMuchHistoryIsKeptStaysAsItWasSet() {
+  void partialUpdatesPreserveRetention() {
     String namespace = ALL + "/" + Http.namespace();
     given()
         .get(namespace)
@@ -332,7 +332,7 @@ class NamespacesResourceTest {
   }
 
   @Test
-  void historyThatNobodyCanKeepIsRefused() {
+  void rejectsInvalidRetention() {
     String namespace = ALL + "/" + Http.namespace();
     for (String limit : List.of("releasesMax", "days", "deletedDays")) {
       for (String value : List.of("0", "99999", "-1")) {

@@ -33,7 +33,7 @@ class SessionsResourceTest {
   @Inject MemoryHeartbeats heartbeats;
 
   @Test
-  void opensKeepsShowsAndCloses() {
+  void opensRenewsReadsAndCloses() {
     Response opened = json("{\"ttlSeconds\":30,\"owner\":\"me\"}").post(SESSIONS);
     opened
         .then()
@@ -47,18 +47,22 @@ class SessionsResourceTest {
     String secret = opened.path("secret");
     assertEquals(SESSIONS + "/" + id, opened.header("Location"));
 
-    with(secret).put(SESSIONS + "/" + id).then().statusCode(200).body("ttlSeconds", equalTo(30));
-    assertTrue(heartbeats.heard().contains(SessionId.parse(id).getAsLong()));
-    Response shown = given().get(SESSIONS + "/" + id);
-    shown.then().statusCode(200).body("owner", equalTo("me")).body("nodes", equalTo(0));
-    assertFalse(shown.asString().contains(secret), "the secret is shown once");
+    withSecret(secret)
+        .put(SESSIONS + "/" + id)
+        .then()
+        .statusCode(200)
+        .body("ttlSeconds", equalTo(30));
+    assertTrue(heartbeats.renewed().contains(SessionId.parse(id).getAsLong()));
+    Response detail = given().get(SESSIONS + "/" + id);
+    detail.then().statusCode(200).body("owner", equalTo("me")).body("nodes", equalTo(0));
+    assertFalse(detail.asString().contains(secret), "the secret is shown once");
     Response list = given().get(SESSIONS + "?limit=1000");
     list.then().statusCode(200).body("sessions.id", hasItem(id)).body("total", greaterThan(0));
     assertFalse(list.asString().contains(secret));
 
-    with(secret).delete(SESSIONS + "/" + id).then().statusCode(200);
-    problem(with(secret).put(SESSIONS + "/" + id), 404, "unknown-session");
-    problem(with(secret).delete(SESSIONS + "/" + id), 404, "unknown-session");
+    withSecret(secret).delete(SESSIONS + "/" + id).then().statusCode(200);
+    problem(withSecret(secret).put(SESSIONS + "/" + id), 404, "unknown-session");
+    problem(withSecret(secret).delete(SESSIONS + "/" + id), 404, "unknown-session");
     problem(given().get(SESSIONS + "/" + id), 404, "unknown-session");
   }
 
@@ -69,7 +73,7 @@ class SessionsResourceTest {
   }
 
   @Test
-  void pages() {
+  void paginates() {
     for (int i = 0; i < 3; i++) {
       json("{}").post(SESSIONS).then().statusCode(201).body("ttlSeconds", equalTo(15));
     }
@@ -88,7 +92,7 @@ class SessionsResourceTest {
 
   @ParameterizedTest
   @ValueSource(longs = {-1, Long.MAX_VALUE, Long.MIN_VALUE})
-  void tellsALimitInTheUnitThatWasSent(long seconds) {
+  void reportsTtlLimitInSeconds(long seconds) {
     problem(json("{\"ttlSeconds\":" + seconds + "}").post(SESSIONS), 400, "limit-exceeded")
         .body("detail", equalTo("session.ttl is " + seconds + " s, but must be 2 to 86400."))
         .body("min", equalTo(2))
@@ -96,13 +100,13 @@ class SessionsResourceTest {
   }
 
   @Test
-  void demandsTheSecret() {
+  void requiresSecret() {
     String id = json("{}").post(SESSIONS).path("id");
     problem(given().put(SESSIONS + "/" + id), 403, "invalid-secret");
-    problem(with("").put(SESSIONS + "/" + id), 403, "invalid-secret");
-    problem(with("0".repeat(32)).put(SESSIONS + "/" + id), 403, "invalid-secret");
+    problem(withSecret("").put(SESSIONS + "/" + id), 403, "invalid-secret");
+    problem(withSecret("0".repeat(32)).put(SESSIONS + "/" + id), 403, "invalid-secret");
     problem(given().delete(SESSIONS + "/" + id), 403, "invalid-secret");
-    problem(with("0".repeat(32)).delete(SESSIONS + "/" + id), 403, "invalid-secret");
+    problem(withSecret("0".repeat(32)).delete(SESSIONS + "/" + id), 403, "invalid-secret");
     given().get(SESSIONS + "/" + id).then().statusCode(200);
   }
 
@@ -125,12 +129,12 @@ class SessionsResourceTest {
         "{\"owner\":\"a\\u0000\"} | invalid-field",
         "{\"owner\":\"\\ud800\"} | invalid-field",
       })
-  void refusesToOpen(String body, String code) {
+  void rejectsInvalidBody(String body, String code) {
     problem(json(body).post(SESSIONS), 400, code);
   }
 
   @Test
-  void refusesALongOwner() {
+  void rejectsLongOwner() {
     problem(json("{\"owner\":\"" + "ü".repeat(129) + "\"}").post(SESSIONS), 400, "limit-exceeded")
         .body("limit", equalTo("session.owner"))
         .body("value", equalTo(258));
@@ -138,25 +142,25 @@ class SessionsResourceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0", "x", "8000000000000000", "FF", "11111111111111111", "-1"})
-  void knowsNoSuchSession(String id) {
+  void reportsMalformedIdAsUnknown(String id) {
     problem(given().get(SESSIONS + "/" + id), 404, "unknown-session");
-    problem(with("00").put(SESSIONS + "/" + id), 404, "unknown-session");
+    problem(withSecret("00").put(SESSIONS + "/" + id), 404, "unknown-session");
   }
 
   @ParameterizedTest
   @CsvSource({"NOT_DONE,not-done", "UNKNOWN,unknown"})
-  void saysWhatIsKnownOfAWriteWithoutAQuorum(UnavailableException.Outcome outcome, String text) {
+  void reportsWriteOutcomeWithoutQuorum(UnavailableException.Outcome outcome, String text) {
     store.stall();
     try {
-      CompletableFuture<Response> answer =
+      CompletableFuture<Response> response =
           CompletableFuture.supplyAsync(() -> json("{}").post(SESSIONS));
       Http.await(
           "the pending write fails",
           () -> {
-            store.giveUp(outcome);
-            return answer.isDone();
+            store.failStalled(outcome);
+            return response.isDone();
           });
-      problem(answer.join(), 503, "unavailable")
+      problem(response.join(), 503, "unavailable")
           .header("Retry-After", "1")
           .body("outcome", equalTo(text));
     } finally {
@@ -164,7 +168,7 @@ class SessionsResourceTest {
     }
   }
 
-  private static RequestSpecification with(String secret) {
+  private static RequestSpecification withSecret(String secret) {
     return given().header("Muster-Session-Secret", secret);
   }
 

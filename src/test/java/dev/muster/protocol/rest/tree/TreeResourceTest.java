@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.protocol.rest.RawRequest;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Life;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -53,7 +53,7 @@ class TreeResourceTest {
   void createABranch(TestInfo test) {
     path = "/t" + Integer.toHexString((test.getTestMethod() + test.getDisplayName()).hashCode());
     tree = "/api/v1/tree" + path;
-    Change ensure = new Change.Ensure(Path.of(path), Life.persistent());
+    Change ensure = new Change.Ensure(Path.of(path), NodeLifetime.persistent());
     store.submit(new Command.Transact(List.of(), List.of(ensure))).join();
   }
 
@@ -159,10 +159,10 @@ class TreeResourceTest {
     String id = session.path("id");
     String secret = session.path("secret");
     problem(raw("").put(tree + "/e?session=" + id), 403, "invalid-secret");
-    problem(with("00").put(tree + "/e?session=" + id), 403, "invalid-secret");
-    problem(with(secret).put(tree + "/e?session=1"), 404, "unknown-session");
-    problem(with(secret).put(tree + "/e?session=nonsense"), 404, "unknown-session");
-    with(secret)
+    problem(withSecret("00").put(tree + "/e?session=" + id), 403, "invalid-secret");
+    problem(withSecret(secret).put(tree + "/e?session=1"), 404, "unknown-session");
+    problem(withSecret(secret).put(tree + "/e?session=nonsense"), 404, "unknown-session");
+    withSecret(secret)
         .put(tree + "/e?session=" + id)
         .then()
         .statusCode(201)
@@ -170,7 +170,7 @@ class TreeResourceTest {
         .body("stat.session", equalTo(id));
     problem(raw("").put(tree + "/e/child"), 409, "ephemeral-parent");
     given().get("/api/v1/sessions/" + id).then().body("paths", hasItem(path + "/e"));
-    with(secret).delete("/api/v1/sessions/" + id).then().statusCode(200);
+    withSecret(secret).delete("/api/v1/sessions/" + id).then().statusCode(200);
     problem(given().get(tree + "/e"), 404, "unknown-node");
   }
 
@@ -202,7 +202,7 @@ class TreeResourceTest {
   }
 
   @Test
-  void aPollWaitsForANodeToCome() throws Exception {
+  void longPollWaitsForCreation() throws Exception {
     given().header("If-None-Match", "\"0\"").get(tree + "/later").then().statusCode(304);
     HttpRequest request =
         HttpRequest.newBuilder(server.resolve(tree + "/later"))
@@ -217,7 +217,7 @@ class TreeResourceTest {
   }
 
   @Test
-  void watchesANodeItsChildrenOrAllBelow() throws Exception {
+  void watchesNodeChildrenOrSubtree() throws Exception {
     long from = store.local().revision();
     put("/a", "1");
     raw("2").put(tree + "/a/b?parents");
@@ -266,7 +266,7 @@ class TreeResourceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"config", "history", "services", "muster"})
-  void branchesOfServicesAreReadOnly(String branch) {
+  void reservedBranchesAreReadOnly(String branch) {
     String target = "/api/v1/tree/" + branch;
     for (String below : List.of("", "/x", "/x/y")) {
       problem(raw("x").put(target + below + "?parents"), 403, "reserved-branch")
@@ -274,7 +274,7 @@ class TreeResourceTest {
       problem(raw("x").put(target + below), 403, "reserved-branch");
       problem(given().delete(target + below + "?recursive"), 403, "reserved-branch");
     }
-    Change ensure = new Change.Ensure(Path.of("/" + branch), Life.persistent());
+    Change ensure = new Change.Ensure(Path.of("/" + branch), NodeLifetime.persistent());
     store.submit(new Command.Transact(List.of(), List.of(ensure))).join();
     given().get(target).then().statusCode(200);
     put("/" + branch, "x").then().statusCode(201);
@@ -298,16 +298,16 @@ class TreeResourceTest {
     "/a%7Fb, invalid-character",
     "/%EF%BF%BF, invalid-path"
   })
-  void refusesPathTricks(String tail, String code) throws Exception {
+  void rejectsMalformedPaths(String tail, String code) throws Exception {
     for (String method : List.of("GET ", "PUT ", "DELETE ")) {
-      String answer = RawRequest.send(server, method + tree + tail);
-      assertTrue(answer.startsWith("HTTP/1.1 400 "), answer);
-      assertTrue(answer.contains("\"code\":\"" + code + "\""), answer);
+      String response = RawRequest.send(server, method + tree + tail);
+      assertTrue(response.startsWith("HTTP/1.1 400 "), response);
+      assertTrue(response.contains("\"code\":\"" + code + "\""), response);
     }
   }
 
   @Test
-  void takesNamesThatAreUnusualButRight() {
+  void acceptsUnusualValidNames() {
     raw("x")
         .put(tree + "/%C3%BC%20%3B%25")
         .then()
@@ -331,7 +331,7 @@ class TreeResourceTest {
   }
 
   @Test
-  void keepsTheTreesLimits() {
+  void enforcesTreeLimits() {
     problem(raw("x").put(tree + "/" + "x".repeat(4_100)), 400, "limit-exceeded")
         .body("limit", equalTo("path.bytes"));
     problem(raw("x").put(tree + "/x".repeat(32)), 400, "limit-exceeded")
@@ -355,7 +355,7 @@ class TreeResourceTest {
   }
 
   @Test
-  void refusesTheRootAndUnknownParameters() {
+  void rejectsRootDeletionAndInvalidParameters() {
     problem(given().delete("/api/v1/tree?recursive"), 403, "protected-path");
     problem(given().delete(tree + "?recursiv"), 400, "unknown-parameter");
     problem(given().delete(tree + "?recursive=maybe"), 400, "invalid-parameter");
@@ -369,7 +369,7 @@ class TreeResourceTest {
     return raw(data).put(tree + name);
   }
 
-  private static RequestSpecification with(String secret) {
+  private static RequestSpecification withSecret(String secret) {
     return raw("").header("Muster-Session-Secret", secret);
   }
 

@@ -3,9 +3,9 @@ package dev.muster.service.config.transfer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.muster.access.Identity;
+import dev.muster.access.identity.Identity;
 import dev.muster.config.transfer.Bundle;
-import dev.muster.config.transfer.Plan;
+import dev.muster.config.transfer.TransferPlan;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -35,7 +35,11 @@ class TransferServiceTest {
     Call call = new Call(policy, new Caller(identity, "127.0.0.1", "", null, Map.of()));
     Uni<Bundle> source = Uni.createFrom().emitter(emitter -> reads.incrementAndGet());
     return transfers.importBundle(
-        call, "shop", "", source, new TransferOptions(Plan.Mode.MERGE, true, false, null, false));
+        call,
+        "shop",
+        "",
+        source,
+        new TransferOptions(TransferPlan.Mode.MERGE, true, false, null, false));
   }
 
   private static ErrorCode failure(Uni<?> result) {
@@ -52,7 +56,7 @@ class TransferServiceTest {
 
   @Test
   void sourceIsNotReadAboveTheConcurrencyLimit() {
-    int max = RequestLimits.TRANSFERS_AT_ONCE_MAX;
+    int max = RequestLimits.CONCURRENT_TRANSFERS_MAX;
     List<Cancellable> running = new ArrayList<>();
     try {
       for (int i = 0; i < max; i++) {

@@ -28,10 +28,10 @@ class CrashImagesTest {
 
   private DurableLog open() throws IOException {
     return DurableLog.open(
-        temporary.resolve("log"), SMALL.withFsync(true).withFsyncListener(nanos -> image()));
+        temporary.resolve("log"), SMALL.withFsync(true).withFsyncListener(nanos -> captureImage()));
   }
 
-  private void image() {
+  private void captureImage() {
     if (recording) {
       Path image = temporary.resolve("image-" + images.size());
       try {
@@ -48,13 +48,13 @@ class CrashImagesTest {
   }
 
   /** Runs the operation, and returns the distinct states that its crash images recover to. */
-  private Set<String> outcomes(DurableLog log, Operation operation) throws Exception {
+  private Set<String> recoveredStates(DurableLog log, Operation operation) throws Exception {
     String before = describe(log);
     images.clear();
     recording = true;
-    image();
+    captureImage();
     operation.on(log);
-    image();
+    captureImage();
     recording = false;
     Set<String> seen = new LinkedHashSet<>();
     for (Path image : images) {
@@ -85,27 +85,27 @@ class CrashImagesTest {
   }
 
   @Test
-  void truncation() throws Exception {
+  void truncationIsAtomic() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 300, 50));
       log.commitIndex(20);
-      assertEquals(2, outcomes(log, l -> l.deleteAllEntriesStartingFrom(30)).size());
+      assertEquals(2, recoveredStates(log, l -> l.deleteAllEntriesStartingFrom(30)).size());
       assertEquals(29, log.lastAppended());
     }
   }
 
   @Test
-  void replacingTheTailByAnAppend() throws Exception {
+  void replacingTailRecoversConsistently() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 100, 50));
       log.commitIndex(20);
-      Set<String> seen = outcomes(log, l -> l.append(30, one(2, 4)));
+      Set<String> seen = recoveredStates(log, l -> l.append(30, one(2, 4)));
       assertTrue(seen.size() <= 3, "before, cut, after: " + seen.size());
     }
   }
 
   @Test
-  void ownSnapshotAndCompaction() throws Exception {
+  void snapshotAndCompactionAreAtomic() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 300, 50));
       log.commitIndex(250);
@@ -117,43 +117,43 @@ class CrashImagesTest {
             }
             l.compact(250);
           };
-      assertEquals(2, outcomes(log, operation).size());
+      assertEquals(2, recoveredStates(log, operation).size());
       assertEquals(220, log.firstAppended());
     }
   }
 
   @Test
-  void installingOverAShorterLog() throws Exception {
+  void installOverShorterLogIsAtomic() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 300, 50));
       log.commitIndex(250);
-      assertEquals(2, outcomes(log, l -> install(l, 1_000, 3)).size());
+      assertEquals(2, recoveredStates(log, l -> install(l, 1_000, 3)).size());
       assertEquals(1_000, log.lastAppended());
     }
   }
 
   @Test
-  void installingOverALongerLogThatDiffers() throws Exception {
+  void installOverConflictingLogIsAtomic() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 100, 50));
       log.commitIndex(90);
       log.append(101, entries(2, 300, 50));
-      assertEquals(2, outcomes(log, l -> install(l, 200, 3)).size());
+      assertEquals(2, recoveredStates(log, l -> install(l, 200, 3)).size());
       assertEquals(200, log.lastAppended());
     }
   }
 
   @Test
-  void installingOverALogThatContainsIt() throws Exception {
+  void installOverMatchingLogIsAtomic() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 300, 50));
-      assertEquals(2, outcomes(log, l -> install(l, 200, 1)).size());
+      assertEquals(2, recoveredStates(log, l -> install(l, 200, 1)).size());
       assertEquals(300, log.lastAppended());
     }
   }
 
   @Test
-  void stockRaftsSnapshotIsNeverSeenWithoutItsIndex() throws Exception {
+  void storesStockSnapshotOnlyWithItsIndex() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 300, 50));
       log.commitIndex(250);
@@ -162,19 +162,19 @@ class CrashImagesTest {
             l.setSnapshot(java.nio.ByteBuffer.wrap(new byte[] {1}));
             l.truncate(250);
           };
-      Set<String> seen = outcomes(log, operation);
+      Set<String> seen = recoveredStates(log, operation);
       assertEquals(2, seen.size());
       assertTrue(seen.stream().anyMatch(s -> s.startsWith("snapshot 250 250:1")), "" + seen);
     }
   }
 
   @Test
-  void growingIntoNewSegments() throws Exception {
+  void keepsEarlierEntriesWhenAddingSegments() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 10, 50));
-      Set<String> seen = outcomes(log, l -> l.append(11, entries(1, 300, 50)));
-      for (String log1 : seen) {
-        assertTrue(log1.startsWith("snapshot 0 1:1 2:1 3:1 4:1 5:1 6:1 7:1 8:1 9:1 10:1"));
+      Set<String> seen = recoveredStates(log, l -> l.append(11, entries(1, 300, 50)));
+      for (String state : seen) {
+        assertTrue(state.startsWith("snapshot 0 1:1 2:1 3:1 4:1 5:1 6:1 7:1 8:1 9:1 10:1"));
       }
     }
   }

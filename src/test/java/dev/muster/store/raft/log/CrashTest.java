@@ -4,7 +4,7 @@ import static dev.muster.store.raft.log.LogTesting.SMALL;
 import static dev.muster.store.raft.log.LogTesting.entries;
 import static dev.muster.store.raft.log.LogTesting.entry;
 import static dev.muster.store.raft.log.LogTesting.files;
-import static dev.muster.store.raft.log.LogTesting.flip;
+import static dev.muster.store.raft.log.LogTesting.flipBit;
 import static dev.muster.store.raft.log.LogTesting.one;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CrashTest {
   private static final int PAYLOAD = 31;
   private static final int RECORD = 64;
-  private static final int SAFE = 40;
+  private static final int SINGLE_APPENDS = 40;
   private static final int LAST_BATCH = 10;
 
   @TempDir Path temporary;
@@ -42,10 +42,10 @@ class CrashTest {
     copy = temporary.resolve("copy");
     try (DurableLog log = DurableLog.open(origin, SMALL)) {
       log.append(1, entries(1, 70, PAYLOAD));
-      for (int i = 1; i <= SAFE; i++) {
+      for (int i = 1; i <= SINGLE_APPENDS; i++) {
         log.append(70 + i, one(1, PAYLOAD));
       }
-      log.append(71 + SAFE, entries(1, LAST_BATCH, PAYLOAD));
+      log.append(71 + SINGLE_APPENDS, entries(1, LAST_BATCH, PAYLOAD));
       log.commitIndex(70);
     }
     assertEquals(2, files(origin, "segment-").size());
@@ -55,23 +55,23 @@ class CrashTest {
     return files(copy, "segment-").get(1);
   }
 
-  private int batchFrom() {
+  private int lastBatchOffset() {
     // The first segment holds 63 records, the second begins with entry 64.
-    return RecordFormat.SEGMENT_HEADER_BYTES + (70 + SAFE - 63) * RECORD;
+    return RecordFormat.SEGMENT_HEADER_BYTES + (70 + SINGLE_APPENDS - 63) * RECORD;
   }
 
   private interface Damage {
-    void to(Path segment, int at) throws Exception;
+    void apply(Path segment, int at) throws Exception;
   }
 
-  private void everythingAcknowledgedIsThere(Damage damage, int step) throws Exception {
-    for (int at = batchFrom(); at < batchFrom() + LAST_BATCH * RECORD; at += step) {
+  private void assertKeepsAcknowledgedEntries(Damage damage, int step) throws Exception {
+    for (int at = lastBatchOffset(); at < lastBatchOffset() + LAST_BATCH * RECORD; at += step) {
       LogTesting.copy(origin, copy);
-      damage.to(lastSegment(), at);
+      damage.apply(lastSegment(), at);
       long last;
       try (DurableLog log = DurableLog.open(copy, SMALL)) {
         last = log.lastAppended();
-        assertTrue(last >= 70 + SAFE, "entry lost with damage at " + at);
+        assertTrue(last >= 70 + SINGLE_APPENDS, "entry lost with damage at " + at);
         assertEquals(last + 1, log.append(last + 1, one(2, 5)));
       }
       try (DurableLog log = DurableLog.open(copy, SMALL)) {
@@ -85,8 +85,8 @@ class CrashTest {
   }
 
   @Test
-  void theLastAppendTornShort() throws Exception {
-    everythingAcknowledgedIsThere(
+  void recoversFromTornAppend() throws Exception {
+    assertKeepsAcknowledgedEntries(
         (segment, at) -> {
           byte[] bytes = Files.readAllBytes(segment);
           Arrays.fill(bytes, at, bytes.length, (byte) 0);
@@ -96,8 +96,8 @@ class CrashTest {
   }
 
   @Test
-  void theFileCutShort() throws Exception {
-    everythingAcknowledgedIsThere(
+  void recoversFromTruncatedFile() throws Exception {
+    assertKeepsAcknowledgedEntries(
         (segment, at) -> {
           try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
             file.setLength(at);
@@ -108,19 +108,19 @@ class CrashTest {
   }
 
   @Test
-  void theLastAppendWithLaterPagesWrittenFirst() throws Exception {
-    everythingAcknowledgedIsThere(
+  void recoversFromReorderedPageWrites() throws Exception {
+    assertKeepsAcknowledgedEntries(
         (segment, at) -> {
           byte[] bytes = Files.readAllBytes(segment);
-          Arrays.fill(bytes, batchFrom(), at, (byte) 0);
+          Arrays.fill(bytes, lastBatchOffset(), at, (byte) 0);
           Files.write(segment, bytes);
         },
         7);
   }
 
   @Test
-  void theLastAppendWithGarbage() throws Exception {
-    everythingAcknowledgedIsThere(
+  void recoversFromGarbageInLastAppend() throws Exception {
+    assertKeepsAcknowledgedEntries(
         (segment, at) -> {
           byte[] bytes = Files.readAllBytes(segment);
           for (int i = at; i < at + 100; i++) {
@@ -132,20 +132,20 @@ class CrashTest {
   }
 
   @Test
-  void aFlippedBitInWhatWasForcedIsRefused() throws Exception {
+  void rejectsFlippedBitInFsyncedRecord() throws Exception {
     for (int segment = 0; segment < 2; segment++) {
-      int to = segment == 0 ? 4096 : batchFrom();
+      int to = segment == 0 ? 4096 : lastBatchOffset();
       for (int at = RecordFormat.SEGMENT_HEADER_BYTES; at < to; at += 5) {
         LogTesting.copy(origin, copy);
         Path file = files(copy, "segment-").get(segment);
-        flip(file, at);
+        flipBit(file, at);
         byte[] before = Files.readAllBytes(file);
-        Exception refused =
+        Exception rejected =
             assertThrows(
                 DamagedLogException.class, () -> DurableLog.open(copy, SMALL), "byte " + at);
         int record = (at - RecordFormat.SEGMENT_HEADER_BYTES) / RECORD;
         long entry = record + 1 + segment * 63L;
-        String message = refused.getMessage();
+        String message = rejected.getMessage();
         assertTrue(message.contains(file.toString()), message);
         assertTrue(message.contains("(entry " + entry + ")"), message);
         assertTrue(
@@ -158,21 +158,22 @@ class CrashTest {
   }
 
   @Test
-  void aTornTailBelowTheCommitIndexIsRefused() throws Exception {
+  void rejectsTornTailBelowCommitIndex() throws Exception {
     try (DurableLog log = DurableLog.open(origin, SMALL)) {
-      log.commitIndex(71 + SAFE);
+      log.commitIndex(71 + SINGLE_APPENDS);
     }
     LogTesting.copy(origin, copy);
-    flip(lastSegment(), batchFrom() + RECORD + 3);
+    flipBit(lastSegment(), lastBatchOffset() + RECORD + 3);
     DurableLog.open(copy, SMALL).close();
     LogTesting.copy(origin, copy);
-    flip(lastSegment(), batchFrom() + 3);
-    Exception refused = assertThrows(DamagedLogException.class, () -> DurableLog.open(copy, SMALL));
-    assertTrue(refused.getMessage().contains("committed"), refused.getMessage());
+    flipBit(lastSegment(), lastBatchOffset() + 3);
+    Exception rejected =
+        assertThrows(DamagedLogException.class, () -> DurableLog.open(copy, SMALL));
+    assertTrue(rejected.getMessage().contains("committed"), rejected.getMessage());
   }
 
   @Test
-  void missingFilesAreRefused() throws Exception {
+  void rejectsMissingFiles() throws Exception {
     for (String name : new String[] {"vote", "commit"}) {
       LogTesting.copy(origin, copy);
       Files.delete(copy.resolve(name));
@@ -191,7 +192,7 @@ class CrashTest {
   }
 
   @Test
-  void segmentsOfAnotherLogDoNotFit() throws Exception {
+  void rejectsSegmentOfAnotherLog() throws Exception {
     LogTesting.copy(origin, copy);
     Path other = temporary.resolve("other");
     try (DurableLog log = DurableLog.open(other, SMALL)) {
@@ -205,7 +206,7 @@ class CrashTest {
   }
 
   @Test
-  void aSwappedRecordIsRefused() throws Exception {
+  void rejectsSwappedRecords() throws Exception {
     LogTesting.copy(origin, copy);
     Path segment = lastSegment();
     byte[] bytes = Files.readAllBytes(segment);
@@ -219,18 +220,19 @@ class CrashTest {
 
   /** The record is intact and has the right index, so only the checksum chain exposes it. */
   @Test
-  void aRecordOfAnotherHistoryIsRefused() throws Exception {
+  void rejectsRecordOfAnotherLog() throws Exception {
     LogTesting.copy(origin, copy);
     Path other = temporary.resolve("other");
     try (DurableLog log = DurableLog.open(other, SMALL)) {
       log.append(1, entries(2, 120, PAYLOAD));
     }
     byte[] bytes = Files.readAllBytes(lastSegment());
-    byte[] strange = Files.readAllBytes(files(other, "segment-").get(1));
+    byte[] foreign = Files.readAllBytes(files(other, "segment-").get(1));
     int at = RecordFormat.SEGMENT_HEADER_BYTES + 10 * RECORD;
-    System.arraycopy(strange, at, bytes, at, bytes.length - at);
+    System.arraycopy(foreign, at, bytes, at, bytes.length - at);
     Files.write(lastSegment(), bytes);
-    Exception refused = assertThrows(DamagedLogException.class, () -> DurableLog.open(copy, SMALL));
-    assertTrue(refused.getMessage().contains("does not follow"), refused.getMessage());
+    Exception rejected =
+        assertThrows(DamagedLogException.class, () -> DurableLog.open(copy, SMALL));
+    assertTrue(rejected.getMessage().contains("does not follow"), rejected.getMessage());
   }
 }

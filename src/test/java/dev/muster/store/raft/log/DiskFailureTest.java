@@ -2,15 +2,15 @@ package dev.muster.store.raft.log;
 
 import static dev.muster.store.raft.log.LogTesting.SMALL;
 import static dev.muster.store.raft.log.LogTesting.entries;
-import static dev.muster.store.raft.log.LogTesting.flip;
+import static dev.muster.store.raft.log.LogTesting.flipBit;
 import static dev.muster.store.raft.log.LogTesting.one;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.store.raft.Halt;
-import dev.muster.store.raft.log.LogTesting.Halts;
+import dev.muster.store.raft.log.LogTesting.RecordingHalt;
+import dev.muster.store.raft.spi.Halt;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class DiskFailureTest {
   @TempDir Path directory;
 
   @Test
-  void nothingIsWrittenWhenTheReserveIsReached() throws Exception {
+  void rejectsWritesThatWouldUseReserve() throws Exception {
     AtomicLong free = new AtomicLong(1 << 20);
     LogOptions options = SMALL.withReserveBytes(100_000).withFreeSpace(path -> free.get());
     try (DurableLog log = DurableLog.open(directory, options)) {
@@ -34,8 +34,8 @@ class DiskFailureTest {
 
       free.set(99_999);
       assertFalse(log.isWritable());
-      Exception refused = assertThrows(NoSpaceException.class, () -> log.append(11, one(2, 1)));
-      assertTrue(refused.getMessage().contains("99999 bytes free"), refused.getMessage());
+      Exception rejected = assertThrows(NoSpaceException.class, () -> log.append(11, one(2, 1)));
+      assertTrue(rejected.getMessage().contains("99999 bytes free"), rejected.getMessage());
       assertThrows(NoSpaceException.class, () -> log.append(9 + 2, one(1, 1)));
       assertThrows(NoSpaceException.class, () -> log.beginSnapshot(5, 1));
       assertEquals(10, log.lastAppended());
@@ -62,8 +62,8 @@ class DiskFailureTest {
   }
 
   @Test
-  void aFailedForceHaltsAndNothingIsAcknowledgedAfterIt() throws Exception {
-    Halts halts = new Halts();
+  void haltsOnIoErrorAndRejectsLaterOperations() throws Exception {
+    RecordingHalt halts = new RecordingHalt();
     boolean[] broken = {false};
     LogOptions options =
         SMALL
@@ -94,33 +94,33 @@ class DiskFailureTest {
   }
 
   @Test
-  void anEntryThatRotsWhileTheNodeRunsHaltsIt() throws Exception {
-    Halts halts = new Halts();
+  void haltsOnEntryCorruptedWhileRunning() throws Exception {
+    RecordingHalt halts = new RecordingHalt();
     try (DurableLog log = DurableLog.open(directory, SMALL.withHalt(halts))) {
       log.append(1, entries(1, 200, 100));
-      flip(LogTesting.files(directory, "segment-").get(0), 120);
+      flipBit(LogTesting.files(directory, "segment-").get(0), 120);
       assertThrows(DamagedLogException.class, () -> log.get(1));
       assertEquals(List.of(Halt.Reason.UNREADABLE), halts.reasons);
     }
   }
 
   @Test
-  void forcesAreCounted() throws Exception {
-    AtomicLong told = new AtomicLong();
+  void reportsOneFsyncPerBatch() throws Exception {
+    AtomicLong fsyncs = new AtomicLong();
     AtomicLong totalNanos = new AtomicLong();
     LogOptions options =
         SMALL
             .withFsync(true)
             .withFsyncListener(
                 nanos -> {
-                  told.incrementAndGet();
+                  fsyncs.incrementAndGet();
                   totalNanos.addAndGet(nanos);
                 });
     try (DurableLog log = DurableLog.open(directory, options)) {
       log.currentTerm(1);
-      long before = told.get();
+      long before = fsyncs.get();
       log.append(1, entries(1, 20, 10));
-      assertEquals(before + 1, told.get(), "one fsync per batch");
+      assertEquals(before + 1, fsyncs.get(), "one fsync per batch");
       assertTrue(totalNanos.get() > 0);
     }
   }

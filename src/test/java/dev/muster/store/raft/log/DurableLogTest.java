@@ -46,7 +46,7 @@ class DurableLogTest {
   }
 
   @Test
-  void entriesSurviveARestartHoweverTheyWereBatched() throws Exception {
+  void keepsEntriesOfAnyBatchSizeAcrossRestart() throws Exception {
     LogEntry internal = new LogEntry(3, new byte[] {1, 2, 3, 4, 5}, 1, 3, true);
     try (DurableLog log = open()) {
       assertEquals(1, log.append(1, one(1, 10)));
@@ -79,7 +79,7 @@ class DurableLogTest {
   }
 
   @Test
-  void deletedEntriesDoNotComeBackBehindAShorterAppend() throws Exception {
+  void deletedEntriesDoNotReappearAfterShorterAppend() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 100, 100));
       log.commitIndex(5);
@@ -104,7 +104,7 @@ class DurableLogTest {
   }
 
   @Test
-  void gapsAndCommittedEntriesAreRefused() throws Exception {
+  void rejectsGapsAndOverwritingCommittedEntries() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 3, 10));
       log.commitIndex(2);
@@ -117,7 +117,7 @@ class DurableLogTest {
   }
 
   @Test
-  void compactionKeepsWhatTheSnapshotDoesNotHave() throws Exception {
+  void compactionKeepsEntriesAfterSnapshot() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 100, 100));
       log.append(101, entries(2, 100, 100));
@@ -145,7 +145,7 @@ class DurableLogTest {
   }
 
   @Test
-  void anInstalledSnapshotBeginsTheLogAnew() throws Exception {
+  void installingSnapshotResetsLog() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 10, 100));
       try (SnapshotSink sink = log.beginSnapshot(500, 4)) {
@@ -173,7 +173,7 @@ class DurableLogTest {
   }
 
   @Test
-  void anInstalledSnapshotKeepsEntriesThatContinueIt() throws Exception {
+  void installingSnapshotKeepsMatchingEntries() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 10, 100));
       try (SnapshotSink sink = log.beginSnapshot(7, 1)) {
@@ -189,7 +189,7 @@ class DurableLogTest {
   }
 
   @Test
-  void stockRaftsWayOfSnapshots() throws Exception {
+  void supportsStockSnapshotMethods() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 50, 100));
       log.commitIndex(40);
@@ -215,8 +215,8 @@ class DurableLogTest {
   @Test
   void twoLogsNeverShareADirectory() throws Exception {
     try (DurableLog log = open()) {
-      Exception refused = assertThrows(IllegalStateException.class, this::open);
-      assertTrue(refused.getMessage().contains(directory.toString()));
+      Exception rejected = assertThrows(IllegalStateException.class, this::open);
+      assertTrue(rejected.getMessage().contains(directory.toString()));
       assertTrue(log.isWritable());
     }
     open().close();

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FileNamesTest {
   /** A node must find its files when it restarts in a locale with non-ASCII digits. */
   @Test
-  void theyAreTheSameInEveryLocale(@TempDir Path path) throws IOException {
-    Directory directory = new Directory(path, false, nanos -> {});
+  void fileNamesDoNotDependOnLocale(@TempDir Path path) throws IOException {
+    LogDirectory directory = new LogDirectory(path, false, nanos -> {});
     Path segment = Segment.path(directory, 12);
     Path snapshot = SnapshotStore.open(directory).path(12);
     Locale before = Locale.getDefault();

@@ -60,7 +60,7 @@ class GoldenFilesTest {
   }
 
   @Test
-  void whatIsWrittenIsVersionOne() throws Exception {
+  void writesVersionOne() throws Exception {
     write(directory);
     String target = System.getProperty("golden.write");
     for (var file : GOLDEN.entrySet()) {
@@ -79,7 +79,7 @@ class GoldenFilesTest {
   }
 
   @Test
-  void versionOneIsRead() throws Exception {
+  void readsVersionOne() throws Exception {
     unpack();
     try (DurableLog log = DurableLog.open(directory, SMALL)) {
       assertEquals(3, log.currentTerm());
@@ -93,18 +93,18 @@ class GoldenFilesTest {
   }
 
   @Test
-  void aNewerVersionIsRefused() throws Exception {
+  void rejectsNewerVersion() throws Exception {
     for (String name : GOLDEN.keySet()) {
       unpack();
       Path file = directory.resolve(name);
       byte[] bytes = Files.readAllBytes(file);
       ByteBuffer.wrap(bytes).putInt(8, 2);
       Files.write(file, bytes);
-      Exception refused =
+      Exception rejected =
           assertThrows(DamagedLogException.class, () -> DurableLog.open(directory, SMALL), name);
       assertTrue(
-          refused.getMessage().startsWith(file + " was written by a newer Muster"),
-          refused.getMessage());
+          rejected.getMessage().startsWith(file + " was written by a newer Muster"),
+          rejected.getMessage());
       assertArrayEquals(bytes, Files.readAllBytes(file));
     }
   }

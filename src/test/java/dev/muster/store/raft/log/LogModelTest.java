@@ -80,13 +80,13 @@ class LogModelTest {
       case 10 -> {
         long index = commit + 1 + random.nextInt(80);
         boolean contained = entries.containsKey(index) && random.nextBoolean();
-        long of = contained ? entries.get(index).term() : term + 1;
-        snapshot(log, random, index, of, true);
+        long entryTerm = contained ? entries.get(index).term() : term + 1;
+        snapshot(log, random, index, entryTerm, true);
         if (!contained) {
           entries.clear();
           last = index;
-          if (term < of) {
-            term = of;
+          if (term < entryTerm) {
+            term = entryTerm;
             vote = null;
           }
         }
@@ -117,13 +117,13 @@ class LogModelTest {
     assertEquals(last, log.append(from, batch));
   }
 
-  private void snapshot(DurableLog log, Random random, long index, long of, boolean install)
+  private void snapshot(DurableLog log, Random random, long index, long entryTerm, boolean install)
       throws Exception {
     snapshot = new byte[random.nextInt(3000)];
     random.nextBytes(snapshot);
     snapshotIndex = index;
-    snapshotTerm = of;
-    try (SnapshotSink sink = log.beginSnapshot(index, of)) {
+    snapshotTerm = entryTerm;
+    try (SnapshotSink sink = log.beginSnapshot(index, entryTerm)) {
       sink.write(snapshot);
       if (install) {
         log.installSnapshot(sink);
@@ -133,27 +133,27 @@ class LogModelTest {
     }
   }
 
-  private void compare(DurableLog log, String when) throws Exception {
-    assertEquals(last, log.lastAppended(), when);
-    assertEquals(commit, log.commitIndex(), when);
-    assertEquals(term, log.currentTerm(), when);
-    assertEquals(vote, log.votedFor(), when);
-    assertEquals(snapshotIndex, log.firstAppended(), when);
+  private void compare(DurableLog log, String context) throws Exception {
+    assertEquals(last, log.lastAppended(), context);
+    assertEquals(commit, log.commitIndex(), context);
+    assertEquals(term, log.currentTerm(), context);
+    assertEquals(vote, log.votedFor(), context);
+    assertEquals(snapshotIndex, log.firstAppended(), context);
     if (snapshotIndex > 0) {
-      assertEquals(snapshotTerm, log.termAt(snapshotIndex), when);
+      assertEquals(snapshotTerm, log.termAt(snapshotIndex), context);
       SnapshotFile file = log.snapshot().orElseThrow();
       try (var in = file.open()) {
-        assertArrayEquals(snapshot, in.readAllBytes(), when);
+        assertArrayEquals(snapshot, in.readAllBytes(), context);
       }
     }
-    assertTrue(log.firstStored() <= snapshotIndex + 1, when);
+    assertTrue(log.firstStored() <= snapshotIndex + 1, context);
     for (long index = snapshotIndex + 1; index <= last; index++) {
       LogEntry expected = entries.get(index);
       LogEntry found = log.get(index);
-      assertNotNull(found, when + ", entry " + index);
-      assertEquals(expected.term(), found.term(), when);
-      assertEquals(expected.internal(), found.internal(), when);
-      assertArrayEquals(expected.command(), found.command(), when);
+      assertNotNull(found, context + ", entry " + index);
+      assertEquals(expected.term(), found.term(), context);
+      assertEquals(expected.internal(), found.internal(), context);
+      assertArrayEquals(expected.command(), found.command(), context);
     }
   }
 }

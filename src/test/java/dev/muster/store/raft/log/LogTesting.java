@@ -1,6 +1,6 @@
 package dev.muster.store.raft.log;
 
-import dev.muster.store.raft.Halt;
+import dev.muster.store.raft.spi.Halt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ final class LogTesting {
   private LogTesting() {}
 
   /** Records halts instead of ending the process. */
-  static final class Halts implements Halt {
+  static final class RecordingHalt implements Halt {
     final List<Reason> reasons = new ArrayList<>();
 
     @Override
@@ -86,7 +86,7 @@ final class LogTesting {
     }
   }
 
-  static void flip(Path file, long offset) throws IOException {
+  static void flipBit(Path file, long offset) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
     bytes[(int) offset] ^= 0x10;
     Files.write(file, bytes);

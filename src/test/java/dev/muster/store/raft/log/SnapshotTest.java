@@ -3,7 +3,7 @@ package dev.muster.store.raft.log;
 import static dev.muster.store.raft.log.LogTesting.SMALL;
 import static dev.muster.store.raft.log.LogTesting.entries;
 import static dev.muster.store.raft.log.LogTesting.files;
-import static dev.muster.store.raft.log.LogTesting.flip;
+import static dev.muster.store.raft.log.LogTesting.flipBit;
 import static dev.muster.store.raft.log.LogTesting.one;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -34,7 +34,7 @@ class SnapshotTest {
     return bytes;
   }
 
-  private static void take(DurableLog log, long index, byte[] content) throws Exception {
+  private static void takeSnapshot(DurableLog log, long index, byte[] content) throws Exception {
     try (SnapshotSink sink = log.beginSnapshot(index, log.termAt(index))) {
       sink.write(content);
       sink.commit();
@@ -42,12 +42,12 @@ class SnapshotTest {
   }
 
   @Test
-  void contentComesBackWholeAndInChunks() throws Exception {
+  void readsContentAsStreamAndInChunks() throws Exception {
     byte[] content = content(700_001);
     try (DurableLog log = open()) {
       log.append(1, entries(1, 10, 10));
       log.commitIndex(10);
-      take(log, 5, content);
+      takeSnapshot(log, 5, content);
       assertEquals(content.length, log.snapshotBytes());
     }
     try (DurableLog log = open()) {
@@ -71,11 +71,11 @@ class SnapshotTest {
   }
 
   @Test
-  void anEmptySnapshotIsOne() throws Exception {
+  void supportsEmptySnapshot() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, one(1, 10));
       log.commitIndex(1);
-      take(log, 1, new byte[0]);
+      takeSnapshot(log, 1, new byte[0]);
     }
     try (DurableLog log = open()) {
       try (InputStream in = log.snapshot().orElseThrow().open()) {
@@ -85,7 +85,7 @@ class SnapshotTest {
   }
 
   @Test
-  void withoutCommitThereIsNothing() throws Exception {
+  void discardsUncommittedSnapshot() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 10, 10));
       log.commitIndex(10);
@@ -109,7 +109,7 @@ class SnapshotTest {
   }
 
   @Test
-  void onlyCommittedEntriesOfThisLogCanBeCommittedAsSnapshot() throws Exception {
+  void rejectsSnapshotOfUncommittedOrForeignEntry() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 10, 10));
       log.commitIndex(5);
@@ -123,7 +123,7 @@ class SnapshotTest {
   }
 
   @Test
-  void appendsGoOnWhileAnotherThreadWritesASnapshot() throws Exception {
+  void appendsWhileSnapshotIsWritten() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 10, 10));
       log.commitIndex(10);
@@ -132,7 +132,7 @@ class SnapshotTest {
           CompletableFuture.runAsync(
               () -> {
                 try {
-                  take(log, 10, content);
+                  takeSnapshot(log, 10, content);
                 } catch (Exception e) {
                   throw new IllegalStateException(e);
                 }
@@ -148,22 +148,22 @@ class SnapshotTest {
   }
 
   @Test
-  void aDamagedOneIsReplacedByTheOneBeforeIfTheLogHasTheRest() throws Exception {
+  void fallsBackOnPreviousSnapshotIfLogCoversGap() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 300, 50));
       log.commitIndex(300);
-      take(log, 100, content(1000));
+      takeSnapshot(log, 100, content(1000));
       log.compact(100);
-      take(log, 200, content(1000));
+      takeSnapshot(log, 200, content(1000));
     }
     Path newest = files(directory, "snapshot-").get(1);
-    flip(newest, 500);
+    flipBit(newest, 500);
     try (DurableLog log = open()) {
       assertEquals(100, log.firstAppended());
       assertEquals(300, log.lastAppended());
       assertEquals(1, log.termAt(101));
       assertFalse(Files.exists(newest), "the damaged file is renamed");
-      take(log, 200, content(1000));
+      takeSnapshot(log, 200, content(1000));
       log.compact(200);
     }
     Path only =
@@ -172,22 +172,22 @@ class SnapshotTest {
             .findFirst()
             .orElseThrow();
     for (long at : new long[] {0, 9, 14, 22, 30, 500, 1032, 1040, 1047}) {
-      flip(only, at);
-      Exception refused = assertThrows(DamagedLogException.class, this::open, "byte " + at);
-      assertTrue(refused.getMessage().contains(only.toString()), refused.getMessage());
-      flip(only, at);
+      flipBit(only, at);
+      Exception rejected = assertThrows(DamagedLogException.class, this::open, "byte " + at);
+      assertTrue(rejected.getMessage().contains(only.toString()), rejected.getMessage());
+      flipBit(only, at);
     }
     open().close();
   }
 
   @Test
-  void aDamagedFirstSnapshotIsNotNeededByAWholeLog() throws Exception {
+  void ignoresDamagedSnapshotIfLogIsComplete() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 30, 50));
       log.commitIndex(30);
-      take(log, 20, content(1000));
+      takeSnapshot(log, 20, content(1000));
     }
-    flip(files(directory, "snapshot-").get(0), 500);
+    flipBit(files(directory, "snapshot-").get(0), 500);
     try (DurableLog log = open()) {
       assertEquals(0, log.firstAppended());
       assertEquals(30, log.commitIndex());
@@ -196,13 +196,13 @@ class SnapshotTest {
   }
 
   @Test
-  void readingNoticesDamageThatCameLater() throws Exception {
+  void detectsCorruptionAfterStartup() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, one(1, 10));
       log.commitIndex(1);
-      take(log, 1, content(1000));
+      takeSnapshot(log, 1, content(1000));
       SnapshotFile snapshot = log.snapshot().orElseThrow();
-      flip(snapshot.path(), 600);
+      flipBit(snapshot.path(), 600);
       try (InputStream in = snapshot.open()) {
         assertThrows(DamagedLogException.class, in::readAllBytes);
       }

@@ -3,7 +3,7 @@ package dev.muster.store.raft.log;
 import static dev.muster.store.raft.log.LogTesting.SMALL;
 import static dev.muster.store.raft.log.LogTesting.entries;
 import static dev.muster.store.raft.log.LogTesting.entry;
-import static dev.muster.store.raft.log.LogTesting.flip;
+import static dev.muster.store.raft.log.LogTesting.flipBit;
 import static dev.muster.store.raft.log.LogTesting.one;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -43,66 +43,66 @@ class StockLogFaultsTest {
     return temporary.resolve("stock").resolve("entries.raft");
   }
 
-  private DurableLog ours() throws Exception {
+  private DurableLog durable() throws Exception {
     return DurableLog.open(temporary.resolve("ours"), SMALL);
   }
 
-  private Path oursEntries() throws Exception {
+  private Path durableEntries() throws Exception {
     return LogTesting.files(temporary.resolve("ours"), "segment-").get(0);
   }
 
-  private void tenCommittedEntriesInBoth() throws Exception {
+  private void commitTenEntriesInBothLogs() throws Exception {
     try (FileBasedLog log = stock()) {
       log.append(1, entries(1, 10, PAYLOAD));
       log.commitIndex(10);
     }
-    try (DurableLog log = ours()) {
+    try (DurableLog log = durable()) {
       log.append(1, entries(1, 10, PAYLOAD));
       log.commitIndex(10);
     }
   }
 
   @Test
-  void aFlippedByteOfACommandIsAccepted() throws Exception {
-    tenCommittedEntriesInBoth();
-    flip(stockEntries(), 4 * (STOCK_HEADER + PAYLOAD) + STOCK_HEADER + 3);
+  void onlyStockAcceptsCorruptCommand() throws Exception {
+    commitTenEntriesInBothLogs();
+    flipBit(stockEntries(), 4 * (STOCK_HEADER + PAYLOAD) + STOCK_HEADER + 3);
     try (FileBasedLog log = stock()) {
       assertEquals(10, log.lastAppended());
       byte[] expected = entry(1, PAYLOAD).command();
       expected[3] ^= 0x10;
       assertArrayEquals(expected, log.get(5).command(), "another command would be applied");
     }
-    flip(oursEntries(), 64 + 4 * 64 + 33 + 3);
-    assertThrows(DamagedLogException.class, this::ours);
+    flipBit(durableEntries(), 64 + 4 * 64 + 33 + 3);
+    assertThrows(DamagedLogException.class, this::durable);
   }
 
   @Test
-  void aTornEntryIsAccepted() throws Exception {
-    tenCommittedEntriesInBoth();
-    cut(stockEntries(), 10L * (STOCK_HEADER + PAYLOAD) - 5);
+  void onlyStockAcceptsTornCommittedEntry() throws Exception {
+    commitTenEntriesInBothLogs();
+    truncate(stockEntries(), 10L * (STOCK_HEADER + PAYLOAD) - 5);
     try (FileBasedLog log = stock()) {
       assertEquals(10, log.lastAppended(), "the torn entry is counted");
       assertNull(log.get(10), "the torn entry is unreadable");
     }
-    cut(oursEntries(), 64 + 10 * 64 - 5);
-    assertThrows(DamagedLogException.class, this::ours, "the torn entry was committed");
+    truncate(durableEntries(), 64 + 10 * 64 - 5);
+    assertThrows(DamagedLogException.class, this::durable, "the torn entry was committed");
   }
 
   @Test
-  void aDamagedHeaderShortensTheLogBelowTheCommitIndex() throws Exception {
-    tenCommittedEntriesInBoth();
+  void onlyStockDropsCommittedEntriesAfterDamagedHeader() throws Exception {
+    commitTenEntriesInBothLogs();
     // The magic byte of the fifth record.
-    flip(stockEntries(), 4 * (STOCK_HEADER + PAYLOAD));
+    flipBit(stockEntries(), 4 * (STOCK_HEADER + PAYLOAD));
     try (FileBasedLog log = stock()) {
       assertEquals(4, log.lastAppended());
       assertEquals(10, log.commitIndex());
     }
-    flip(oursEntries(), 64 + 4 * 64);
-    assertThrows(DamagedLogException.class, this::ours);
+    flipBit(durableEntries(), 64 + 4 * 64);
+    assertThrows(DamagedLogException.class, this::durable);
   }
 
   @Test
-  void theTermGoesBack() throws Exception {
+  void onlyStockLowersTerm() throws Exception {
     try (FileBasedLog log = stock()) {
       log.currentTerm(7);
       log.append(1, one(3, 1));
@@ -116,7 +116,7 @@ class StockLogFaultsTest {
     try (FileBasedLog log = stock()) {
       assertEquals(1, log.currentTerm(), "the member could vote twice in a term");
     }
-    try (DurableLog log = ours()) {
+    try (DurableLog log = durable()) {
       log.currentTerm(7);
       log.append(1, one(3, 1));
       assertEquals(7, log.currentTerm());
@@ -126,13 +126,13 @@ class StockLogFaultsTest {
       assertEquals(9, log.currentTerm());
       assertThrows(IllegalArgumentException.class, () -> log.currentTerm(1));
     }
-    try (DurableLog log = ours()) {
+    try (DurableLog log = durable()) {
       assertEquals(9, log.currentTerm());
     }
   }
 
   @Test
-  void aVoteIsChangedWithinATerm() throws Exception {
+  void onlyStockChangesVoteWithinTerm() throws Exception {
     Address a = new UUID(1, 1);
     Address b = new UUID(2, 2);
     try (FileBasedLog log = stock()) {
@@ -141,7 +141,7 @@ class StockLogFaultsTest {
       log.votedFor(b);
       assertEquals(b, log.votedFor());
     }
-    try (DurableLog log = ours()) {
+    try (DurableLog log = durable()) {
       log.currentTerm(3);
       log.votedFor(a);
       assertThrows(IllegalStateException.class, () -> log.votedFor(b));
@@ -150,7 +150,7 @@ class StockLogFaultsTest {
 
   /** Simulates a crash between the snapshot and the truncation. */
   @Test
-  void theLogIsAppliedOntoTheSnapshotThatContainsIt() throws Exception {
+  void onlyStockReplaysEntriesCoveredBySnapshot() throws Exception {
     try (FileBasedLog log = stock()) {
       log.append(1, entries(1, 10, PAYLOAD));
       log.commitIndex(10);
@@ -162,7 +162,7 @@ class StockLogFaultsTest {
       assertEquals(1, replayedFrom, "the same entries are replayed");
       assertEquals(10, log.commitIndex());
     }
-    try (DurableLog log = ours()) {
+    try (DurableLog log = durable()) {
       log.append(1, entries(1, 10, PAYLOAD));
       log.commitIndex(10);
       try (SnapshotSink sink = log.beginSnapshot(10, 1)) {
@@ -170,35 +170,35 @@ class StockLogFaultsTest {
         sink.commit();
       }
     }
-    try (DurableLog log = ours()) {
+    try (DurableLog log = durable()) {
       assertNotNull(log.getSnapshot());
       assertEquals(11, log.firstAppended() + 1, "where a replay would begin");
     }
   }
 
   @Test
-  void aDamagedSnapshotIsAccepted() throws Exception {
-    tenCommittedEntriesInBoth();
+  void onlyStockAcceptsDamagedSnapshot() throws Exception {
+    commitTenEntriesInBothLogs();
     try (FileBasedLog log = stock()) {
       log.setSnapshot(ByteBuffer.wrap(new byte[100]));
       log.truncate(10);
     }
-    flip(temporary.resolve("stock").resolve("state_snapshot.raft"), 50);
+    flipBit(temporary.resolve("stock").resolve("state_snapshot.raft"), 50);
     try (FileBasedLog log = stock()) {
       assertFalse(ByteBuffer.wrap(new byte[100]).equals(log.getSnapshot()));
     }
-    try (DurableLog log = ours()) {
+    try (DurableLog log = durable()) {
       log.append(11, entries(1, 200, 100));
       log.commitIndex(200);
       log.setSnapshot(ByteBuffer.wrap(new byte[100]));
       log.truncate(200);
       assertTrue(log.firstStored() > 1);
     }
-    flip(LogTesting.files(temporary.resolve("ours"), "snapshot-").get(0), 50);
-    assertThrows(DamagedLogException.class, this::ours);
+    flipBit(LogTesting.files(temporary.resolve("ours"), "snapshot-").get(0), 50);
+    assertThrows(DamagedLogException.class, this::durable);
   }
 
-  private static void cut(Path file, long length) throws Exception {
+  private static void truncate(Path file, long length) throws Exception {
     try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw")) {
       opened.setLength(length);
     }

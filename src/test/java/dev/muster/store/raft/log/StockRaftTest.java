@@ -30,7 +30,7 @@ class StockRaftTest {
 
   @TempDir Path directory;
 
-  private static final class Words implements StateMachine {
+  private static final class WordListStateMachine implements StateMachine {
     final CopyOnWriteArrayList<String> applied = new CopyOnWriteArrayList<>();
 
     @Override
@@ -56,11 +56,11 @@ class StockRaftTest {
     }
   }
 
-  private interface Work {
-    void with(RaftHandle raft) throws Exception;
+  private interface Scenario {
+    void run(RaftHandle raft) throws Exception;
   }
 
-  private void run(Words words, Work work) throws Exception {
+  private void run(WordListStateMachine words, Scenario scenario) throws Exception {
     RAFT raft = new RAFT().members(java.util.List.of("a")).raftId("a");
     raft.logClass(DurableLog.class.getName()).logDir(directory.toString());
     Protocol[] stack = {
@@ -80,7 +80,7 @@ class StockRaftTest {
         assertTrue(System.nanoTime() < deadline, "no leader");
         Thread.sleep(5);
       }
-      work.with(handle);
+      scenario.run(handle);
     }
   }
 
@@ -92,15 +92,15 @@ class StockRaftTest {
   }
 
   @Test
-  void appliesOnceOverSnapshotsAndRestarts() throws Exception {
+  void appliesOnceAcrossSnapshotsAndRestarts() throws Exception {
     run(
-        new Words(),
+        new WordListStateMachine(),
         raft -> {
           set(raft, 1, 20);
           raft.snapshot();
           set(raft, 21, 30);
         });
-    Words words = new Words();
+    WordListStateMachine words = new WordListStateMachine();
     run(
         words,
         raft -> {

@@ -53,18 +53,18 @@ class VoteFileTest {
   }
 
   @Test
-  void anyDamagedByteOfOneCopyLosesNothing() throws Exception {
+  void recoversFromDamageToOneSlot() throws Exception {
     try (DurableLog log = open()) {
       log.vote(3, A);
       log.vote(4, B);
     }
     Path file = directory.resolve("vote");
-    byte[] whole = Files.readAllBytes(file);
-    assertEquals(2 * Slots.SLOT_BYTES, whole.length);
+    byte[] intact = Files.readAllBytes(file);
+    assertEquals(2 * TwoSlotFile.SLOT_BYTES, intact.length);
     for (int slot = 0; slot < 2; slot++) {
       for (int at = 0; at < 80; at += 3) {
-        byte[] damaged = whole.clone();
-        damaged[slot * Slots.SLOT_BYTES + at] ^= 0x40;
+        byte[] damaged = intact.clone();
+        damaged[slot * TwoSlotFile.SLOT_BYTES + at] ^= 0x40;
         if (at >= 8 && at < 12) {
           continue; // The version field is covered by GoldenFilesTest.
         }
@@ -73,24 +73,24 @@ class VoteFileTest {
           assertEquals(4, log.currentTerm());
           assertEquals(B, log.votedFor());
         }
-        assertTrue(Files.size(file) == whole.length);
+        assertTrue(Files.size(file) == intact.length);
       }
     }
   }
 
   @Test
-  void twoDamagedCopiesAreRefused() throws Exception {
+  void rejectsDamageToBothSlots() throws Exception {
     open().close();
     Path file = directory.resolve("vote");
-    LogTesting.flip(file, 13);
-    LogTesting.flip(file, Slots.SLOT_BYTES + 13);
-    Exception refused = assertThrows(DamagedLogException.class, this::open);
-    assertTrue(refused.getMessage().contains(file.toString()), refused.getMessage());
-    assertTrue(refused.getMessage().contains("start with an empty one"), refused.getMessage());
+    LogTesting.flipBit(file, 13);
+    LogTesting.flipBit(file, TwoSlotFile.SLOT_BYTES + 13);
+    Exception rejected = assertThrows(DamagedLogException.class, this::open);
+    assertTrue(rejected.getMessage().contains(file.toString()), rejected.getMessage());
+    assertTrue(rejected.getMessage().contains("start with an empty one"), rejected.getMessage());
   }
 
   @Test
-  void aMissingVoteFileBesideALogIsRefused() throws Exception {
+  void rejectsLogWithoutVoteFile() throws Exception {
     open().close();
     Files.delete(directory.resolve("vote"));
     assertThrows(DamagedLogException.class, this::open);

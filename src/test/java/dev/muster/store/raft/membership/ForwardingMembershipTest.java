@@ -9,16 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.core.State;
-import dev.muster.store.raft.membership.MembershipChange.Kind;
+import dev.muster.store.raft.membership.MembershipChange.ChangeType;
 import dev.muster.store.replicated.ClusterMembership;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.MembershipException;
 import dev.muster.store.replicated.MembershipException.Reason;
-import dev.muster.store.replicated.MemoryPeers;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.UnavailableException.Outcome;
+import dev.muster.store.replicated.peer.MemoryPeers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
@@ -35,26 +35,26 @@ class ForwardingMembershipTest {
 
   @Test
   void aReplacementThatLosesItsLeaderAfterThePromotionIsIncomplete() {
-    assertIncomplete(failing(Kind.REMOVE, ChangeFailures.notApplied()).replace("n2", "n4"));
+    assertIncomplete(failing(ChangeType.REMOVE, ChangeFailures.notApplied()).replace("n2", "n4"));
   }
 
   @Test
   void aReplacementWhoseRemovalIsRejectedIsIncomplete() {
     RuntimeException rejected = ChangeFailures.inProgress();
-    String message = assertIncomplete(failing(Kind.REMOVE, rejected).replace("n2", "n4"));
+    String message = assertIncomplete(failing(ChangeType.REMOVE, rejected).replace("n2", "n4"));
     assertTrue(message.contains(rejected.getMessage()), message);
   }
 
   @Test
   void aReplacementIsCompleteIfAnotherRequestRemovedTheVoter() {
     var gone = new MembershipException(Reason.UNKNOWN_MEMBER, "n2 is not a member.");
-    assertDoesNotThrow(failing(Kind.REMOVE, gone).replace("n2", "n4")::join);
+    assertDoesNotThrow(failing(ChangeType.REMOVE, gone).replace("n2", "n4")::join);
   }
 
   @Test
   void aReplacementWhosePromotionIsRejectedStaysRejected() {
     var request =
-        failing(Kind.PROMOTE_REPLACEMENT, ChangeFailures.inProgress()).replace("n2", "n4");
+        failing(ChangeType.PROMOTE_REPLACEMENT, ChangeFailures.inProgress()).replace("n2", "n4");
     assertEquals(
         Reason.CHANGE_IN_PROGRESS,
         assertInstanceOf(MembershipException.class, failureOf(request)).reason());
@@ -74,7 +74,7 @@ class ForwardingMembershipTest {
             .transferLeadership("n2"));
   }
 
-  private ClusterMembership failing(Kind step, RuntimeException failure) {
+  private ClusterMembership failing(ChangeType step, RuntimeException failure) {
     return new ForwardingMembership(
         local,
         leader(),

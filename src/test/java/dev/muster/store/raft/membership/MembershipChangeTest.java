@@ -3,7 +3,7 @@ package dev.muster.store.raft.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.muster.store.raft.membership.MembershipChange.Kind;
+import dev.muster.store.raft.membership.MembershipChange.ChangeType;
 import dev.muster.store.replicated.MembershipException;
 import dev.muster.store.replicated.MembershipException.Reason;
 import java.util.Set;
@@ -40,7 +40,7 @@ class MembershipChangeTest {
     "TRANSFER, l, '', abcl, WRONG_ROLE",
     "TRANSFER, c, '', ab, NOT_CAUGHT_UP"
   })
-  void rejects(Kind kind, String name, String argument, String healthy, Reason reason) {
+  void rejects(ChangeType kind, String name, String argument, String healthy, Reason reason) {
     MemberHealth health = new MemberHealth("a", names(healthy), names(healthy), Set.of());
     assertEquals(
         reason,
@@ -58,7 +58,7 @@ class MembershipChangeTest {
         "TRANSFER, '', '', ac, 2, abc, c"
   })
   void accepts(
-      Kind kind,
+      ChangeType kind,
       String name,
       String argument,
       String healthy,
@@ -76,13 +76,17 @@ class MembershipChangeTest {
   @Test
   void onlyAReplacementMayExceedTheVoterLimit() {
     Configuration full =
-        new MembershipChange(Kind.ADD_LEARNER, "l", "l:1")
+        new MembershipChange(ChangeType.ADD_LEARNER, "l", "l:1")
             .applyTo(Configuration.initial(names("abcdefg"), name -> name + ":1"));
-    MembershipChange promotion = new MembershipChange(Kind.PROMOTE, "l");
+    MembershipChange promotion = new MembershipChange(ChangeType.PROMOTE, "l");
     assertEquals(
         Reason.TOO_MANY_MEMBERS,
         assertThrows(MembershipException.class, () -> promotion.applyTo(full)).reason());
     assertEquals(
-        8, new MembershipChange(Kind.PROMOTE_REPLACEMENT, "l", "a").applyTo(full).voters().size());
+        8,
+        new MembershipChange(ChangeType.PROMOTE_REPLACEMENT, "l", "a")
+            .applyTo(full)
+            .voters()
+            .size());
   }
 }

@@ -7,18 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.codec.EntryCodec;
+import dev.muster.store.core.ApplyResult;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Entry;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.core.Step;
-import dev.muster.store.raft.Halt;
+import dev.muster.store.raft.spi.Halt;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.StoreListener;
 import dev.muster.store.replicated.UnavailableException;
@@ -71,7 +71,7 @@ class ProposalsTest {
   }
 
   @Test
-  void anIdleNodeSendsOneCommandAtOnceAndABusyOneSharesEntries() throws Exception {
+  void batchesCommandsWhileEntriesAreInFlight() throws Exception {
     log.paused = true;
     proposals.start();
     List<CompletableFuture<Reply>> replies = new ArrayList<>();
@@ -87,7 +87,7 @@ class ProposalsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void everyCommandHappensOnceAndIsAnsweredWithItsOwnReply(long seed) throws Exception {
+  void appliesEachCommandOnceAndReturnsItsReply(long seed) throws Exception {
     log.random = new Random(seed);
     proposals.start();
     List<CompletableFuture<Reply>> replies = new ArrayList<>();
@@ -95,13 +95,13 @@ class ProposalsTest {
       replies.add(submit(create(i)));
       if (i % 50 == 0) {
         proposals.barrier().get(20, TimeUnit.SECONDS);
-        proposals.leaderChanged();
+        proposals.onLeaderChanged();
       }
     }
     for (int i = 0; i < replies.size(); i++) {
       Reply.Done done =
           assertInstanceOf(Reply.Done.class, replies.get(i).get(20, TimeUnit.SECONDS));
-      String name = done.outcomes().get(0).path().name();
+      String name = done.results().get(0).path().name();
       assertTrue(name.startsWith("c" + i + "-"), "reply to command " + i + " is about " + name);
     }
     assertEquals(3_000, log.state.tree().root().children().size());
@@ -110,7 +110,7 @@ class ProposalsTest {
   }
 
   @Test
-  void withoutALeaderNothingHasHappened() {
+  void reportsNotDoneWithoutLeader() {
     log.leader = false;
     proposals.close();
     proposals = proposals(Duration.ofMillis(1));
@@ -121,13 +121,13 @@ class ProposalsTest {
   }
 
   @Test
-  void whatWasHandedOverMayHappen() throws Exception {
+  void reportsUnknownOutcomeAfterSending() throws Exception {
     log.paused = true;
     proposals.close();
     proposals = proposals(Duration.ofMillis(1));
     proposals.start();
     CompletableFuture<Reply> first = submit(create(1));
-    log.awaitHandedOver();
+    log.awaitSent();
     assertEquals(UnavailableException.Outcome.UNKNOWN, outcomeOf(first));
     log.unpause();
     while (log.state().tree().root().children().isEmpty()) {
@@ -136,19 +136,19 @@ class ProposalsTest {
   }
 
   @Test
-  void anAnswerThatCameWithASnapshotIsFoundInTheState() throws Exception {
+  void completesCommandFromRestoredSnapshot() throws Exception {
     log.paused = true;
     proposals.start();
     CompletableFuture<Reply> reply = submit(create(7));
-    log.awaitHandedOver();
-    State elsewhere = log.applyWithoutTelling();
-    proposals.restored(elsewhere);
+    log.awaitSent();
+    State snapshot = log.applyWithoutNotifying();
+    proposals.onRestored(snapshot);
     Reply.Done done = assertInstanceOf(Reply.Done.class, reply.get(20, TimeUnit.SECONDS));
-    assertEquals("/c7-0000000000", done.outcomes().get(0).path().toString());
+    assertEquals("/c7-0000000000", done.results().get(0).path().toString());
   }
 
   @Test
-  void aNodeWhoseIncarnationWasOvertakenGoesOnUnderANewOne() throws Exception {
+  void startsNewIncarnationWhenStateKnowsLaterOne() throws Exception {
     log.state = log.state.apply(1, new Entry(1, "n1", 99, 1, List.of(create(1_000)))).state();
     proposals.start();
     CompletableFuture<Reply> lost = submit(create(1));
@@ -159,7 +159,7 @@ class ProposalsTest {
   }
 
   @Test
-  void aNodeThatTheStateHasForgottenGoesOnUnderANewIncarnation() throws Exception {
+  void startsNewIncarnationAfterEviction() throws Exception {
     proposals.start();
     assertInstanceOf(Reply.Done.class, submit(create(1)).get(20, TimeUnit.SECONDS));
     synchronized (log) {
@@ -179,12 +179,12 @@ class ProposalsTest {
   }
 
   @Test
-  void rejectionsAreNotAnsweredInAHotLoop() throws Exception {
+  void pausesBeforeResendingRejectedEntry() throws Exception {
     log.rejecting = true;
     proposals.start();
     long begin = System.nanoTime();
     CompletableFuture<Reply> reply = submit(create(1));
-    while (log.handedOver() < 5) {
+    while (log.sentCount() < 5) {
       Thread.onSpinWait();
     }
     assertTrue(
@@ -195,7 +195,7 @@ class ProposalsTest {
   }
 
   @Test
-  void aFailureOfTheWayToTheLeaderDoesNotEndTheSender() throws Exception {
+  void retriesAfterTransportFailure() throws Exception {
     log.failures = 3;
     proposals.start();
     assertInstanceOf(Reply.Done.class, submit(create(1)).get(20, TimeUnit.SECONDS));
@@ -203,9 +203,9 @@ class ProposalsTest {
   }
 
   @Test
-  void aCommandThatCannotBeEncodedFailsAloneAndTheSenderGoesOn() throws Exception {
+  void failsOnlyTheUnencodableCommand() throws Exception {
     CompletableFuture<Reply> before = submit(create(1));
-    CompletableFuture<Reply> bad = submit(unwritable());
+    CompletableFuture<Reply> bad = submit(unencodable());
     CompletableFuture<Void> barrier = proposals.barrier();
     CompletableFuture<Reply> after = submit(create(2));
     proposals.start();
@@ -218,7 +218,7 @@ class ProposalsTest {
     }
     assertEquals(1, log.entriesApplied(), "queued commands share one entry");
 
-    CompletableFuture<Reply> alone = submit(unwritable());
+    CompletableFuture<Reply> alone = submit(unencodable());
     assertThrows(ExecutionException.class, () -> alone.get(20, TimeUnit.SECONDS));
     assertInstanceOf(Reply.Done.class, submit(create(3)).get(20, TimeUnit.SECONDS));
     assertEquals(2, log.entriesApplied(), "the failed command left no sequence gap");
@@ -228,12 +228,12 @@ class ProposalsTest {
 
   /** Returns a command that passes the limit checks but fails midway through encoding. */
   @SuppressWarnings("NullAway") // The null path is deliberate.
-  private static Command unwritable() {
+  private static Command unencodable() {
     return new Command.Transact(List.of(new Guard.Exists(null)), List.of());
   }
 
   @Test
-  void theNodeHaltsIfTheSenderCannotGoOn() throws Exception {
+  void haltsWhenSenderThreadFails() throws Exception {
     log.broken = new StackOverflowError("on purpose");
     proposals.start();
     CompletableFuture<Reply> reply = submit(create(1));
@@ -242,8 +242,8 @@ class ProposalsTest {
   }
 
   @Test
-  void whatIsGivenUpWhileItIsEncodedIsNotSent() throws Exception {
-    CompletableFuture<Reply> given = new CompletableFuture<>();
+  void doesNotSendCommandThatExpiresDuringEncoding() throws Exception {
+    CompletableFuture<Reply> expired = new CompletableFuture<>();
     proposals.close();
     proposals =
         new Proposals(
@@ -252,7 +252,7 @@ class ProposalsTest {
             log,
             () -> {
               // The clock is read after the commands are encoded.
-              while (!given.isDone()) {
+              while (!expired.isDone()) {
                 proposals.tick();
               }
               return 1;
@@ -263,7 +263,7 @@ class ProposalsTest {
             (reason, message, cause) -> halts.add(reason));
     log.proposals = proposals;
     CompletableFuture<Reply> first = submit(create(1));
-    first.whenComplete((reply, failed) -> given.complete(reply));
+    first.whenComplete((reply, failed) -> expired.complete(reply));
     proposals.start();
     ExecutionException failure =
         assertThrows(ExecutionException.class, () -> first.get(20, TimeUnit.SECONDS));
@@ -276,7 +276,7 @@ class ProposalsTest {
   }
 
   @Test
-  void closingRefusesWhatWaits() {
+  void failsQueuedCommandsOnClose() {
     log.leader = false;
     proposals.start();
     CompletableFuture<Reply> waiting = submit(create(1));
@@ -304,12 +304,12 @@ class ProposalsTest {
                 Path.of("/c" + i + "-"),
                 Bytes.EMPTY,
                 Change.attributes(Map.of()),
-                Life.persistent(),
+                NodeLifetime.persistent(),
                 true)));
   }
 
   /** A log that loses, duplicates and delays entries, as happens during leader changes. */
-  private static final class FaultyLog implements Proposals.Outlet {
+  private static final class FaultyLog implements Proposals.LeaderTransport {
     final Deque<byte[]> delayed = new ArrayDeque<>();
     State state = State.EMPTY;
     Random random = new Random(0);
@@ -321,7 +321,7 @@ class ProposalsTest {
     boolean paused;
     int duplicates;
     int losses;
-    private int handedOver;
+    private int sentCount;
     private int applied;
 
     @Override
@@ -330,8 +330,8 @@ class ProposalsTest {
     }
 
     @Override
-    public synchronized boolean handOver(byte[] entry) {
-      handedOver++;
+    public synchronized boolean send(byte[] entry) {
+      sentCount++;
       notifyAll();
       if (broken != null) {
         throw broken;
@@ -341,7 +341,7 @@ class ProposalsTest {
         throw new IllegalStateException("on purpose");
       }
       if (rejecting) {
-        CompletableFuture.runAsync(proposals::rejected);
+        CompletableFuture.runAsync(proposals::onRejected);
         return true;
       }
       if (paused) {
@@ -374,16 +374,16 @@ class ProposalsTest {
 
     /** Notifies the proposer on another thread, as a real leader change does. */
     private void loseLeader() {
-      var unused = CompletableFuture.runAsync(proposals::leaderChanged);
+      var unused = CompletableFuture.runAsync(proposals::onLeaderChanged);
     }
 
-    private void apply(byte[] bytes, boolean tell) {
+    private void apply(byte[] bytes, boolean notifyProposer) {
       Entry entry = EntryCodec.decode(bytes, 0, bytes.length);
-      Step step = state.apply(state.applied() + 1, entry);
+      ApplyResult step = state.apply(state.applied() + 1, entry);
       state = step.state();
       applied++;
-      if (tell) {
-        proposals.applied(entry, step);
+      if (notifyProposer) {
+        proposals.onApplied(entry, step);
       }
     }
 
@@ -394,19 +394,19 @@ class ProposalsTest {
       }
     }
 
-    synchronized State applyWithoutTelling() {
+    synchronized State applyWithoutNotifying() {
       apply(delayed.removeFirst(), false);
       return state;
     }
 
-    synchronized void awaitHandedOver() throws InterruptedException {
-      while (handedOver == 0) {
+    synchronized void awaitSent() throws InterruptedException {
+      while (sentCount == 0) {
         wait();
       }
     }
 
-    synchronized int handedOver() {
-      return handedOver;
+    synchronized int sentCount() {
+      return sentCount;
     }
 
     synchronized int entriesApplied() {

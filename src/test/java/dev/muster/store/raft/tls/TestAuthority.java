@@ -48,18 +48,20 @@ public final class TestAuthority {
   public TestAuthority(String name) {
     this.name = new X500Name("CN=" + name);
     try {
-      keys = keys("EC");
+      keys = generateKeys("EC");
       X509v3CertificateBuilder builder = builder(this.name, keys, Duration.ofDays(1));
       builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
-      certificate = signed(builder);
+      certificate = sign(builder);
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }
   }
 
   /** The properties of a certificate to issue. */
-  public record Wish(String dnsName, Duration life, String algorithm, List<KeyPurposeId> purposes) {
-    public static final Wish MEMBER = new Wish(MEMBERS, Duration.ofDays(1), "EC", List.of());
+  public record CertificateSpec(
+      String dnsName, Duration validity, String algorithm, List<KeyPurposeId> purposes) {
+    public static final CertificateSpec MEMBER =
+        new CertificateSpec(MEMBERS, Duration.ofDays(1), "EC", List.of());
   }
 
   /**
@@ -67,30 +69,30 @@ public final class TestAuthority {
    *
    * @param trusted the CAs that the member trusts
    */
-  public MemberFiles issue(Path directory, Wish wish, TestAuthority... trusted) {
+  public MemberTlsFiles issue(Path directory, CertificateSpec spec, TestAuthority... trusted) {
     try {
       Files.createDirectories(directory);
-      KeyPair member = keys(wish.algorithm);
-      X509v3CertificateBuilder builder = builder(new X500Name("CN=member"), member, wish.life);
+      KeyPair member = generateKeys(spec.algorithm);
+      X509v3CertificateBuilder builder = builder(new X500Name("CN=member"), member, spec.validity);
       builder.addExtension(
           Extension.subjectAlternativeName,
           false,
-          new GeneralNames(new GeneralName(GeneralName.dNSName, wish.dnsName)));
-      if (!wish.purposes.isEmpty()) {
+          new GeneralNames(new GeneralName(GeneralName.dNSName, spec.dnsName)));
+      if (!spec.purposes.isEmpty()) {
         builder.addExtension(
             Extension.extendedKeyUsage,
             false,
-            new ExtendedKeyUsage(wish.purposes.toArray(new KeyPurposeId[0])));
+            new ExtendedKeyUsage(spec.purposes.toArray(new KeyPurposeId[0])));
       }
       Object[] trustedCertificates = new Object[trusted.length];
       for (int i = 0; i < trusted.length; i++) {
         trustedCertificates[i] = trusted[i].certificate;
       }
-      return new MemberFiles(
-          write(directory.resolve("tls.crt"), signed(builder)),
+      return new MemberTlsFiles(
+          write(directory.resolve("tls.crt"), sign(builder)),
           write(
               directory.resolve("tls.key"),
-              wish.algorithm.equals("RSA")
+              spec.algorithm.equals("RSA")
                   ? member.getPrivate() // as PKCS#1
                   : new JcaPKCS8Generator(member.getPrivate(), null)),
           write(directory.resolve("ca.crt"), trustedCertificates),
@@ -101,8 +103,8 @@ public final class TestAuthority {
   }
 
   /** Writes the files of a member that trusts this CA. */
-  public MemberFiles issue(Path directory) {
-    return issue(directory, Wish.MEMBER, this);
+  public MemberTlsFiles issue(Path directory) {
+    return issue(directory, CertificateSpec.MEMBER, this);
   }
 
   /** Returns a client context that trusts this CA and has no certificate. */
@@ -118,24 +120,24 @@ public final class TestAuthority {
     return context;
   }
 
-  private static KeyPair keys(String algorithm) throws GeneralSecurityException {
+  private static KeyPair generateKeys(String algorithm) throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
     generator.initialize(algorithm.equals("EC") ? 256 : 2048);
     return generator.generateKeyPair();
   }
 
-  private X509v3CertificateBuilder builder(X500Name subject, KeyPair owner, Duration life) {
+  private X509v3CertificateBuilder builder(X500Name subject, KeyPair owner, Duration validity) {
     Instant now = Instant.now();
     return new JcaX509v3CertificateBuilder(
         name,
         new BigInteger(64, RANDOM),
         Date.from(now.minus(Duration.ofDays(2))),
-        Date.from(now.plus(life)),
+        Date.from(now.plus(validity)),
         subject,
         owner.getPublic());
   }
 
-  private X509Certificate signed(X509v3CertificateBuilder builder)
+  private X509Certificate sign(X509v3CertificateBuilder builder)
       throws CertIOException, GeneralSecurityException {
     try {
       return new JcaX509CertificateConverter()

@@ -1,7 +1,7 @@
 package dev.muster.protocol.rest.config.effective;
 
-import dev.muster.config.effective.Client;
-import dev.muster.config.effective.EffectiveLimits;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.error.MusterException;
 import dev.muster.service.config.effective.AppQuery;
 import jakarta.ws.rs.DefaultValue;
@@ -50,13 +50,13 @@ public record EffectiveParams(
               .formatted(EffectiveLimits.NAME_CHARS_MAX - 1, EffectiveLimits.NAME_CHARS_MAX));
 
   /** Returns whether the format includes origins. Only that format can report a withheld secret. */
-  boolean detailed() {
+  boolean isDetailed() {
     return as.equals("json");
   }
 
   AppQuery query() {
     return new AppQuery(
-        new Client(
+        new ClientSpec(
             namespace,
             app,
             parseProfiles(profile),
@@ -64,15 +64,15 @@ public record EffectiveParams(
             parseItems(items),
             parseExtensions(extensions)),
         resolve,
-        detailed());
+        isDetailed());
   }
 
   private static List<String> parseProfiles(@Nullable String text) {
     List<String> profiles = new ArrayList<>();
     for (String profile : split(text)) {
-      if (!Client.isProfile(profile) || profiles.contains(profile)) {
+      if (!ClientSpec.isProfile(profile) || profiles.contains(profile)) {
         throw MusterException.invalidParameter(
-            "profile", "must be distinct comma-separated names, each " + Client.PROFILE_RULE);
+            "profile", "must be distinct comma-separated names, each " + ClientSpec.PROFILE_RULE);
       }
       profiles.add(profile);
     }
@@ -110,7 +110,7 @@ public record EffectiveParams(
 
   private static List<String> parseExtensions(@Nullable String text) {
     if (text == null) {
-      return Client.EXTENSIONS;
+      return ClientSpec.EXTENSIONS;
     }
     if (!EXTENSION_LIST.matcher(text).matches()) {
       throw MusterException.invalidParameter(

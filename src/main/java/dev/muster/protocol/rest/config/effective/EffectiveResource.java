@@ -2,7 +2,7 @@ package dev.muster.protocol.rest.config.effective;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
-import dev.muster.config.effective.Effective;
+import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.error.MusterException;
 import dev.muster.format.Format;
 import dev.muster.format.edit.PropertyText;
@@ -88,7 +88,7 @@ public class EffectiveResource {
     AppQuery query = params.query();
     String format = params.as();
     var renderer =
-        new CachingRenderer<Effective>(
+        new CachingRenderer<EffectiveConfig>(
             cache,
             format,
             merged -> encode(format, merged, () -> Configuration.of(query.client(), merged)));
@@ -120,7 +120,7 @@ public class EffectiveResource {
           boolean diff,
       @BeanParam ReadParams read,
       @MaxBytes(RequestLimits.BODY_BYTES_MAX) PreviewBody body) {
-    if (diff && !params.detailed()) {
+    if (diff && !params.isDetailed()) {
       throw MusterException.invalidParameter("diff", "requires as=json");
     }
     return configs
@@ -135,7 +135,8 @@ public class EffectiveResource {
         (head, value) -> withBody(head, format, encode(format, value.effective(), value::details)));
   }
 
-  private static byte[] encode(String format, Effective merged, Supplier<Configuration> details) {
+  private static byte[] encode(
+      String format, EffectiveConfig merged, Supplier<Configuration> details) {
     return switch (format) {
       case "properties" -> PropertyText.properties(merged.values());
       case "yaml" -> PropertyText.yaml(merged.values());

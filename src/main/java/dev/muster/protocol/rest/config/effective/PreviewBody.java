@@ -1,7 +1,7 @@
 package dev.muster.protocol.rest.config.effective;
 
-import dev.muster.config.effective.EffectiveLimits;
 import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.config.ItemChanges;

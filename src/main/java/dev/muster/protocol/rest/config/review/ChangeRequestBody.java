@@ -1,9 +1,9 @@
 package dev.muster.protocol.rest.config.review;
 
 import dev.muster.config.ConfigLimits;
+import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
-import dev.muster.config.review.ChangeRequests;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.error.ErrorCode;
@@ -153,7 +153,7 @@ public record ChangeRequestBody(
             field + ".rollout.steps",
             rollout.steps() == null ? "" : rollout.steps(),
             RolloutSteps::parse);
-    if (!steps.endsWithAll()) {
+    if (!steps.endsWithPromotion()) {
       // The approval covers every step up to the final promotion.
       throw MusterException.invalidField(
           field + ".rollout.steps", "must end with 100, for example 5:10m,25:1h,100");

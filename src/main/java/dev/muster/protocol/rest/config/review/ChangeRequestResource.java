@@ -188,7 +188,7 @@ public class ChangeRequestResource {
   }
 
   private static long parseNumber(String text) {
-    long number = Numbers.whole(text);
+    long number = Numbers.parseNonNegative(text);
     if (number < 1) {
       throw new MusterException(
           ErrorCode.INVALID_NAME, "A change request number must be a positive integer.");

@@ -47,7 +47,7 @@ public class AllRolloutsResource {
       @BeanParam PageParams page,
       @BeanParam PollParams poll) {
     return rollouts
-        .listAll(call(), RolloutParams.pace(state), page.cursor(), poll.options())
+        .listAll(call(), RolloutParams.parseStatus(state), page.cursor(), poll.options())
         .flatMap(pages::encode);
   }
 }

@@ -1,7 +1,7 @@
 package dev.muster.protocol.rest.config.rollout;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.error.MusterException;
 import dev.muster.format.selector.AddressRange;
@@ -68,11 +68,11 @@ public record RolloutParams(
         parse("steps", steps, RolloutSteps::parse),
         failures,
         parse("service", service, RolloutSpec::checkService),
-        pace(state));
+        parseStatus(state));
   }
 
-  static @Nullable Pace pace(@Nullable String state) {
-    return state == null ? null : Pace.valueOf(state.toUpperCase(Locale.ROOT));
+  static @Nullable RolloutStatus parseStatus(@Nullable String state) {
+    return state == null ? null : RolloutStatus.valueOf(state.toUpperCase(Locale.ROOT));
   }
 
   private static <V> @Nullable V parse(

@@ -28,7 +28,7 @@ import dev.muster.service.config.rollout.RolloutService;
 import dev.muster.service.config.rollout.RolloutService.RolloutDetail;
 import dev.muster.service.config.rollout.RolloutService.RolloutPage;
 import dev.muster.service.config.rollout.RolloutSpec;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.BeanParam;

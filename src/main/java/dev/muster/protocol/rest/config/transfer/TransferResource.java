@@ -6,10 +6,10 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.muster.config.transfer.Bundle;
-import dev.muster.config.transfer.BundleFormat;
-import dev.muster.config.transfer.ImportOptions;
-import dev.muster.config.transfer.Plan;
 import dev.muster.config.transfer.TransferLimits;
+import dev.muster.config.transfer.TransferPlan;
+import dev.muster.config.transfer.archive.BundleFormat;
+import dev.muster.config.transfer.archive.ImportOptions;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Bodies;
@@ -30,7 +30,7 @@ import dev.muster.service.Workers;
 import dev.muster.service.config.transfer.Transfer;
 import dev.muster.service.config.transfer.TransferOptions;
 import dev.muster.service.config.transfer.TransferService;
-import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
 import jakarta.ws.rs.BeanParam;
@@ -92,7 +92,7 @@ public class TransferResource {
             "If-None-Match is not supported here. Send If-Match with the ETag of a dry run.");
       }
       return new TransferOptions(
-          "mirror".equals(mode) ? Plan.Mode.MIRROR : Plan.Mode.MERGE,
+          "mirror".equals(mode) ? TransferPlan.Mode.MIRROR : TransferPlan.Mode.MERGE,
           dryRun,
           diff,
           precondition instanceof Precondition.Modified expected ? expected.revision() : null,
@@ -122,7 +122,7 @@ public class TransferResource {
       return bytes ->
           BundleFormat.of(format)
               .map(known -> known.read(bytes, options))
-              .orElseGet(() -> BundleFormat.readAny(bytes, options));
+              .orElseGet(() -> BundleFormat.detectAndRead(bytes, options));
     }
 
     private Charset parseCharset() {
@@ -185,14 +185,14 @@ public class TransferResource {
       @Parameter(description = "The destination folder") @RestQuery @Nullable String under,
       @BeanParam ArchiveParams archive,
       @BeanParam TransferParams transfer,
-      @BeanParam Attribution by) {
+      @BeanParam Attribution attribution) {
     MediaTypes.rejectMultipart(Headers.single(context(), "Content-Type"));
     Function<byte[], Bundle> decoder = archive.decoder();
     Uni<Bundle> bundle =
         Bodies.bytes(context(), TransferLimits.ARCHIVE_BYTES_MAX)
             .flatMap(bytes -> Workers.run(true, () -> decoder.apply(bytes)));
     return transfers.importBundle(
-        by.call(), namespace, requireNonNullElse(under, ""), bundle, transfer.options());
+        attribution.call(), namespace, requireNonNullElse(under, ""), bundle, transfer.options());
   }
 
   @POST
@@ -211,9 +211,9 @@ public class TransferResource {
           @Nullable String from,
       @Parameter(description = PREFIX) @RestQuery @Nullable String prefix,
       @BeanParam TransferParams transfer,
-      @BeanParam Attribution by) {
+      @BeanParam Attribution attribution) {
     return transfers.copy(
-        by.call(),
+        attribution.call(),
         requireNonNullElse(from, ""),
         namespace,
         requireNonNullElse(prefix, ""),

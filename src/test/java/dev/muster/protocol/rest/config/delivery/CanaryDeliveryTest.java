@@ -93,7 +93,7 @@ class CanaryDeliveryTest extends EffectiveRequests {
   }
 
   @Test
-  void onlyTheCanaryIsWokenAndAnAbortTakesItBack() {
+  void notifiesOnlyCanaryAndRevertsOnAbort() {
     put(ITEM, "retries: 3");
     var other = nextChange("other");
     var canary = nextChange("canary");
@@ -126,7 +126,7 @@ class CanaryDeliveryTest extends EffectiveRequests {
 
   @ParameterizedTest
   @ValueSource(strings = {"muster.include: missing.yml", "retries: ${retries}"})
-  void aCanaryThatCannotBeMergedIsReportedAsFailed(String content) {
+  void reportsUnmergeableCanaryAsFailed(String content) {
     put(ITEM, "retries: 3");
     put("application.yml", "timeout: 1");
     String healthy = url("rollouts").replace(ITEM, "application.yml");
@@ -137,19 +137,19 @@ class CanaryDeliveryTest extends EffectiveRequests {
     assertEquals(
         Deliveries.Result.FAILED,
         Deliveries.of(store.local(), namespace, ITEM, canaryRevision()).get(0).result());
-    everyDeliveryIsNoted();
+    awaitDeliveriesRecorded();
     assertEquals(List.of(), Deliveries.recipients(store.local(), namespace, "application.yml"));
   }
 
   @Test
-  void aCanaryWithNoActiveDocumentIsStillALayer() {
+  void listsCanaryWithoutActiveDocumentAsLayer() {
     put(ITEM, "retries: 3");
     startCanary("spring.config.activate.on-profile: typo\nretries: 5");
     read("canary", "").body("layers.rollout", contains(true)).body("properties", hasSize(0));
   }
 
   @Test
-  void streamsFollowTheirClientsCanary() throws IOException {
+  void streamsDeliverCanaryToSelectedClient() throws IOException {
     put(ITEM + "?owner=shop", "retries: 3");
     try (Socket canary = stream(url("configs").replace("/" + ITEM, "?content=true"), "canary");
         Socket other = stream(url("configs") + "?content=true", "other")) {
@@ -172,7 +172,7 @@ class CanaryDeliveryTest extends EffectiveRequests {
   }
 
   @Test
-  void aResumedStreamLearnsOfAnAbortThatItMissed() throws IOException {
+  void resumedStreamReceivesMissedAbort() throws IOException {
     put(ITEM, "retries: 3");
     startCanary("retries: 5");
     long seen = canaryRevision();

@@ -36,11 +36,12 @@ class ListenersResourceTest extends WaitingRequests {
   private String namespace;
 
   @BeforeEach
-  void create() {
+  void createNamespace() {
     namespace = Http.namespace();
   }
 
-  private CompletableFuture<HttpResponse<String>> waits(String client, String path, long revision) {
+  private CompletableFuture<HttpResponse<String>> startPoll(
+      String client, String path, long revision) {
     return Http.getLater(
         path,
         "If-None-Match",
@@ -51,7 +52,7 @@ class ListenersResourceTest extends WaitingRequests {
         client);
   }
 
-  private CompletableFuture<HttpResponse<String>> waitsForMany(String client, String... items) {
+  private CompletableFuture<HttpResponse<String>> startBatchPoll(String client, String... items) {
     return Http.postLater(
         POLL,
         body(items),
@@ -63,7 +64,7 @@ class ListenersResourceTest extends WaitingRequests {
         client);
   }
 
-  private static Socket streams(String client, String path) throws IOException {
+  private static Socket openStream(String client, String path) throws IOException {
     Socket socket = Http.connect();
     Http.write(
         socket,
@@ -73,18 +74,18 @@ class ListenersResourceTest extends WaitingRequests {
   }
 
   /** Sends a conditional read that does not wait. */
-  private void reads(String client, String item, long revision) {
+  private void readConditionally(String client, String item, long revision) {
     given()
         .header("If-None-Match", "\"" + revision + "\"")
         .header("Muster-Client", client)
         .get(Http.item(namespace, item));
   }
 
-  private ValidatableResponse listeners(String rest) {
-    return given().get("/api/v1/namespaces/" + namespace + "/listeners" + rest).then();
+  private ValidatableResponse listeners(String suffix) {
+    return given().get("/api/v1/namespaces/" + namespace + "/listeners" + suffix).then();
   }
 
-  private JsonPath of(String item) {
+  private JsonPath listenersOf(String item) {
     return listeners("/" + item).statusCode(200).extract().jsonPath();
   }
 
@@ -93,19 +94,19 @@ class ListenersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void allWaysOfFollowingAnItemCount() throws Exception {
+  void countsPollsBatchesPrefixesAndStreams() throws Exception {
     long old = Http.put(namespace, "x/a", "1");
     String listing = "/api/v1/namespaces/" + namespace + "/configs";
     List<CompletableFuture<HttpResponse<String>>> polls = new ArrayList<>();
-    polls.add(waits("item", Http.item(namespace, "x/a"), old));
-    polls.add(waits("listing", listing + "?prefix=x/", old));
-    polls.add(waitsForMany("many", known(namespace, "x/a", old), known(namespace, "y", 0)));
-    try (Socket item = streams("item-stream", Http.item(namespace, "x/a"));
-        Socket all = streams("all-stream", listing)) {
+    polls.add(startPoll("item", Http.item(namespace, "x/a"), old));
+    polls.add(startPoll("listing", listing + "?prefix=x/", old));
+    polls.add(startBatchPoll("many", known(namespace, "x/a", old), known(namespace, "y", 0)));
+    try (Socket item = openStream("item-stream", Http.item(namespace, "x/a"));
+        Socket all = openStream("all-stream", listing)) {
       Http.readUntil(item, "event: bookmark");
       Http.readUntil(all, "event: bookmark");
       awaitParked(5);
-      Http.await("the streams are up to date", () -> of("x/a").getInt("behind") == 0);
+      Http.await("the streams are up to date", () -> listenersOf("x/a").getInt("behind") == 0);
       listeners("/x/a")
           .statusCode(200)
           .body("item", equalTo("x/a"))
@@ -129,37 +130,37 @@ class ListenersResourceTest extends WaitingRequests {
           .body("items.listeners", contains(1, 1, 3, 1))
           .body("next", nullValue());
     }
-    Http.await("the streams are gone", () -> of("x/a").getInt("total") == 3);
+    Http.await("the streams are gone", () -> listenersOf("x/a").getInt("total") == 3);
     long written = Http.put(namespace, "x/a", "2");
     for (CompletableFuture<HttpResponse<String>> each : polls) {
       assertEquals(200, each.get(40, TimeUnit.SECONDS).statusCode());
     }
-    JsonPath answered = of("x/a");
-    assertEquals(3, answered.getInt("behind"), "a sent revision is not yet confirmed");
-    assertEquals(written, answered.getLong("subscribers.find { it.client == 'item' }.told"));
-    assertEquals(List.of(false), answered.getList("subscribers.connected.unique()"));
-    reads("item", "x/a", written);
+    JsonPath afterResponses = listenersOf("x/a");
+    assertEquals(3, afterResponses.getInt("behind"), "a sent revision is not yet confirmed");
+    assertEquals(written, afterResponses.getLong("subscribers.find { it.client == 'item' }.told"));
+    assertEquals(List.of(false), afterResponses.getList("subscribers.connected.unique()"));
+    readConditionally("item", "x/a", written);
     poll(body(known(namespace, "x/a", written))); // An anonymous client counts as another listener.
-    assertEquals(2, of("x/a").getInt("behind"));
-    assertEquals(4, of("x/a").getInt("total"));
+    assertEquals(2, listenersOf("x/a").getInt("behind"));
+    assertEquals(4, listenersOf("x/a").getInt("total"));
   }
 
   @Test
-  void whoOnlyReadsIsNoListener() {
+  void doesNotCountPlainReads() {
     long revision = Http.put(namespace, "a", "1");
     given().header("Muster-Client", "reader").get(Http.item(namespace, "a"));
     given().get("/api/v1/namespaces/" + namespace + "/configs?content=true");
     poll(body(known(namespace, "a", 0)));
     listeners("/a").body("total", equalTo(0));
     listeners("").body("items", hasSize(0));
-    reads("reader", "a", revision);
+    readConditionally("reader", "a", revision);
     listeners("/a").body("subscribers.client", contains("reader"));
   }
 
   @Test
-  void whatIsListenedToIsPaged() {
+  void pagesWatchedItems() {
     for (String item : List.of("a", "b/c", "b/d", "e")) {
-      reads("reader", item, 0);
+      readConditionally("reader", item, 0);
     }
     JsonPath first = listeners("?limit=3").statusCode(200).extract().jsonPath();
     assertEquals(List.of("a", "b/c", "b/d"), first.getList("items.name"));
@@ -172,13 +173,13 @@ class ListenersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void clientsAreShownWithWhatTheyLack() {
+  void listsClientsWithOutdatedItems() {
     long old = Http.put(namespace, "a", "1");
     long current = Http.put(namespace, "a", "2");
     String name = namespace + "-late";
-    reads(name, "a", old);
-    reads(name, "b", 0);
-    reads(namespace + "-up-to-date", "a", current);
+    readConditionally(name, "a", old);
+    readConditionally(name, "b", 0);
+    readConditionally(namespace + "-up-to-date", "a", current);
     clients("?search=" + namespace.toUpperCase(Locale.ROOT))
         .statusCode(200)
         .body("clients.client", contains(name, namespace + "-up-to-date"))
@@ -202,9 +203,9 @@ class ListenersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void clientsOfServicesAreShownToo() throws Exception {
+  void listsServiceSubscribersAsClients() throws Exception {
     String instances = "/api/v1/namespaces/" + namespace + "/services/cart/instances";
-    var caller = waits(namespace + "-caller", instances, 0);
+    var caller = startPoll(namespace + "-caller", instances, 0);
     awaitParked(1);
     clients("?search=" + namespace)
         .body("clients[0].some[0].service", equalTo("cart"))
@@ -219,7 +220,7 @@ class ListenersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void whatIsWrongIsSaid() {
+  void rejectsInvalidRequests() {
     given()
         .get("/api/v1/namespaces/unknown/listeners/a")
         .then()

@@ -57,7 +57,7 @@ class ReportsResourceTest extends WaitingRequests {
   }
 
   @Test
-  void itIsKnownWhoHasWhatAndWhoIsBehind() {
+  void listsDeliveryStatusPerClient() {
     given().get(reports).then().body("reports", empty()).body("behind", equalTo(0));
     int first = read("cart");
     poll("web", 0);
@@ -93,17 +93,17 @@ class ReportsResourceTest extends WaitingRequests {
 
   /** A client might send the release number instead of the revision, for example. */
   @Test
-  void whoReportsOnWhatTheItemNeverWasIsToldWhatItIs() {
-    int given = read("cart");
-    for (int never : new int[] {1, given + 1_000_000}) {
+  void rejectsUnknownRevisionAndReturnsActualOne() {
+    int received = read("cart");
+    for (int unknownRevision : new int[] {1, received + 1_000_000}) {
       given()
           .header("Muster-Client", "cart")
-          .put(reports + "?revision=" + never)
+          .put(reports + "?revision=" + unknownRevision)
           .then()
           .statusCode(404)
           .body("code", equalTo("unknown-release"))
           .body("detail", containsString("Send the ETag"))
-          .body("actual", equalTo(given));
+          .body("actual", equalTo(received));
     }
   }
 }

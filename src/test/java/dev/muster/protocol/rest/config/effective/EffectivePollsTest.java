@@ -21,13 +21,13 @@ class EffectivePollsTest extends EffectiveRequests {
     return Http.getLater(path(app, query), "If-None-Match", etag, "Prefer", "wait=50");
   }
 
-  private static HttpResponse<String> answer(CompletableFuture<HttpResponse<String>> poll)
+  private static HttpResponse<String> awaitResponse(CompletableFuture<HttpResponse<String>> poll)
       throws Exception {
     return poll.get(40, TimeUnit.SECONDS);
   }
 
   @Test
-  void onlyWhatChangesALayerAnswersThoseWhoWait() throws Exception {
+  void onlyLayerChangesWakePolls() throws Exception {
     put("application.yaml", "k: 0");
     put("checkout/application.yaml", "muster.include: shared/db.yaml");
     put("shared/db.yaml", "db: 1");
@@ -50,21 +50,21 @@ class EffectivePollsTest extends EffectiveRequests {
     put("shared/other.yaml", "db: 2");
     given().delete(Http.item(namespace, "shared/other.yaml")).then().statusCode(200);
     // Each poll watches the items and the namespace settings.
-    Http.await("parked again", () -> store.parked() == 2 * 20);
+    Http.await("parked again", () -> store.waitingWatches() == 2 * 20);
     assertEquals(20, watchers.count());
     assertEquals(etag, get("checkout", "?profile=prod").statusCode(200).extract().header("ETag"));
     put("shared/db.yaml", "db: 2");
     for (CompletableFuture<HttpResponse<String>> poll : polls) {
-      HttpResponse<String> answer = answer(poll);
-      assertEquals(200, answer.statusCode());
-      assertTrue(answer.body().contains("\"value\":\"2\""), answer.body());
-      assertEquals("wait=50", answer.headers().firstValue("Preference-Applied").orElseThrow());
+      HttpResponse<String> response = awaitResponse(poll);
+      assertEquals(200, response.statusCode());
+      assertTrue(response.body().contains("\"value\":\"2\""), response.body());
+      assertEquals("wait=50", response.headers().firstValue("Preference-Applied").orElseThrow());
     }
-    assertEquals(0, store.parked());
+    assertEquals(0, store.waitingWatches());
   }
 
   @Test
-  void layersThatComeAndGoAnswerToo() throws Exception {
+  void addingOrRemovingLayerWakesPoll() throws Exception {
     put("application.yaml", "k: 0\nmuster.include: 'a/b/c.yaml?'");
     put("a/x.yaml", "k: 1");
     for (String item :
@@ -74,29 +74,29 @@ class EffectivePollsTest extends EffectiveRequests {
             "x/application-prod.yaml",
             "a/b/c.yaml")) {
       String etag = get("x", "?profile=prod").extract().header("ETag");
-      CompletableFuture<HttpResponse<String>> comes = poll("x", "?profile=prod", etag);
+      CompletableFuture<HttpResponse<String>> pollForAdd = poll("x", "?profile=prod", etag);
       awaitParked(1);
       put(item, "n: 9");
-      HttpResponse<String> came = answer(comes);
-      assertTrue(came.body().contains("\"value\":\"9\""), came.body());
-      CompletableFuture<HttpResponse<String>> goes =
-          poll("x", "?profile=prod", came.headers().firstValue("ETag").orElseThrow());
+      HttpResponse<String> afterAdd = awaitResponse(pollForAdd);
+      assertTrue(afterAdd.body().contains("\"value\":\"9\""), afterAdd.body());
+      CompletableFuture<HttpResponse<String>> pollForDelete =
+          poll("x", "?profile=prod", afterAdd.headers().firstValue("ETag").orElseThrow());
       awaitParked(1);
       given().delete(Http.item(namespace, item)).then().statusCode(200);
-      HttpResponse<String> gone = answer(goes);
-      assertEquals(200, gone.statusCode());
-      assertFalse(gone.body().contains("\"value\":\"9\""), gone.body());
+      HttpResponse<String> afterDelete = awaitResponse(pollForDelete);
+      assertEquals(200, afterDelete.statusCode());
+      assertFalse(afterDelete.body().contains("\"value\":\"9\""), afterDelete.body());
     }
   }
 
   @Test
-  void largeConfigurationsAreWaitedForAndReadByWorkers() throws Exception {
+  void longPollsLargeConfiguration() throws Exception {
     StringBuilder large = new StringBuilder();
     for (int i = 0; i < 3_000; i++) {
       large.append("key%04d: value ${n}%n".formatted(i));
     }
     put("application.yaml", large + "n: 1\n");
-    HttpResponse<String> first = answer(Http.getLater(path("x", "?as=properties")));
+    HttpResponse<String> first = awaitResponse(Http.getLater(path("x", "?as=properties")));
     assertTrue(first.body().contains("key2999=value 1\n"));
     List<CompletableFuture<HttpResponse<String>>> polls = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
@@ -105,20 +105,20 @@ class EffectivePollsTest extends EffectiveRequests {
     awaitParked(20);
     put("application.yaml", large + "n: 2\n");
     for (CompletableFuture<HttpResponse<String>> poll : polls) {
-      assertTrue(answer(poll).body().contains("key2999=value 2\n"));
+      assertTrue(awaitResponse(poll).body().contains("key2999=value 2\n"));
     }
     assertEquals(0, watchers.count());
   }
 
   @Test
-  void aConfigurationThatBreaksEndsThePollWithTheProblem() throws Exception {
+  void brokenConfigurationEndsPollWithError() throws Exception {
     put("application.yaml", "k: 0");
     String etag = get("x", "").extract().header("ETag");
     CompletableFuture<HttpResponse<String>> poll = poll("x", "", etag);
     awaitParked(1);
     put("application.yaml", "muster.include: none.yaml");
-    HttpResponse<String> answer = answer(poll);
-    assertEquals(422, answer.statusCode());
-    assertTrue(answer.body().contains("unknown-include"), answer.body());
+    HttpResponse<String> response = awaitResponse(poll);
+    assertEquals(422, response.statusCode());
+    assertTrue(response.body().contains("unknown-include"), response.body());
   }
 }

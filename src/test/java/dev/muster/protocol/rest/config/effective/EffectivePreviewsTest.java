@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EffectivePreviewsTest extends EffectiveRequests {
   @ParameterizedTest
   @ValueSource(strings = {"properties", "yaml", "flat"})
-  void aPreviewIsByteForByteWhatIsDelivered(String as) {
+  void previewMatchesPublishedBytes(String as) {
     put("application.yaml", "k: 0\nlist: [1, 2, 3]\nurl: ${host:none}/ö\n");
     put("x/application.yaml", "k: 1");
     putLabelled("x/application+a.yaml", "zone: a", Map.of("for.zone", "a"));
@@ -97,7 +97,7 @@ class EffectivePreviewsTest extends EffectiveRequests {
   }
 
   @Test
-  void aPreviewTellsWhatChanges() {
+  void previewListsChangedKeys() {
     put("application.yaml", "a: 1\nb: 1\nc: ${a}\n");
     long revision = Long.parseLong(get("x", "").extract().header("Muster-Revision"));
     preview(
@@ -118,7 +118,7 @@ class EffectivePreviewsTest extends EffectiveRequests {
   }
 
   @Test
-  void aPreviewShowsThatItMendsOrBreaks() {
+  void previewReportsFixedAndNewErrors() {
     put("application.yaml", "a: ${b}\nb: ${a}\n");
     preview(
             "x",
@@ -150,12 +150,12 @@ class EffectivePreviewsTest extends EffectiveRequests {
         "{\"change\":[]}|400|unknown-field",
         "[|400|invalid-json",
       })
-  void malformedPreviewsAreRefused(String body, int status, String code) {
+  void rejectsMalformedPreviews(String body, int status, String code) {
     preview("x", "", body).statusCode(status).body("code", equalTo(code));
   }
 
   @Test
-  void whatASchemaForbidsIsNotPreviewed() {
+  void rejectsPreviewThatViolatesSchema() {
     String namespace = Http.namespace();
     given()
         .config(Http.AS_IS)
@@ -183,7 +183,7 @@ class EffectivePreviewsTest extends EffectiveRequests {
   }
 
   @Test
-  void tooManyChangesAreRefused() {
+  void rejectsTooManyChanges() {
     StringBuilder body = new StringBuilder("{\"changes\":[");
     for (int i = 0; i <= 60; i++) {
       body.append(i == 0 ? "" : ",").append("{\"item\":\"i%d\",\"content\":\"\"}".formatted(i));

@@ -18,7 +18,7 @@ public abstract class EffectiveRequests extends WaitingRequests {
   public String namespace = "";
 
   @BeforeEach
-  void create() {
+  void createNamespace() {
     namespace = Http.namespace();
   }
 

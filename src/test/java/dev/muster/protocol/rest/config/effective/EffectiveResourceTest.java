@@ -37,7 +37,7 @@ class EffectiveResourceTest extends EffectiveRequests {
   }
 
   @Test
-  void layersAreToldLowestFirstAndEveryPropertyWithItsOrigin() {
+  void listsLayersInOrderAndPropertyOrigins() {
     put("application.yaml", "k: 0\nonly: root\n");
     put("checkout/application.properties", "k=1");
     put("application-prod.json", "{\"k\": 2}");
@@ -133,7 +133,7 @@ class EffectiveResourceTest extends EffectiveRequests {
   }
 
   @Test
-  void aLayerThatCannotBeReadIsToldNotLeftOut() {
+  void unreadableLayerIsAnError() {
     put("application.yaml", "a: 1\n---\n- 1\n");
     get("x", "")
         .statusCode(422)
@@ -171,12 +171,12 @@ class EffectiveResourceTest extends EffectiveRequests {
   }
 
   @Test
-  void whatWouldGrowWithoutBoundIsRefused() {
-    StringBuilder laughs = new StringBuilder("a0: " + "x".repeat(50) + "\n");
+  void rejectsExcessiveExpansion() {
+    StringBuilder doubling = new StringBuilder("a0: " + "x".repeat(50) + "\n");
     for (int i = 1; i < 40; i++) {
-      laughs.append("a%d: '${a%d}${a%d}'%n".formatted(i, i - 1, i - 1));
+      doubling.append("a%d: '${a%d}${a%d}'%n".formatted(i, i - 1, i - 1));
     }
-    put("application.yaml", laughs.toString());
+    put("application.yaml", doubling.toString());
     get("x", "").statusCode(422).body("code", equalTo("effective-too-large"));
     get("x", "?as=yaml").statusCode(422);
   }
@@ -189,7 +189,7 @@ class EffectiveResourceTest extends EffectiveRequests {
     "yaml, application/yaml",
     "flat, application/json"
   })
-  void theContentAloneIsTheSameBytesEachTime(String as, String type) {
+  void plainFormatsAreDeterministic(String as, String type) {
     put("application.yaml", "b: {c: größer, a: [1, x]}\na: '8080'\nn: 5\n");
     byte[] first = get("x", "?as=" + as).statusCode(200).contentType(type).extract().asByteArray();
     put("other", "x"); // Invalidates the cached response.
@@ -218,12 +218,12 @@ class EffectiveResourceTest extends EffectiveRequests {
         "?profile=a,a", "?profile=a,,b", "?profile=a/b", "?profile=a%2Bb", "?labels=zone",
         "?labels=zone=a,zone=b", "?labels==a", "?as=xml", "?resolve=maybe", "?diff=true"
       })
-  void malformedQuestionsAreRefused(String query) {
+  void rejectsMalformedQueries(String query) {
     get("x", query).statusCode(400);
   }
 
   @Test
-  void tooManyProfilesAndLabelsAreRefused() {
+  void rejectsTooManyProfilesAndLabels() {
     StringBuilder profiles = new StringBuilder("p");
     StringBuilder labels = new StringBuilder("l=1");
     for (int i = 0; i < 40; i++) {

@@ -19,7 +19,7 @@ class KeysResourceTest {
   private String namespace = "";
 
   @BeforeEach
-  void create() {
+  void createNamespace() {
     namespace = Http.namespace();
     Http.put(namespace, "application.yaml", "timeout: 5");
     Http.put(namespace, "shared/db.yaml", "db.url: one\npool: ${db.url}?p");
@@ -34,7 +34,7 @@ class KeysResourceTest {
   }
 
   @Test
-  void aKeyIsFoundAndWhoWouldBeAffected() {
+  void findsKeyAndAffectedApplications() {
     get("?key=db.url")
         .statusCode(200)
         .body("definitions.item", contains("checkout/application-prod.yaml", "shared/db.yaml"))
@@ -68,12 +68,12 @@ class KeysResourceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"?key=a&prefix=b", "?key=a&limit=5", "?limit=0", "?cursor=*", "?name=a"})
-  void malformedQuestionsAreRefused(String query) {
+  void rejectsMalformedQueries(String query) {
     get(query).statusCode(400);
   }
 
   @Test
-  void anUnknownNamespaceIsTold() {
+  void reportsUnknownNamespace() {
     given()
         .get("/api/v1/namespaces/none/keys?key=a")
         .then()

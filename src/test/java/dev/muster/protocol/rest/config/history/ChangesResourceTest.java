@@ -44,7 +44,7 @@ class ChangesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void tellsTheNewestFirstOverAllNamespaces() {
+  void listsNewestFirstAcrossNamespaces() {
     String one = Http.namespace();
     String two = Http.namespace();
     put(one, "a/b", "fay", "first");
@@ -86,7 +86,7 @@ class ChangesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void pagesGoOnWhereTheyWereWhileOthersWrite() {
+  void pagesAreStableDuringConcurrentWrites() {
     String namespace = Http.namespace();
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
@@ -108,7 +108,7 @@ class ChangesResourceTest extends WaitingRequests {
   }
 
   @Test
-  void aPollIsAnsweredByTheNextChange() throws Exception {
+  void pollReturnsOnNextChange() throws Exception {
     String namespace = Http.namespace();
     put(namespace, "a", "jo", "before");
     String path = CHANGES + "?namespace=" + namespace;
@@ -118,13 +118,13 @@ class ChangesResourceTest extends WaitingRequests {
         Http.getLater(path, "If-None-Match", etag, "Prefer", "wait=30");
     awaitParked(1);
     put(namespace, "b", "jo", "after");
-    HttpResponse<String> answer = poll.get();
-    assertEquals(200, answer.statusCode());
-    assertEquals("after", JsonPath.from(answer.body()).getString("changes[0].message"));
+    HttpResponse<String> response = poll.get();
+    assertEquals(200, response.statusCode());
+    assertEquals("after", JsonPath.from(response.body()).getString("changes[0].message"));
   }
 
   @Test
-  void changesGoWithTheirNamespace() {
+  void omitsChangesOfDeletedNamespace() {
     String namespace = Http.namespace();
     put(namespace, "a", "kim", "x");
     get("author=kim").body("changes.name", contains("a"));
@@ -143,12 +143,12 @@ class ChangesResourceTest extends WaitingRequests {
     "before=3, unknown-parameter",
     "author=a&author=b, repeated-parameter"
   })
-  void strangeParametersAreRefused(String query, String code) {
+  void rejectsInvalidParameters(String query, String code) {
     problem(given().get(CHANGES + "?" + query), 400, code);
   }
 
   @Test
-  void theCursorIsOfOneListing() {
+  void rejectsCursorOfAnotherQuery() {
     String namespace = Http.namespace();
     put(namespace, "a", "lea", "x");
     put(namespace, "a", "lea", "y");

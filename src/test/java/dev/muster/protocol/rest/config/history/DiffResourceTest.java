@@ -73,7 +73,7 @@ class DiffResourceTest {
   }
 
   @Test
-  void linesStandSideBySide() {
+  void returnsSideBySideRows() {
     String namespace = Http.namespace();
     publish(namespace, "x", "text/plain", "one\ntwo\n");
     publish(namespace, "x", "text/plain", "one\n2\nthree\n");
@@ -87,7 +87,7 @@ class DiffResourceTest {
   }
 
   @Test
-  void nothingIsBeforeTheFirstAndAfterTheDeletion() {
+  void comparesCreationAndDeletionWithEmptyContent() {
     String namespace = Http.namespace();
     publish(namespace, "x.json", "application/json", "{\"a\":1}");
     diff(namespace, "x.json", "").body("from", nullValue()).body("keys.change", contains("added"));
@@ -99,7 +99,7 @@ class DiffResourceTest {
   }
 
   @Test
-  void whatIsNotPublishedIsComparedAndNotWritten() {
+  void previewDoesNotPublish() {
     String namespace = Http.namespace();
     publish(namespace, "a.properties", "text/x-java-properties", "a=1\nb=2\n");
     given()
@@ -124,7 +124,7 @@ class DiffResourceTest {
   }
 
   @Test
-  void whyAContentWouldBeRefusedIsSaidBeforeItIsPublished() {
+  void previewReportsValidationErrors() {
     String namespace = Http.namespace();
     preview(namespace, "b: 2").body("problems", empty());
     preview(namespace, "a: 1\nb: [")
@@ -157,7 +157,7 @@ class DiffResourceTest {
   }
 
   @Test
-  void whatIsNoTextHasNoLines() {
+  void binaryContentHasNoLineDiff() {
     String namespace = Http.namespace();
     publish(namespace, "x", "text/plain", "one");
     given()
@@ -174,17 +174,17 @@ class DiffResourceTest {
   }
 
   @Test
-  void largeOnesAreComparedToo() throws IOException {
+  void comparesLargeItems() throws IOException {
     String namespace = Http.namespace();
     publish(namespace, "x", "text/plain", "line\n".repeat(100_000));
     publish(namespace, "x", "text/plain", "line\n".repeat(100_000) + "last\n");
-    String answer = diff(namespace, "x", "?context=0&rows=true").extract().asString();
+    String response = diff(namespace, "x", "?context=0&rows=true").extract().asString();
     // REST Assured would take longer to parse the response than the server takes to diff.
-    assertEquals(100_001, new ObjectMapper().readTree(answer).path("rows").size());
+    assertEquals(100_001, new ObjectMapper().readTree(response).path("rows").size());
   }
 
   @Test
-  void whatDoesNotExistIsSaid() {
+  void reportsUnknownReleaseItemAndNamespace() {
     String namespace = Http.namespace();
     publish(namespace, "x", "text/plain", "one");
     given()

@@ -34,7 +34,7 @@ class HistoryResourceTest {
   }
 
   @Test
-  void everyChangeMakesARelease() {
+  void everyChangeCreatesARelease() {
     String namespace = Http.namespace();
     publish(namespace, "a/b", "one", "Ann", "first: größer")
         .statusCode(201)
@@ -85,7 +85,7 @@ class HistoryResourceTest {
   }
 
   @Test
-  void whoAndWhyAreTextThatCanBeShown() {
+  void rejectsControlCharactersInAuthorAndMessage() {
     String namespace = Http.namespace();
     publish(namespace, "x", "one", "An\n", "")
         .statusCode(400)
@@ -95,7 +95,7 @@ class HistoryResourceTest {
   }
 
   @Test
-  void pagesGoBackInTime() {
+  void paginatesNewestFirst() {
     String namespace = Http.namespace();
     for (int i = 1; i <= 5; i++) {
       Http.put(namespace, "x", "value " + i);
@@ -148,7 +148,7 @@ class HistoryResourceTest {
   }
 
   @Test
-  void whoHasAReleaseIsToldSo() {
+  void returns304ForKnownRelease() {
     String namespace = Http.namespace();
     Http.put(namespace, "x", "one");
     Http.put(namespace, "x", "two");
@@ -165,7 +165,7 @@ class HistoryResourceTest {
   }
 
   @Test
-  void aRollbackIsAReleaseOfItsOwnAndRestoresWhatWasDeleted() {
+  void rollbackCreatesReleaseAndRestoresDeletedItem() {
     String namespace = Http.namespace();
     Http.put(namespace, "x", "one");
     long second = Http.put(namespace, "x", "two");
@@ -196,7 +196,7 @@ class HistoryResourceTest {
   }
 
   @Test
-  void historiesOfNamesThatLookAlikeAreKeptApart() {
+  void encodedNamesHaveSeparateHistories() {
     String namespace = Http.namespace();
     Http.put(namespace, "a/b", "slash");
     Http.put(namespace, "a%252Fb", "percent");
@@ -209,23 +209,23 @@ class HistoryResourceTest {
   }
 
   @Test
-  void oldReleasesGo() {
+  void prunesOldReleases() {
     String namespace = Http.namespace();
-    for (int i = 1; i <= ConfigLimits.RELEASES_KEPT_DEFAULT + 30; i++) {
+    for (int i = 1; i <= ConfigLimits.RETAINED_RELEASES_DEFAULT + 30; i++) {
       Http.put(namespace, "x", "value " + i);
     }
-    int kept =
+    int retained =
         given()
             .get(history(namespace, "x") + "?limit=1000")
             .then()
-            .body("releases[0].release", equalTo(ConfigLimits.RELEASES_KEPT_DEFAULT + 30))
+            .body("releases[0].release", equalTo(ConfigLimits.RETAINED_RELEASES_DEFAULT + 30))
             .extract()
             .<java.util.List<Integer>>path("releases.release")
             .size();
     assertTrue(
-        kept >= ConfigLimits.RELEASES_KEPT_DEFAULT
-            && kept <= ConfigLimits.RELEASES_KEPT_DEFAULT + 17,
-        "retained " + kept);
+        retained >= ConfigLimits.RETAINED_RELEASES_DEFAULT
+            && retained <= ConfigLimits.RETAINED_RELEASES_DEFAULT + 17,
+        "retained " + retained);
     given().get(Http.item(namespace, "x") + "?release=1").then().statusCode(404);
     given().delete("/api/v1/namespaces/" + namespace + "?force=true").then().statusCode(200);
     given().get(history(namespace, "x")).then().statusCode(404);
@@ -236,7 +236,7 @@ class HistoryResourceTest {
   }
 
   @Test
-  void whatIsDeletedIsListedUntilItIsThereAgain() {
+  void listsDeletedItemsUntilRestored() {
     String namespace = Http.namespace();
     for (String item : new String[] {"a/b", "c", "d", "stays"}) {
       Http.put(namespace, item, "1");
@@ -273,7 +273,7 @@ class HistoryResourceTest {
   }
 
   @Test
-  void aNamespaceKeepsAsMuchHistoryAsItSays() {
+  void appliesRetentionOfNamespace() {
     String namespace = Http.namespace();
     given()
         .contentType("application/json")
@@ -284,13 +284,13 @@ class HistoryResourceTest {
     for (int i = 1; i <= 40; i++) {
       Http.put(namespace, "x", "value " + i);
     }
-    int kept =
+    int retained =
         given()
             .get(history(namespace, "x"))
             .then()
             .extract()
             .<java.util.List<Integer>>path("releases.release")
             .size();
-    assertTrue(kept >= 2 && kept <= 2 + 17, "retained " + kept);
+    assertTrue(retained >= 2 && retained <= 2 + 17, "retained " + retained);
   }
 }

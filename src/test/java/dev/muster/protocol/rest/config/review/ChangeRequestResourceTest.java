@@ -55,20 +55,20 @@ class ChangeRequestResourceTest {
   private String bob = "";
 
   @BeforeEach
-  void demandReview() throws IOException {
+  void requireReview() throws IOException {
     Path file = data.resolve("admin-token");
     Http.await("the admin token exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
     Http.await("the token works", () -> as(admin).get(Http.API + "/access/me").statusCode() == 200);
-    String own = "reviewed-" + Long.toString(System.nanoTime(), 36);
-    namespace = Http.API + "/namespaces/" + own;
+    String namespaceName = "reviewed-" + Long.toString(System.nanoTime(), 36);
+    namespace = Http.API + "/namespaces/" + namespaceName;
     requests = namespace + "/change-requests";
     as(admin).put(namespace).then().statusCode(201);
     as(admin).body("max: 1").put(namespace + "/configs/web/limits.yaml").then().statusCode(201);
     as(admin).body("x").put(namespace + "/configs/web/old").then().statusCode(201);
-    ann = token("ann-" + own, "publish", "/namespaces/" + own + "/configs/web");
-    bob = token("bob-" + own, "approve", "/namespaces/" + own);
-    rule("{\"approvals\": 1}").statusCode(200);
+    ann = token("ann-" + namespaceName, "publish", "/namespaces/" + namespaceName + "/configs/web");
+    bob = token("bob-" + namespaceName, "approve", "/namespaces/" + namespaceName);
+    setRule("{\"approvals\": 1}").statusCode(200);
   }
 
   private static RequestSpecification as(String token) {
@@ -92,11 +92,11 @@ class ChangeRequestResourceTest {
         .path("token");
   }
 
-  private ValidatableResponse rule(String json) {
+  private ValidatableResponse setRule(String json) {
     return as(admin).contentType(ContentType.JSON).body(json).put(namespace).then();
   }
 
-  private String request(String token, String changes) {
+  private String createRequest(String token, String changes) {
     int number =
         as(token)
             .contentType(ContentType.JSON)
@@ -109,7 +109,7 @@ class ChangeRequestResourceTest {
     return requests + "/" + number;
   }
 
-  private ValidatableResponse act(String token, String request, String query) {
+  private ValidatableResponse postAction(String token, String request, String query) {
     return as(token).post(request + "?action=" + query).then();
   }
 
@@ -131,7 +131,7 @@ class ChangeRequestResourceTest {
   }
 
   @Test
-  void whatOthersApproveIsPublishedAtOnce() {
+  void publishesApprovedRequestAtomically() {
     as(ann)
         .body("max: 3")
         .put(namespace + "/configs/web/limits.yaml")
@@ -139,7 +139,7 @@ class ChangeRequestResourceTest {
         .statusCode(409)
         .body("code", equalTo("review-needed"))
         .body("approvals", equalTo(1));
-    String request = request(ann, CHANGES);
+    String request = createRequest(ann, CHANGES);
     as(bob)
         .get(request)
         .then()
@@ -151,15 +151,17 @@ class ChangeRequestResourceTest {
         .body("changes[0].moved", equalTo(false))
         .body("changes[1].delete", equalTo(true))
         .body("blocked", equalTo("review-needed"));
-    act(bob, request, "approve").statusCode(400).body("parameter", equalTo("version"));
-    act(ann, request, "approve&version=1").statusCode(403).body("verb", equalTo("approve"));
-    act(admin, request, "publish").statusCode(409).body("code", equalTo("review-needed"));
-    act(bob, request, "approve&version=1").statusCode(200);
-    act(bob, request, "publish").statusCode(403).body("verb", equalTo("publish"));
-    act(ann, request, "publish").statusCode(200);
+    postAction(bob, request, "approve").statusCode(400).body("parameter", equalTo("version"));
+    postAction(ann, request, "approve&version=1").statusCode(403).body("verb", equalTo("approve"));
+    postAction(admin, request, "publish").statusCode(409).body("code", equalTo("review-needed"));
+    postAction(bob, request, "approve&version=1").statusCode(200);
+    postAction(bob, request, "publish").statusCode(403).body("verb", equalTo("publish"));
+    postAction(ann, request, "publish").statusCode(200);
     assertEquals("max: 2", read("web/limits.yaml"));
     as(admin).get(namespace + "/configs/web/old").then().statusCode(404);
-    act(ann, request, "publish").statusCode(409).body("code", equalTo("change-request-ended"));
+    postAction(ann, request, "publish")
+        .statusCode(409)
+        .body("code", equalTo("change-request-ended"));
     as(bob).get(requests + "?open=true").then().statusCode(200).body("requests", empty());
     as(bob).get(requests).then().body("requests[0].state", equalTo("published"));
     as(admin)
@@ -172,29 +174,35 @@ class ChangeRequestResourceTest {
 
   @Test
   void reviewersCommentWithdrawApprovalsAndReject() {
-    String request = request(ann, CHANGES);
+    String request = createRequest(ann, CHANGES);
     String reader =
         token(
             "reader-" + namespace.substring(namespace.lastIndexOf('/') + 1), "lock", "/namespaces");
-    act(reader, request, "comment&message=hi").statusCode(403);
-    act(bob, request, "comment").statusCode(400).body("parameter", equalTo("message"));
-    act(bob, request, "comment&message=" + "x".repeat(2_049))
+    postAction(reader, request, "comment&message=hi").statusCode(403);
+    postAction(bob, request, "comment").statusCode(400).body("parameter", equalTo("message"));
+    postAction(bob, request, "comment&message=" + "x".repeat(2_049))
         .body("limit", equalTo("release.message"));
-    act(bob, request, "comment&message=why").statusCode(200);
-    act(bob, request, "approve&version=1").statusCode(200);
-    act(ann, request, "comment&message=load").statusCode(200);
-    act(admin, request, "unapprove").statusCode(422).body("code", equalTo("inapplicable-change"));
+    postAction(bob, request, "comment&message=why").statusCode(200);
+    postAction(bob, request, "approve&version=1").statusCode(200);
+    postAction(ann, request, "comment&message=load").statusCode(200);
+    postAction(admin, request, "unapprove")
+        .statusCode(422)
+        .body("code", equalTo("inapplicable-change"));
     as(ann).get(request).then().body("blocked", nullValue());
-    act(bob, request, "unapprove").statusCode(200);
-    act(ann, request, "publish").statusCode(409).body("code", equalTo("review-needed"));
+    postAction(bob, request, "unapprove").statusCode(200);
+    postAction(ann, request, "publish").statusCode(409).body("code", equalTo("review-needed"));
 
-    act(ann, request, "reject&version=1&message=no")
+    postAction(ann, request, "reject&version=1&message=no")
         .statusCode(403)
         .body("verb", equalTo("approve"));
-    act(bob, request, "reject&message=no").statusCode(400).body("parameter", equalTo("version"));
-    act(bob, request, "reject&version=1").statusCode(400).body("parameter", equalTo("message"));
-    act(bob, request, "reject&version=1&message=no").statusCode(200);
-    act(admin, request, "publish&force=true").body("code", equalTo("change-request-ended"));
+    postAction(bob, request, "reject&message=no")
+        .statusCode(400)
+        .body("parameter", equalTo("version"));
+    postAction(bob, request, "reject&version=1")
+        .statusCode(400)
+        .body("parameter", equalTo("message"));
+    postAction(bob, request, "reject&version=1&message=no").statusCode(200);
+    postAction(admin, request, "publish&force=true").body("code", equalTo("change-request-ended"));
     as(reader)
         .get(request)
         .then()
@@ -212,13 +220,13 @@ class ChangeRequestResourceTest {
   }
 
   private void publishDirectly(String item, String content) {
-    rule("{\"approvals\": 0}").statusCode(200);
+    setRule("{\"approvals\": 0}").statusCode(200);
     as(admin).body(content).put(namespace + "/configs/" + item).then().statusCode(200);
   }
 
   @Test
   void contentIsHiddenOnceItsItemIsSecret() {
-    String request = request(ann, CHANGES);
+    String request = createRequest(ann, CHANGES);
     publishDirectly("web/limits.yaml?secret=true", "max: 7");
     Runnable assertHidden =
         () ->
@@ -235,9 +243,9 @@ class ChangeRequestResourceTest {
     as(admin).urlEncodingEnabled(false).get(Http.API + node).then().statusCode(403);
     as(admin).delete(namespace + "/configs/web/limits.yaml").then().statusCode(200);
     assertHidden.run();
-    act(ann, request, "rebase").statusCode(200);
+    postAction(ann, request, "rebase").statusCode(200);
     assertHidden.run();
-    act(ann, request, "publish").statusCode(200);
+    postAction(ann, request, "publish").statusCode(200);
     assertEquals("max: 2", read("web/limits.yaml"));
     as(ann).get(namespace + "/configs/web/limits.yaml").then().statusCode(403);
   }
@@ -273,13 +281,13 @@ class ChangeRequestResourceTest {
     requestProperty(ann, "{'key': 'max', 'value': '8'}").statusCode(403);
     requestProperty(admin, "{'key': 'max', 'value': '8'}").statusCode(201);
     as(admin).get(requests + "/3").then().body("changes[0].secret", equalTo(true));
-    act(ann, requests + "/3", "publish").statusCode(200);
+    postAction(ann, requests + "/3", "publish").statusCode(200);
     assertEquals("max: 8", read("web/limits.yaml"));
   }
 
   @Test
-  void whoTurnsTheReviewOffIsFound() {
-    rule("{\"approvals\": 0}").statusCode(200);
+  void auditsDisablingReviews() {
+    setRule("{\"approvals\": 0}").statusCode(200);
     as(admin)
         .get(Http.API + "/audit?action=namespace&subject=" + namespace.substring(8))
         .then()
@@ -289,15 +297,15 @@ class ChangeRequestResourceTest {
 
   /** Even an administrator needs another reviewer. */
   @Test
-  void nobodyApprovesTheirOwn() {
-    String request = request(admin, CHANGES);
-    act(admin, request, "approve&version=1&author=somebody+else")
+  void rejectsSelfApproval() {
+    String request = createRequest(admin, CHANGES);
+    postAction(admin, request, "approve&version=1&author=somebody+else")
         .statusCode(409)
         .body("code", equalTo("own-change-request"));
   }
 
   @Test
-  void whoMayNotChangeAnItemMakesNoRequestOfIt() {
+  void creatingRequiresPublishPermissionOnEachItem() {
     as(ann)
         .contentType(ContentType.JSON)
         .body("{\"changes\": [{\"item\": \"db/url\", \"content\": \"x\"}]}")
@@ -308,7 +316,7 @@ class ChangeRequestResourceTest {
   }
 
   @Test
-  void faultsAreToldWhenTheRequestIsMade() {
+  void validatesContentOnCreation() {
     as(ann)
         .contentType(ContentType.JSON)
         .body("{\"changes\": [{\"item\": \"web/limits.yaml\", \"content\": \"a: [\"}]}")
@@ -321,27 +329,27 @@ class ChangeRequestResourceTest {
 
   @Test
   void aRolloutIsApprovedWithItsSteps() {
-    String wanted =
+    String template =
         """
         {"changes": [{"item": "web/limits.yaml", "content": "max: 2",
           "rollout": {"steps": "%s", "where": "zone=a"}}]}
         """;
     as(ann)
         .contentType(ContentType.JSON)
-        .body(wanted.formatted("5:10m,25"))
+        .body(template.formatted("5:10m,25"))
         .post(requests)
         .then()
         .statusCode(400)
         .body("field", equalTo("changes[0].rollout.steps"))
         .body("detail", containsString("must end with 100"));
-    String request = request(ann, wanted.formatted("5:10m,100"));
+    String request = createRequest(ann, template.formatted("5:10m,100"));
     as(bob)
         .get(request)
         .then()
         .body("changes[0].rollout.steps", equalTo("5:10m,100"))
         .body("changes[0].rollout.where", containsString("zone"));
-    act(bob, request, "approve&version=1").statusCode(200);
-    act(ann, request, "publish").statusCode(200);
+    postAction(bob, request, "approve&version=1").statusCode(200);
+    postAction(ann, request, "publish").statusCode(200);
     assertEquals("max: 1", read("web/limits.yaml"));
     String rollout = namespace + "/rollouts/web/limits.yaml";
     as(ann).get(rollout).then().body("rollout.percent", equalTo(5));
@@ -350,44 +358,46 @@ class ChangeRequestResourceTest {
   }
 
   @Test
-  void aMovedBaseIsSaidAndRebased() {
-    String request = request(ann, CHANGES);
-    rule("{\"approvals\": 0}").statusCode(200);
+  void reportsAndRebasesOutdatedRequest() {
+    String request = createRequest(ann, CHANGES);
+    setRule("{\"approvals\": 0}").statusCode(200);
     as(admin).body("max: 7").put(namespace + "/configs/web/limits.yaml").then().statusCode(200);
-    rule("{\"approvals\": 1}").statusCode(200);
-    act(bob, request, "approve&version=1").statusCode(200);
+    setRule("{\"approvals\": 1}").statusCode(200);
+    postAction(bob, request, "approve&version=1").statusCode(200);
     as(bob)
         .get(request)
         .then()
         .body("changes[0].moved", equalTo(true))
         .body("changes[0].unified", containsString("-max: 7\n"))
         .body("blocked", equalTo("base-moved"));
-    act(ann, request, "publish").statusCode(409).body("code", equalTo("base-moved"));
-    act(ann, request, "rebase").statusCode(200);
+    postAction(ann, request, "publish").statusCode(409).body("code", equalTo("base-moved"));
+    postAction(ann, request, "rebase").statusCode(200);
     as(bob)
         .get(request)
         .then()
         .body("request.version", equalTo(2))
         .body("request.approvals", empty());
-    act(bob, request, "approve&version=1")
+    postAction(bob, request, "approve&version=1")
         .statusCode(409)
         .body("code", equalTo("change-request-changed"));
-    act(bob, request, "approve&version=2").statusCode(200);
-    act(ann, request, "publish").statusCode(200);
+    postAction(bob, request, "approve&version=2").statusCode(200);
+    postAction(ann, request, "publish").statusCode(200);
     assertEquals("max: 2", read("web/limits.yaml"));
   }
 
   /** Leader tasks do not run here, so ScheduledRequestsTest covers the publication itself. */
   @Test
-  void aRequestIsGivenATimeOnceItCouldBePublished() {
-    String request = request(ann, CHANGES);
+  void schedulesOnlyPublishableRequests() {
+    String request = createRequest(ann, CHANGES);
     String time = Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MILLIS).toString();
-    act(ann, request, "publish&at=" + time).statusCode(409).body("code", equalTo("review-needed"));
-    act(bob, request, "approve&version=1").statusCode(200);
-    act(ann, request, "publish&at=2020-01-01T00:00:00Z")
+    postAction(ann, request, "publish&at=" + time)
+        .statusCode(409)
+        .body("code", equalTo("review-needed"));
+    postAction(bob, request, "approve&version=1").statusCode(200);
+    postAction(ann, request, "publish&at=2020-01-01T00:00:00Z")
         .statusCode(400)
         .body("parameter", equalTo("at"));
-    act(ann, request, "publish&at=" + time).statusCode(200);
+    postAction(ann, request, "publish&at=" + time).statusCode(200);
     as(ann)
         .get(request)
         .then()
@@ -396,15 +406,15 @@ class ChangeRequestResourceTest {
   }
 
   @Test
-  void thoseThatMissedTheirTimeAreFoundByWhoMayReadAllNamespaces() {
-    String own = namespace.substring(namespace.lastIndexOf('/') + 1);
+  void listsFailedSchedulesAcrossNamespaces() {
+    String namespaceName = namespace.substring(namespace.lastIndexOf('/') + 1);
     String other = "{\"changes\": [{\"item\": \"web/old\", \"delete\": true}]}";
-    request(ann, CHANGES);
-    String withdrawn = request(ann, other);
+    createRequest(ann, CHANGES);
+    String withdrawn = createRequest(ann, other);
     as(ann).delete(withdrawn).then().statusCode(200);
-    request(ann, other);
+    createRequest(ann, other);
     Map<String, String> missed = Map.of("version", "1", "missed", "it has 0 of 1 approvals");
-    var path = dev.muster.config.review.ChangeRequest.of(own, 3);
+    var path = dev.muster.config.review.ChangeRequest.path(namespaceName, 3);
     store // Record the failure as the leader would.
         .submit(
             new Command.Transact(
@@ -413,38 +423,39 @@ class ChangeRequestResourceTest {
 
     String all = Http.API + "/change-requests";
     as(ann).get(all + "?missed=true").then().statusCode(403);
-    String ofOwn = "requests.findAll { it.namespace == '" + own + "' }.request";
+    String inNamespace = "requests.findAll { it.namespace == '" + namespaceName + "' }.request";
     as(admin)
         .get(all + "?missed=true")
         .then()
         .statusCode(200)
-        .body(ofOwn + ".number", contains(3))
-        .body(ofOwn + ".missed", contains("it has 0 of 1 approvals"));
-    as(admin).get(all + "?open=true").then().body(ofOwn + ".number", contains(1, 3));
-    as(admin).get(all).then().body(ofOwn + ".number", contains(1, 2, 3));
+        .body(inNamespace + ".number", contains(3))
+        .body(inNamespace + ".missed", contains("it has 0 of 1 approvals"));
+    as(admin).get(all + "?open=true").then().body(inNamespace + ".number", contains(1, 3));
+    as(admin).get(all).then().body(inNamespace + ".number", contains(1, 2, 3));
   }
 
   @Test
   void inAFrozenNamespaceOnlyAnAdministratorPublishes() {
     Instant now = Instant.now();
-    rule("{\"freezes\": [{\"from\": \"%s\", \"until\": \"%s\", \"reason\": \"sale\"}]}"
-            .formatted(now.minusSeconds(60), now.plusSeconds(3_600)))
+    setRule(
+            "{\"freezes\": [{\"from\": \"%s\", \"until\": \"%s\", \"reason\": \"sale\"}]}"
+                .formatted(now.minusSeconds(60), now.plusSeconds(3_600)))
         .statusCode(200);
     as(admin)
         .get(namespace)
         .then()
         .body("approvals", equalTo(1))
         .body("freezes[0].reason", equalTo("sale"));
-    String request = request(ann, CHANGES);
-    act(bob, request, "approve&version=1").statusCode(200);
+    String request = createRequest(ann, CHANGES);
+    postAction(bob, request, "approve&version=1").statusCode(200);
     as(ann).get(request).then().body("blocked", equalTo("frozen"));
-    act(ann, request, "publish").statusCode(409).body("code", equalTo("frozen"));
-    act(ann, request, "publish&at=" + now.plusSeconds(1_800))
+    postAction(ann, request, "publish").statusCode(409).body("code", equalTo("frozen"));
+    postAction(ann, request, "publish&at=" + now.plusSeconds(1_800))
         .statusCode(409)
         .body("code", equalTo("frozen"))
         .body("reason", equalTo("sale"));
-    act(ann, request, "publish&force=true").statusCode(403).body("verb", equalTo("admin"));
-    act(admin, request, "publish&force=true").statusCode(200);
+    postAction(ann, request, "publish&force=true").statusCode(403).body("verb", equalTo("admin"));
+    postAction(admin, request, "publish&force=true").statusCode(200);
     assertEquals("max: 2", read("web/limits.yaml"));
     as(admin)
         .get(Http.API + "/audit/acts")
@@ -453,8 +464,8 @@ class ChangeRequestResourceTest {
   }
 
   @Test
-  void otherContentsAreAnotherVersionAndAWithdrawnRequestIsOver() {
-    String request = request(ann, CHANGES);
+  void editCreatesVersionAndWithdrawalClosesRequest() {
+    String request = createRequest(ann, CHANGES);
     as(ann)
         .contentType(ContentType.JSON)
         .body("{\"changes\": [{\"item\": \"web/bytes\", \"contentBase64\": \"/wA=\"}]}")
@@ -469,13 +480,13 @@ class ChangeRequestResourceTest {
         .body("changes[0].contentBase64", equalTo("/wA="))
         .body("changes[0].content", nullValue());
     as(ann).delete(request).then().statusCode(200);
-    act(bob, request, "approve&version=2")
+    postAction(bob, request, "approve&version=2")
         .statusCode(409)
         .body("code", equalTo("change-request-ended"));
   }
 
   @Test
-  void anImportIsRefusedAsAWhole() {
+  void rejectsImportWhenReviewIsRequired() {
     byte[] zip = as(admin).get(namespace + "/export").asByteArray();
     as(admin)
         .contentType("application/zip")

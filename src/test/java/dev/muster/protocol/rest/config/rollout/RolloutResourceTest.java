@@ -44,7 +44,7 @@ class RolloutResourceTest extends WaitingRequests {
     Http.put(namespace, ITEM, "max: 1");
   }
 
-  private ValidatableResponse begin(String query, String content) {
+  private ValidatableResponse startRollout(String query, String content) {
     return put(rollout + query, content);
   }
 
@@ -71,8 +71,8 @@ class RolloutResourceTest extends WaitingRequests {
   }
 
   @Test
-  void someAreGivenTheNewContentAndThenAll() {
-    begin("?clients=canary,other&author=ann", "max: 2")
+  void servesCanaryToTargetsUntilPromoted() {
+    startRollout("?clients=canary,other&author=ann", "max: 2")
         .statusCode(201)
         .body("result", equalTo("created"));
     assertEquals("max: 2", read("Muster-Client", "canary"));
@@ -105,15 +105,15 @@ class RolloutResourceTest extends WaitingRequests {
   }
 
   @Test
-  void whoIsGivenNothingNewIsNotWoken() throws Exception {
+  void doesNotWakeUntargetedClients() throws Exception {
     String etag = get().headers().firstValue("ETag").orElseThrow();
     CompletableFuture<HttpResponse<String>> canary = poll(etag, "canary");
     CompletableFuture<HttpResponse<String>> web = poll(etag, "web-1");
     awaitParked(2);
-    begin("?clients=canary", "max: 2").statusCode(201);
-    HttpResponse<String> given = canary.get(40, TimeUnit.SECONDS);
-    assertEquals("max: 2", given.body());
-    String newer = given.headers().firstValue("ETag").orElseThrow();
+    startRollout("?clients=canary", "max: 2").statusCode(201);
+    HttpResponse<String> canaryResponse = canary.get(40, TimeUnit.SECONDS);
+    assertEquals("max: 2", canaryResponse.body());
+    String newer = canaryResponse.headers().firstValue("ETag").orElseThrow();
     CompletableFuture<HttpResponse<String>> again = poll(newer, "canary");
     awaitParked(2);
     given().delete(rollout).then().statusCode(200);
@@ -137,8 +137,8 @@ class RolloutResourceTest extends WaitingRequests {
   }
 
   @Test
-  void labelsAndSharesPickToo() {
-    begin("?where=zone+in+(a,b)", "max: 2").statusCode(201);
+  void targetsByLabelsPercentageAndAddress() {
+    startRollout("?where=zone+in+(a,b)", "max: 2").statusCode(201);
     assertEquals("max: 2", read("Muster-Labels", "zone=a,version=2"));
     assertEquals("max: 1", read("Muster-Labels", "zone=c"));
     assertEquals(400, get("Muster-Labels", "zone").statusCode());
@@ -152,8 +152,8 @@ class RolloutResourceTest extends WaitingRequests {
   }
 
   @Test
-  void pollsForManyItemsAreGivenTheSame() {
-    begin("?clients=canary", "max: 2").statusCode(201);
+  void batchPollsServeTheCanary() {
+    startRollout("?clients=canary", "max: 2").statusCode(201);
     String body =
         "{\"content\":true,\"items\":[{\"namespace\":\"%s\",\"name\":\"%s\"}]}"
             .formatted(namespace, ITEM);
@@ -170,20 +170,20 @@ class RolloutResourceTest extends WaitingRequests {
   }
 
   @Test
-  void nothingElseIsPublishedMeanwhile() {
-    begin("?percent=5", "max: 2").statusCode(201);
+  void blocksOtherWritesToTheItem() {
+    startRollout("?percent=5", "max: 2").statusCode(201);
     String path = Http.item(namespace, ITEM);
     put(path, "max: 3").statusCode(409).body("code", equalTo("rollout-under-way"));
     given().delete(path).then().statusCode(409).body("code", equalTo("rollout-under-way"));
-    begin("?percent=5", "max: 4").statusCode(200).body("result", equalTo("replaced"));
+    startRollout("?percent=5", "max: 4").statusCode(200).body("result", equalTo("replaced"));
     given().delete(rollout).then().statusCode(200);
     given().delete(path).then().statusCode(200);
-    begin("?percent=5", "max: 2").statusCode(404).body("code", equalTo("unknown-item"));
+    startRollout("?percent=5", "max: 2").statusCode(404).body("code", equalTo("unknown-item"));
   }
 
   @Test
-  void howItGoesOnIsShownAndChanged() {
-    begin("?steps=5:10m,25:1h,100&failures=2&service=cart", "max: 2").statusCode(201);
+  void showsAndUpdatesThePlan() {
+    startRollout("?steps=5:10m,25:1h,100&failures=2&service=cart", "max: 2").statusCode(201);
     given()
         .get(rollout)
         .then()
@@ -219,15 +219,15 @@ class RolloutResourceTest extends WaitingRequests {
   }
 
   @Test
-  void soManyAreNamedOfThoseWhoWait() throws Exception {
+  void countTargetsWatchingClients() throws Exception {
     String etag = get().headers().firstValue("ETag").orElseThrow();
     List<CompletableFuture<HttpResponse<String>>> waiting =
         List.of(poll(etag, "a"), poll(etag, "b"), poll(etag, "c"));
     awaitParked(3);
-    begin("?count=4", "max: 2")
+    startRollout("?count=4", "max: 2")
         .statusCode(400)
         .body("detail", containsString("only 3 named client(s)"));
-    begin("?count=2", "max: 2").statusCode(201);
+    startRollout("?count=2", "max: 2").statusCode(201);
     given().get(rollout).then().body("rollout.clients", hasSize(2));
     Http.await(
         "two polls have returned",
@@ -239,9 +239,9 @@ class RolloutResourceTest extends WaitingRequests {
   }
 
   @Test
-  void whatClientsSayIsCounted() {
+  void countsClientReports() {
     String reports = Http.API + "/namespaces/" + namespace + "/reports/" + ITEM;
-    begin("?clients=a,b", "max: 2").statusCode(201);
+    startRollout("?clients=a,b", "max: 2").statusCode(201);
     String revision =
         get("Muster-Client", "a").headers().firstValue("ETag").orElseThrow().replace("\"", "");
     given()
@@ -289,20 +289,24 @@ class RolloutResourceTest extends WaitingRequests {
     "?clients=a b, 400, invalid-parameter",
     "?promote=true, 400, unknown-parameter",
   })
-  void whatSaysNobodyIsRefused(String query, int status, String code) {
-    begin(query.replace(" ", "%20"), "max: 2").statusCode(status).body("code", equalTo(code));
+  void rejectsInvalidTargeting(String query, int status, String code) {
+    startRollout(query.replace(" ", "%20"), "max: 2")
+        .statusCode(status)
+        .body("code", equalTo(code));
   }
 
   @Test
-  void aContentThatIsNoneIsRefused() {
-    begin("?percent=5", "max: 1\nmax: 2").statusCode(422).body("code", equalTo("invalid-content"));
+  void rejectsMalformedContent() {
+    startRollout("?percent=5", "max: 1\nmax: 2")
+        .statusCode(422)
+        .body("code", equalTo("invalid-content"));
   }
 
   @Test
-  void theyAreListedAndGoWithTheirNamespace() {
+  void listsRolloutsAndDeletesThemWithNamespace() {
     String list = Http.API + "/namespaces/" + namespace + "/rollouts";
     given().get(list).then().body("rollouts", empty());
-    begin("?percent=5", "max: 2").statusCode(201);
+    startRollout("?percent=5", "max: 2").statusCode(201);
     given().get(list).then().body("rollouts.name", contains(ITEM));
     given().delete(Http.API + "/namespaces/" + namespace + "?force=true").then().statusCode(200);
     given().put(Http.API + "/namespaces/" + namespace).then().statusCode(201);
@@ -311,7 +315,7 @@ class RolloutResourceTest extends WaitingRequests {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 100})
-  void thoseOfAllNamespacesAreFoundByTheirState(int limit) {
+  void filtersAllNamespacesByState(int limit) {
     List<String> namespaces = Stream.of(namespace, Http.namespace()).sorted().toList();
     for (String each : namespaces) {
       for (String item : List.of("a/halted", "b", "c/halted")) {
@@ -356,7 +360,7 @@ class RolloutResourceTest extends WaitingRequests {
     "cursor=AAAA, invalid-cursor",
     "open=true, unknown-parameter"
   })
-  void strangeParametersOfTheListAreRefused(String query, String code) {
+  void rejectsInvalidListParameters(String query, String code) {
     given().get(Http.API + "/rollouts?" + query).then().statusCode(400).body("code", equalTo(code));
   }
 }

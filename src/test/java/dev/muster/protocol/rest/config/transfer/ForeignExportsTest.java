@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Imports exports in the formats of Nacos, Consul and Apollo through the REST API. */
 @QuarkusTest
 class ForeignExportsTest {
-  private static ValidatableResponse take(String namespace, String query, byte[] export) {
+  private static ValidatableResponse importArchive(String namespace, String query, byte[] export) {
     return given()
         .config(Http.AS_IS)
         .contentType("application/octet-stream")
@@ -46,7 +46,7 @@ class ForeignExportsTest {
   }
 
   @Test
-  void nacos() {
+  void importsNacosExport() {
     String namespace = Http.namespace();
     byte[] export =
         Zips.of(
@@ -68,20 +68,20 @@ class ForeignExportsTest {
               group: PAYMENT
               type: properties
             """);
-    take(namespace, "", export)
+    importArchive(namespace, "", export)
         .statusCode(200)
         .body("origin", equalTo("Nacos"))
         .body("steps.result", contains("created", "created"));
     assertItem(namespace, "checkout.yaml", "application/yaml", "timeout: 5\n");
     assertItem(namespace, "PAYMENT/limits", "text/x-java-properties", "max=3\n");
     assertOwner(namespace, "checkout.yaml", "shop");
-    take(namespace, "", export).statusCode(200).body("unchanged", equalTo(2));
+    importArchive(namespace, "", export).statusCode(200).body("unchanged", equalTo(2));
   }
 
   @Test
-  void nacosOfOld() {
+  void importsNacos1Export() {
     String namespace = Http.namespace();
-    take(
+    importArchive(
             namespace,
             "",
             Zips.of(
@@ -96,7 +96,7 @@ class ForeignExportsTest {
   }
 
   @Test
-  void consul() {
+  void importsConsulExport() {
     String namespace = Http.namespace();
     byte[] export =
         """
@@ -114,7 +114,7 @@ class ForeignExportsTest {
         ]
         """
             .getBytes(StandardCharsets.UTF_8);
-    take(namespace, "", export)
+    importArchive(namespace, "", export)
         .statusCode(200)
         .body("origin", equalTo("consul kv export"))
         .body("created", equalTo(1))
@@ -123,7 +123,7 @@ class ForeignExportsTest {
   }
 
   @Test
-  void apollo() {
+  void importsApolloExport() {
     String namespace = Http.namespace();
     byte[] export =
         Zips.of(
@@ -140,8 +140,8 @@ class ForeignExportsTest {
             "[{\"id\":0,\"namespaceId\":0,\"key\":\"timeout\",\"value\":\"9\",\"lineNum\":1}]",
             "shop+application.appnamespace.metadata",
             "{\"name\":\"application\",\"appId\":\"shop\",\"format\":\"properties\"}");
-    take(namespace, "", export).statusCode(422).body("code", equalTo("invalid-archive"));
-    take(namespace, "?environment=DEV", export)
+    importArchive(namespace, "", export).statusCode(422).body("code", equalTo("invalid-archive"));
+    importArchive(namespace, "?environment=DEV", export)
         .statusCode(200)
         .body("origin", equalTo("Apollo, DEV"))
         .body("created", equalTo(2))
@@ -153,7 +153,7 @@ class ForeignExportsTest {
 
   /** An archive cannot bypass request validation, and the error names every invalid item. */
   @Test
-  void whatAnArchiveSaysOfItemsIsCheckedAsARequestIs() {
+  void validatesArchiveMetadataLikeRequests() {
     String namespace = Http.namespace();
     String items =
         """
@@ -167,7 +167,7 @@ class ForeignExportsTest {
           {"name":"good","file":"f","contentType":"text/plain"}]}
         """
             .formatted("x".repeat(2_000), "a/" + "b".repeat(300));
-    take(namespace, "", Zips.of("muster.json", items, "f", ""))
+    importArchive(namespace, "", Zips.of("muster.json", items, "f", ""))
         .statusCode(422)
         .body("code", equalTo("invalid-archive"))
         .body("problems.file", contains("a", "b", "c", "d", "e", "f"))
@@ -175,10 +175,10 @@ class ForeignExportsTest {
             "problems[0].message", startsWith("contentType: The content type must be a media type"))
         .body("problems[2].message", startsWith("labels.zone: A label value must be"));
     given().get(Http.item(namespace, "good")).then().statusCode(404);
-    take(namespace, "", Zips.of("muster.json", "{\"muster\":1,\"items\":[null]}"))
+    importArchive(namespace, "", Zips.of("muster.json", "{\"muster\":1,\"items\":[null]}"))
         .statusCode(422)
         .body("problems.message", hasItem("items[0] must be a JSON object."));
-    take(
+    importArchive(
             namespace,
             "",
             Zips.of(
@@ -196,7 +196,7 @@ class ForeignExportsTest {
   void reportsEveryBadEntryAndWritesNothing() {
     String namespace = Http.namespace();
     // This server has no master key, so it cannot store the secret.
-    take(
+    importArchive(
             namespace,
             "?format=nacos",
             Zips.of(
@@ -225,7 +225,7 @@ class ForeignExportsTest {
   void importsEmptyItemsAndMultilineDescriptions() {
     String namespace = Http.namespace();
     String api = Http.API + "/namespaces/" + namespace;
-    take(
+    importArchive(
             namespace,
             "",
             Zips.of(
@@ -250,9 +250,11 @@ class ForeignExportsTest {
     String namespace = Http.namespace();
     byte[] zip =
         Zips.of("./repo-main/pom.xml", "<a/>", "./repo-main/config/proxy.conf", "listen 80;");
-    take(namespace, "?dryRun=true", zip).body("warnings", contains(containsString("repo-main/")));
-    take(namespace, "?root=missing", zip).statusCode(422);
-    take(namespace, "?root=repo-main/config", zip).body("steps.name", contains("proxy.conf"));
+    importArchive(namespace, "?dryRun=true", zip)
+        .body("warnings", contains(containsString("repo-main/")));
+    importArchive(namespace, "?root=missing", zip).statusCode(422);
+    importArchive(namespace, "?root=repo-main/config", zip)
+        .body("steps.name", contains("proxy.conf"));
     assertItem(namespace, "proxy.conf", "text/plain", "listen 80;");
   }
 
@@ -264,9 +266,13 @@ class ForeignExportsTest {
 [{"key": "latin.properties", "value": "YT3p"}, {"key": "utf.properties", "value": "YT3DqQ=="}]
 """
             .getBytes(StandardCharsets.UTF_8);
-    take(namespace, "", export).statusCode(422).body("problems.file", contains("latin.properties"));
-    take(namespace, "?charset=nope", export).statusCode(400).body("parameter", equalTo("charset"));
-    take(namespace, "?charset=latin1", export).statusCode(200);
+    importArchive(namespace, "", export)
+        .statusCode(422)
+        .body("problems.file", contains("latin.properties"));
+    importArchive(namespace, "?charset=nope", export)
+        .statusCode(400)
+        .body("parameter", equalTo("charset"));
+    importArchive(namespace, "?charset=latin1", export).statusCode(200);
     for (String item : List.of("latin.properties", "utf.properties")) {
       given()
           .get(Http.API + "/namespaces/" + namespace + "/properties/" + item + "?key=a")

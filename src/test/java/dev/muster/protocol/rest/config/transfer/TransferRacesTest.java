@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 /** Tests transfers that run concurrently with writers and with each other. */
 @QuarkusTest
 class TransferRacesTest {
-  private static String url(String namespace, String what) {
-    return Http.API + "/namespaces/" + namespace + "/" + what;
+  private static String url(String namespace, String path) {
+    return Http.API + "/namespaces/" + namespace + "/" + path;
   }
 
-  private static Response take(String namespace, byte[] archive) {
+  private static Response importArchive(String namespace, byte[] archive) {
     return given()
         .config(Http.AS_IS)
         .contentType("application/octet-stream")
@@ -35,7 +35,7 @@ class TransferRacesTest {
   }
 
   @Test
-  void whoWritesMeanwhileIsNotOverwritten() {
+  void importDoesNotOverwriteConcurrentWrite() {
     String namespace = Http.namespace();
     String[] files = new String[1_000];
     for (int i = 0; i < files.length; i += 2) {
@@ -45,31 +45,31 @@ class TransferRacesTest {
     files[files.length - 2] = "contested";
     byte[] archive = Zips.of(files);
     Http.put(namespace, "contested", "begun");
-    AtomicBoolean over = new AtomicBoolean();
+    AtomicBoolean stopped = new AtomicBoolean();
     CompletableFuture<Long> writer =
         CompletableFuture.supplyAsync(
             () -> {
               long last = 0;
-              for (int i = 0; !over.get(); i++) {
+              for (int i = 0; !stopped.get(); i++) {
                 last = Http.put(namespace, "contested", "written " + i);
               }
               return last;
             });
-    Response[] refused = new Response[1];
+    Response[] rejected = new Response[1];
     try {
       Http.await(
           "an import conflicts with the writer",
           () -> {
-            refused[0] = take(namespace, archive);
-            return refused[0].statusCode() == 409;
+            rejected[0] = importArchive(namespace, archive);
+            return rejected[0].statusCode() == 409;
           });
     } finally {
-      over.set(true);
+      stopped.set(true);
     }
-    refused[0]
+    rejected[0]
         .then()
         .body("code", equalTo("incomplete-transfer"))
-        .body("detail", equalTo(detail(refused[0])))
+        .body("detail", equalTo(expectedDetail(rejected[0])))
         .body("transfer.steps.find { it.name == 'contested' }.result", equalTo("refused"))
         .body("transfer.steps.find { it.name == 'contested' }.problem", notNullValue());
     long last = writer.join();
@@ -77,7 +77,7 @@ class TransferRacesTest {
         .get(Http.item(namespace, "contested"))
         .then()
         .header("ETag", equalTo("\"" + last + "\""));
-    take(namespace, archive)
+    importArchive(namespace, archive)
         .then()
         .statusCode(200)
         .body("replaced", equalTo(1))
@@ -86,23 +86,23 @@ class TransferRacesTest {
   }
 
   /** Returns the expected error detail: in any attempt, only the contested item is rejected. */
-  private static String detail(Response refused) {
-    int written = refused.path("transfer.steps.findAll { it.action != 'unchanged' }.size()");
+  private static String expectedDetail(Response rejected) {
+    int written = rejected.path("transfer.steps.findAll { it.action != 'unchanged' }.size()");
     return "1 of " + written + " items were not written. Repeat the request to write the rest.";
   }
 
   @Test
-  void onlySoManyTransfersAreUnderWayAtOnce() throws IOException {
+  void limitsConcurrentTransfers() throws IOException {
     String namespace = Http.namespace();
-    List<Socket> waiting = new ArrayList<>();
+    List<Socket> stalled = new ArrayList<>();
     try {
-      for (int i = 0; i < RequestLimits.TRANSFERS_AT_ONCE_MAX; i++) {
-        waiting.add(takeATurn(namespace));
+      for (int i = 0; i < RequestLimits.CONCURRENT_TRANSFERS_MAX; i++) {
+        stalled.add(startStalledImport(namespace));
       }
       Http.await(
           "all transfer slots are in use",
           () -> {
-            takeRefusedTurnsAgain(namespace, waiting);
+            restartRejectedImports(namespace, stalled);
             return export(namespace).statusCode() == 429;
           });
       export(namespace)
@@ -110,20 +110,20 @@ class TransferRacesTest {
           .statusCode(429)
           .header("Retry-After", equalTo("1"))
           .body("code", equalTo("too-many-transfers"));
-      assertEquals(429, take(namespace, Zips.of("a", "b")).statusCode());
+      assertEquals(429, importArchive(namespace, Zips.of("a", "b")).statusCode());
       given().post(url(namespace, "copy?from=elsewhere")).then().statusCode(429);
     } finally {
-      for (Socket socket : waiting) {
+      for (Socket socket : stalled) {
         socket.close();
       }
     }
     Http.await(
         "closed connections release their slots", () -> export(namespace).statusCode() == 200);
-    assertEquals(200, take(namespace, Zips.of("a", "b")).statusCode());
+    assertEquals(200, importArchive(namespace, Zips.of("a", "b")).statusCode());
   }
 
   /** Starts an import whose body never arrives, which holds one transfer slot. */
-  private static Socket takeATurn(String namespace) throws IOException {
+  private static Socket startStalledImport(String namespace) throws IOException {
     Socket socket = Http.connect();
     Http.write(
         socket,
@@ -136,17 +136,17 @@ class TransferRacesTest {
   /**
    * Restarts stalled imports that were rejected because a probing export briefly held their slot.
    */
-  private static void takeRefusedTurnsAgain(String namespace, List<Socket> waiting) {
-    waiting.replaceAll(
+  private static void restartRejectedImports(String namespace, List<Socket> stalled) {
+    stalled.replaceAll(
         socket -> {
           try {
             if (socket.getInputStream().available() == 0) {
               return socket;
             }
             socket.close();
-            return takeATurn(namespace);
-          } catch (IOException unexpected) {
-            throw new UncheckedIOException(unexpected);
+            return startStalledImport(namespace);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
           }
         });
   }

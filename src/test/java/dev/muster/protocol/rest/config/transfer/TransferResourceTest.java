@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 class TransferResourceTest {
 
-  private static String url(String namespace, String what) {
-    return Http.API + "/namespaces/" + namespace + "/" + what;
+  private static String url(String namespace, String path) {
+    return Http.API + "/namespaces/" + namespace + "/" + path;
   }
 
-  private static ValidatableResponse take(String namespace, String query, byte[] archive) {
+  private static ValidatableResponse importArchive(String namespace, String query, byte[] archive) {
     return given()
         .config(Http.AS_IS)
         .contentType("application/octet-stream")
@@ -48,7 +48,7 @@ class TransferResourceTest {
   }
 
   @Test
-  void aNamespaceIsMovedByItsArchive() {
+  void exportAndImportRoundTrip() {
     String from = Http.namespace();
     given()
         .config(Http.AS_IS)
@@ -62,7 +62,7 @@ class TransferResourceTest {
     Http.put(from, "x", "text");
     byte[] archive = export(from);
     String to = Http.namespace();
-    take(to, "?author=bob", archive)
+    importArchive(to, "?author=bob", archive)
         .statusCode(200)
         .body("created", equalTo(2))
         .body("steps.name", contains("x", "x/application.yaml"))
@@ -77,7 +77,7 @@ class TransferResourceTest {
         .then()
         .body("releases[0].author", equalTo("bob"))
         .body("releases[0].message", containsString("from namespace " + from));
-    take(to, "", archive)
+    importArchive(to, "", archive)
         .body("unchanged", equalTo(2))
         .body("created", equalTo(0))
         .body("steps.result", contains(nullValue(), nullValue()));
@@ -85,14 +85,14 @@ class TransferResourceTest {
   }
 
   @Test
-  void aDryRunShowsWhatWouldChangeAndChangesNothing() {
+  void dryRunReportsChangesWithoutWriting() {
     String namespace = Http.namespace();
     Http.put(namespace, "same", "s");
     Http.put(namespace, "other", "old\n");
     Http.put(namespace, "gone", "g");
     byte[] archive = Zips.of("same", "s", "other", "new\n", "added", "a");
     ValidatableResponse dry =
-        take(namespace, "?dryRun=true&diff=true&mode=mirror", archive)
+        importArchive(namespace, "?dryRun=true&diff=true&mode=mirror", archive)
             .statusCode(200)
             .body("dryRun", equalTo(true))
             .body("steps.name", contains("added", "gone", "other", "same"))
@@ -100,59 +100,61 @@ class TransferResourceTest {
             .body("steps[2].unified", containsString("-old\n+new\n"));
     given().get(Http.item(namespace, "added")).then().statusCode(404);
     given().get(Http.item(namespace, "gone")).then().statusCode(200);
-    String tag = dry.extract().header("ETag");
+    String etag = dry.extract().header("ETag");
     Http.put(namespace, "elsewhere", "e");
     given()
-        .header("If-Match", tag)
+        .header("If-Match", etag)
         .contentType("application/octet-stream")
         .body(archive)
         .post(url(namespace, "import?mode=mirror"))
         .then()
         .statusCode(412)
         .body("code", equalTo("revision-conflict"));
-    take(namespace, "?mode=mirror", archive).statusCode(200).body("deleted", equalTo(2));
+    importArchive(namespace, "?mode=mirror", archive).statusCode(200).body("deleted", equalTo(2));
     given().get(Http.item(namespace, "gone")).then().statusCode(404);
     given().get(Http.item(namespace, "other")).then().body(equalTo("new\n"));
   }
 
   @Test
-  void nothingIsWrittenUnlessAllCanBe() {
+  void invalidArchiveWritesNothing() {
     String namespace = Http.namespace();
-    take(
+    importArchive(
             namespace,
             "",
             Zips.of("good.yaml", "a: 1", "bad.json", "{\"a\":1,\"a\":2}", "c.yaml", "["))
         .statusCode(422)
         .body("code", equalTo("invalid-archive"))
         .body("problems.file", contains("bad.json", "c.yaml"));
-    take(namespace, "", Zips.of("good.yaml", "a: 1", "a//b", "", "../x", ""))
+    importArchive(namespace, "", Zips.of("good.yaml", "a: 1", "a//b", "", "../x", ""))
         .statusCode(422)
         .body("problems.file", contains("../x", "a//b"));
     given().get(Http.item(namespace, "good.yaml")).then().statusCode(404);
-    take(namespace, "", "no archive".getBytes(StandardCharsets.UTF_8))
+    importArchive(namespace, "", "no archive".getBytes(StandardCharsets.UTF_8))
         .statusCode(422)
         .body("code", equalTo("invalid-archive"));
-    take(namespace, "?format=tar", new byte[0])
+    importArchive(namespace, "?format=tar", new byte[0])
         .statusCode(400)
         .body("code", equalTo("invalid-parameter"));
-    take(namespace, "?mode=replace", new byte[0]).statusCode(400);
-    take("nowhere", "", Zips.of("a", "b"))
+    importArchive(namespace, "?mode=replace", new byte[0]).statusCode(400);
+    importArchive("nowhere", "", Zips.of("a", "b"))
         .statusCode(404)
         .body("code", equalTo("unknown-namespace"));
   }
 
   @Test
-  void manyItemsGetIntoAFolder() {
+  void importsManyItemsIntoFolder() {
     String namespace = Http.namespace();
     String[] files = new String[600];
     for (int i = 0; i < files.length; i += 2) {
       files[i] = "%03d.txt".formatted(i / 2);
       files[i + 1] = "x".repeat(10_000);
     }
-    take(namespace, "?under=a/b", Zips.of(files)).statusCode(200).body("created", equalTo(300));
+    importArchive(namespace, "?under=a/b", Zips.of(files))
+        .statusCode(200)
+        .body("created", equalTo(300));
     given().get(Http.item(namespace, "a/b/299.txt")).then().statusCode(200);
     Http.put(namespace, "beside", "b");
-    take(namespace, "?under=a/b&mode=mirror", Zips.of("one", "1"))
+    importArchive(namespace, "?under=a/b&mode=mirror", Zips.of("one", "1"))
         .statusCode(200)
         .body("deleted", equalTo(300))
         .body("created", equalTo(1));
@@ -169,27 +171,27 @@ class TransferResourceTest {
     }
     byte[] archive = Zips.of("a.txt", text.toString(), "b.txt", text.reverse().toString());
     assertTrue(archive.length > RequestLimits.BODY_BYTES_MAX);
-    take(namespace, "", archive).statusCode(200).body("created", equalTo(2));
-    String answer =
+    importArchive(namespace, "", archive).statusCode(200).body("created", equalTo(2));
+    String response =
         Http.raw(
             "POST "
                 + url(namespace, "import")
                 + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: "
                 + (TransferLimits.ARCHIVE_BYTES_MAX + 1)
                 + "\r\n\r\n");
-    assertTrue(answer.startsWith("HTTP/1.1 413"), answer);
-    assertTrue(answer.contains("\"code\":\"body-too-large\""), answer);
+    assertTrue(response.startsWith("HTTP/1.1 413"), response);
+    assertTrue(response.contains("\"code\":\"body-too-large\""), response);
   }
 
   @Test
-  void aNamespaceIsPromotedToAnother() {
+  void copiesItemsBetweenNamespaces() {
     String dev = Http.namespace();
     String prod = Http.namespace();
     Http.put(dev, "a/x", "new");
     Http.put(dev, "b", "b");
     Http.put(prod, "a/x", "old");
     Http.put(prod, "a/gone", "g");
-    String tag =
+    String etag =
         given()
             .post(url(prod, "copy?from=" + dev + "&prefix=a/&mode=mirror&dryRun=true"))
             .then()
@@ -198,7 +200,7 @@ class TransferResourceTest {
             .extract()
             .header("ETag");
     given()
-        .header("If-Match", tag)
+        .header("If-Match", etag)
         .post(url(prod, "copy?from=" + dev + "&prefix=a/&mode=mirror"))
         .then()
         .statusCode(200)
@@ -219,10 +221,10 @@ class TransferResourceTest {
   }
 
   @Test
-  void anEmptyNamespaceIsExportedToo() {
+  void exportsEmptyNamespace() {
     String namespace = Http.namespace();
     byte[] archive = export(namespace);
-    take(Http.namespace(), "", archive).statusCode(200).body("steps", hasSize(0));
+    importArchive(Http.namespace(), "", archive).statusCode(200).body("steps", hasSize(0));
     assertEquals('P', archive[0]);
   }
 
@@ -230,7 +232,7 @@ class TransferResourceTest {
   void importsARepeatedPropertyWithAWarning() {
     String namespace = Http.namespace();
     for (String query : new String[] {"?dryRun=true", ""}) {
-      take(namespace, query, Zips.of("shop.properties", "pool=1\npool=3"))
+      importArchive(namespace, query, Zips.of("shop.properties", "pool=1\npool=3"))
           .statusCode(200)
           .body("warnings", contains(containsString("'pool' overrides")));
     }
@@ -243,22 +245,24 @@ class TransferResourceTest {
     byte[] archive =
         Zips.of(
             "shop.yml", "timeout: 5", "shop/client.json", template, "map.png", "x".repeat(2 << 20));
-    take(namespace, "", archive)
+    importArchive(namespace, "", archive)
         .statusCode(422)
         .body(
             "problems.message",
             contains(containsString("invalid=keep"), containsString("invalid=keep")));
-    take(namespace, "?invalid=keep", archive)
+    importArchive(namespace, "?invalid=keep", archive)
         .statusCode(200)
         .body("steps.name", contains("shop.yml", "shop/client.json"))
         .body("skipped.file", contains("map.png"))
         .body("warnings", contains(containsString("map.png"), containsString("client.json")));
-    take(namespace, "?invalid=keep&mode=mirror", archive).body("unchanged", equalTo(2));
+    importArchive(namespace, "?invalid=keep&mode=mirror", archive).body("unchanged", equalTo(2));
     assertEquals(template, given().get(Http.item(namespace, "shop/client.json")).asString());
     assertEquals(
         "{\"timeout\": 5}",
         given().get("/ns/" + namespace + "/spring/shop/prod/main/client.json").asString());
-    take(Http.namespace(), "", export(namespace)).statusCode(200).body("created", equalTo(2));
+    importArchive(Http.namespace(), "", export(namespace))
+        .statusCode(200)
+        .body("created", equalTo(2));
   }
 
   @Test
@@ -266,7 +270,7 @@ class TransferResourceTest {
     String namespace = Http.namespace();
     Http.put(namespace, "shop.yml", "timeout: 5");
     for (String content : new String[] {"timeout: [", "#".repeat(2 << 20)}) {
-      take(namespace, "?invalid=keep&mode=mirror", Zips.of("shop.yml", content))
+      importArchive(namespace, "?invalid=keep&mode=mirror", Zips.of("shop.yml", content))
           .statusCode(422)
           .body("problems.file", contains("shop.yml"));
     }
@@ -283,6 +287,6 @@ class TransferResourceTest {
         .put(url(namespace, "schemas/shop?scope=prefix"))
         .then()
         .statusCode(201);
-    take(namespace, "?invalid=keep", Zips.of("shop/shop.yml", "[a]: b")).statusCode(422);
+    importArchive(namespace, "?invalid=keep", Zips.of("shop/shop.yml", "[a]: b")).statusCode(422);
   }
 }

@@ -1,0 +1,53 @@
+package dev.muster.access.identity;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * An authenticated caller.
+ *
+ * @param name identifies the caller in audit events and release histories
+ * @param roles role names; a role that does not exist grants nothing
+ * @param unassigned the principals from the identity provider, if none of them has a role
+ */
+public record Identity(Kind kind, String name, List<String> roles, List<Principal> unassigned) {
+  public static final String ADMIN_ROLE = "admin";
+
+  /** The identity of every caller on a node that does not require authentication. */
+  public static final Identity ANYONE = new Identity(Kind.ANYONE, "", List.of(ADMIN_ROLE));
+
+  /** How the caller was authenticated. */
+  public enum Kind {
+    /** Authentication is off. */
+    ANYONE,
+    /** An API token. */
+    TOKEN,
+    /** A username and password. */
+    USER,
+    /** A TLS client certificate. */
+    CERTIFICATE,
+    /** An OpenID Connect provider. */
+    SINGLE_SIGN_ON,
+    /** A SASL handshake on the ZooKeeper port. */
+    SASL;
+
+    /** Returns whether the caller signed in interactively. The other kinds are usually programs. */
+    public boolean isPerson() {
+      return this == USER || this == SINGLE_SIGN_ON;
+    }
+
+    /** Returns the name that the API and the audit log use. */
+    public String text() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  public Identity {
+    roles = List.copyOf(roles);
+    unassigned = List.copyOf(unassigned);
+  }
+
+  public Identity(Kind kind, String name, List<String> roles) {
+    this(kind, name, roles, List.of());
+  }
+}

@@ -1,0 +1,88 @@
+package dev.muster.access.identity;
+
+import dev.muster.access.AccessLimits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.PlainText;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * An externally authenticated name that roles can be bound to, such as {@code dns:payment.shop}.
+ * The API calls a role's principals its holders.
+ */
+public record Principal(Kind kind, String name) {
+  /** The source of the name. A certificate's names are preferred in this order. */
+  public enum Kind {
+    /** A URI in a client certificate, such as a SPIFFE id. */
+    URI("uri:spiffe://shop.example/payment"),
+    /** A DNS name in a client certificate. */
+    DNS("dns:payment.shop"),
+    /** The common name of a client certificate's subject. */
+    CN("cn:payment"),
+    /** A username from the single sign-on provider. */
+    SSO("sso:jane"),
+    /** A group from the single sign-on provider. */
+    GROUP("group:shop-devs"),
+    /** A ZooKeeper client's SASL id. */
+    SASL("sasl:kafka"),
+    /** Any client of the ZooKeeper port. */
+    ZOOKEEPER("zookeeper:anyone");
+
+    private final String example;
+    private final String prefix = name().toLowerCase(Locale.ROOT) + ':';
+
+    Kind(String example) {
+      this.example = example;
+    }
+  }
+
+  public static final Principal ANY_ZOOKEEPER_CLIENT = new Principal(Kind.ZOOKEEPER, "anyone");
+
+  public Principal {
+    if (kind == Kind.DNS) {
+      name = name.toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * Parses a principal.
+   *
+   * @throws MusterException if it is malformed
+   * @throws dev.muster.store.core.LimitExceededException if it is too long
+   */
+  public static Principal parse(String text) {
+    Limits.atMost(
+        "access.holder",
+        text.getBytes(StandardCharsets.UTF_8).length,
+        AccessLimits.PRINCIPAL_BYTES_MAX,
+        "bytes");
+    Optional<Kind> kind =
+        Arrays.stream(Kind.values())
+            .filter(
+                candidate ->
+                    text.startsWith(candidate.prefix) && text.length() > candidate.prefix.length())
+            .findFirst();
+    boolean invalidZooKeeperName =
+        text.startsWith(Kind.ZOOKEEPER.prefix) && !text.equals("zookeeper:anyone");
+    if (kind.isEmpty() || invalidZooKeeperName || PlainText.firstInvalidIndex(text).isPresent()) {
+      throw new MusterException(
+          ErrorCode.INVALID_FIELD,
+          "A role holder must be plain text in one of these forms: "
+              + Arrays.stream(Kind.values())
+                  .map(candidate -> candidate.example)
+                  .collect(Collectors.joining(", "))
+              + ".");
+    }
+    return new Principal(kind.get(), text.substring(kind.get().prefix.length()));
+  }
+
+  @Override
+  public String toString() {
+    return kind.prefix + name;
+  }
+}

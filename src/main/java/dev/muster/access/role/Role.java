@@ -1,0 +1,105 @@
+package dev.muster.access.role;
+
+import dev.muster.access.AccessLimits;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.identity.Principal;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Grant;
+import dev.muster.access.permission.Verb;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * A named set of grants.
+ *
+ * @param principals the principals that the role is bound to. Tokens and users list their roles
+ *     instead
+ */
+public record Role(
+    String name, String description, List<Grant> grants, List<Principal> principals) {
+  public static final String NAME_RULE =
+      "1 to 64 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit";
+
+  public static final Role ADMIN =
+      new Role(
+          Identity.ADMIN_ROLE,
+          "Full access",
+          List.of(new Grant(EnumSet.allOf(Verb.class), Address.ALL)));
+
+  /** Reads everything except access control and the records of forced operations. */
+  public static final Role READER =
+      new Role(
+          "reader", "Read-only access", List.of(new Grant(EnumSet.of(Verb.READ), Address.ALL)));
+
+  /** The roles that always exist and cannot be changed. */
+  public static final List<Role> BUILT_IN = List.of(ADMIN, READER);
+
+  private static final String DESCRIPTION = "description";
+  private static final String HOLDERS = "holders";
+
+  /** Stored separately, because nodes without SASL support fail on an unknown kind of principal. */
+  private static final String SASL_HOLDERS = "sasl-holders";
+
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+  public Role {
+    grants = List.copyOf(grants);
+    principals = principals.stream().distinct().toList();
+    AccessLimits.checkDescription(description);
+    Limits.atMost("access.grants", grants.size(), AccessLimits.GRANTS_PER_ROLE_MAX, "grants");
+    Limits.atMost(
+        "access.holders", principals.size(), AccessLimits.PRINCIPALS_PER_ROLE_MAX, "holders");
+  }
+
+  public Role(String name, String description, List<Grant> grants) {
+    this(name, description, grants, List.of());
+  }
+
+  /** Returns whether a role, token or user name satisfies {@link #NAME_RULE}. */
+  public static boolean isValidName(String name) {
+    return NAME.matcher(name).matches();
+  }
+
+  static Role of(String name, Node node) {
+    String lines = node.data().utf8();
+    return new Role(
+        name,
+        node.attributes().getOrDefault(DESCRIPTION, ""),
+        lines.isEmpty() ? List.of() : lines.lines().map(Grant::parseLine).toList(),
+        principals(node));
+  }
+
+  static List<Principal> principals(Node node) {
+    return Stream.of(HOLDERS, SASL_HOLDERS)
+        .flatMap(key -> node.attributes().getOrDefault(key, "").lines())
+        .map(Principal::parse)
+        .toList();
+  }
+
+  /** Returns the node attributes that store the description and the principals. */
+  PSortedMap<String, String> attributes() {
+    PSortedMap<String, String> attributes = TreePMap.empty();
+    if (!description.isEmpty()) {
+      attributes = attributes.plus(DESCRIPTION, description);
+    }
+    return attributes.plusAll(
+        principals.stream()
+            .collect(
+                Collectors.groupingBy(
+                    principal -> principal.kind() == Principal.Kind.SASL ? SASL_HOLDERS : HOLDERS,
+                    Collectors.mapping(Principal::toString, Collectors.joining("\n")))));
+  }
+
+  /** Returns the node data, which has one line per grant. */
+  Bytes encodeGrants() {
+    return Bytes.utf8(grants.stream().map(Grant::toLine).collect(Collectors.joining("\n")));
+  }
+}

@@ -1,0 +1,72 @@
+package dev.muster.access.token;
+
+import dev.muster.access.role.Role;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bearer credential: a prefix, a name, an underscore and 160 random bits in hexadecimal. The
+ * prefix lets scanners recognize leaked secrets. Only a SHA-256 digest is stored; 160 random bits
+ * need neither a salt nor a slow hash.
+ *
+ * @param prefix identifies the kind of credential
+ * @param name the name of the token or user
+ */
+public record BearerSecret(String prefix, String name, String random) {
+  static final String TOKEN = "muster_";
+
+  /** The prefix of a user's sign-in session. */
+  public static final String SIGN_IN = "muster-session_";
+
+  /** The prefix of a device that a user has signed in from. */
+  public static final String DEVICE = "muster-browser_";
+
+  private static final int BYTES = 20;
+  private static final HexFormat HEX = HexFormat.of();
+
+  public static BearerSecret create(String prefix, String name, SecureRandom source) {
+    byte[] bytes = new byte[BYTES];
+    source.nextBytes(bytes);
+    return new BearerSecret(prefix, name, HEX.formatHex(bytes));
+  }
+
+  /** Parses a secret, or returns null if the text is not a secret with this prefix. */
+  public static @Nullable BearerSecret parse(String prefix, String text) {
+    int digits = text.length() - 2 * BYTES;
+    if (!text.startsWith(prefix) || digits <= prefix.length() || text.charAt(digits - 1) != '_') {
+      return null;
+    }
+    String name = text.substring(prefix.length(), digits - 1);
+    return Role.isValidName(name) ? new BearerSecret(prefix, name, text.substring(digits)) : null;
+  }
+
+  public String digest() {
+    try {
+      byte[] bytes = random.getBytes(StandardCharsets.UTF_8);
+      return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible); // Every JDK provides SHA-256.
+    }
+  }
+
+  /** Compares with a stored digest in constant time. */
+  boolean matches(String digest) {
+    return MessageDigest.isEqual(
+        digest().getBytes(StandardCharsets.UTF_8), digest.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the complete secret, as clients send it. */
+  public String text() {
+    return prefix + name + '_' + random;
+  }
+
+  /** Omits the random part, so that it is safe to log. */
+  @Override
+  public String toString() {
+    return prefix + name + "_...";
+  }
+}

@@ -1,0 +1,282 @@
+package dev.muster.access.token;
+
+import dev.muster.access.AccessLimits;
+import dev.muster.access.AccessNodes;
+import dev.muster.access.AccessWrites;
+import dev.muster.access.role.Role;
+import dev.muster.access.role.Roles;
+import dev.muster.audit.AuditedOperation;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * Creates, deletes and authenticates API tokens. Thread-safe and non-blocking. Futures fail with
+ * {@link MusterException} if a write is rejected.
+ */
+public final class Tokens {
+  public static final String PREFIX = BearerSecret.TOKEN;
+
+  /** The parent of all tokens. It is created with the first token and never deleted. */
+  public static final Path PATH = AccessNodes.TOKENS;
+
+  private static final String DIGEST = "sha256";
+
+  private final ReplicatedStore store;
+  private final OptimisticWriter steps;
+  private final LongSupplier clock;
+  private final SecureRandom random = new SecureRandom();
+
+  private final LastUseRecorder lastUse;
+
+  public Tokens(ReplicatedStore store, OptimisticWriter steps, LongSupplier clock) {
+    this.store = store;
+    this.steps = steps;
+    this.clock = clock;
+    this.lastUse = new LastUseRecorder(store);
+  }
+
+  /** Returns whether the text has the format of a token, without authenticating it. */
+  public static boolean isToken(String text) {
+    return BearerSecret.parse(BearerSecret.TOKEN, text) != null;
+  }
+
+  /** Returns whether a token has expired since it was authenticated. */
+  public boolean isExpired(Token token) {
+    return token.isExpired(clock.getAsLong());
+  }
+
+  /**
+   * Authenticates a token against this node's state.
+   *
+   * @throws MusterException if the token is unknown, deleted or expired
+   */
+  public Token authenticate(String text) {
+    BearerSecret secret = BearerSecret.parse(BearerSecret.TOKEN, text);
+    if (secret == null) {
+      throw invalid();
+    }
+    Path path = PATH.child(secret.name());
+    Node node = store.local().tree().find(path);
+    if (node == null || !secret.matches(node.attributes().getOrDefault(DIGEST, ""))) {
+      throw invalid();
+    }
+    return checkAndRecordUse(secret.name(), node);
+  }
+
+  /**
+   * Returns a token for a caller that has already proved its right to it in another way.
+   *
+   * @throws MusterException if the token does not exist or has expired
+   */
+  public Token assume(String name) {
+    Node node = store.local().tree().find(PATH.child(name));
+    if (node == null) {
+      throw new MusterException(
+          ErrorCode.INVALID_TOKEN,
+          "These credentials need the token '" + name + "', which does not exist.");
+    }
+    return checkAndRecordUse(name, node);
+  }
+
+  private Token checkAndRecordUse(String name, Node node) {
+    Token token = Token.of(name, node);
+    long now = clock.getAsLong();
+    if (token.isExpired(now)) {
+      throw new MusterException(
+          ErrorCode.INVALID_TOKEN, "The token '" + token.name() + "' has expired.");
+    }
+    lastUse.record(PATH.child(name), node, now);
+    return token;
+  }
+
+  private static MusterException invalid() {
+    return new MusterException(
+        ErrorCode.INVALID_TOKEN,
+        "The token is not valid for this cluster. It may have been deleted.");
+  }
+
+  /**
+   * A token to create. The constructor rejects invalid names and values beyond the limits.
+   *
+   * @param seconds the lifetime, or null if the token does not expire
+   */
+  public record Spec(String name, List<String> roles, @Nullable Long seconds) {
+    public Spec {
+      if (!Role.isValidName(name)) {
+        throw new MusterException(
+            ErrorCode.INVALID_NAME, "A token name must be " + Role.NAME_RULE + ".");
+      }
+      roles = roles.stream().distinct().toList();
+      Limits.atMost("access.roles", roles.size(), AccessLimits.ROLES_PER_IDENTITY_MAX, "roles");
+      if (seconds != null) {
+        Limits.between(
+            "access.token.seconds",
+            seconds,
+            AccessLimits.TOKEN_SECONDS_MIN,
+            AccessLimits.TOKEN_SECONDS_MAX,
+            "seconds");
+      }
+    }
+  }
+
+  /** A new token with its secret text, which cannot be read again. */
+  public record Created(Token token, String text, long revision) {
+    /** Omits the secret, so that it is safe to log. */
+    @Override
+    public String toString() {
+      return "Created[" + token + "]";
+    }
+  }
+
+  public CompletableFuture<Created> create(Spec spec, AuditedOperation event) {
+    BearerSecret secret = BearerSecret.create(BearerSecret.TOKEN, spec.name(), random);
+    return steps.run(PATH, state -> create(state, spec, secret, event));
+  }
+
+  private WriteDecision.Submit<Created> create(
+      State state, Spec spec, BearerSecret secret, AuditedOperation event) {
+    Node all = state.tree().find(PATH);
+    List<Guard> guards = new ArrayList<>();
+    List<Change> changes = new ArrayList<>();
+    changes.add(new Change.Ensure(PATH, NodeLifetime.persistent()));
+    long now = clock.getAsLong();
+    if (all != null) {
+      if (all.child(spec.name()) != null) {
+        throw new MusterException(
+            ErrorCode.ALREADY_EXISTS,
+            "Token '" + spec.name() + "' already exists. Delete it first or choose another name.");
+      }
+      int deleted = deleteExpired(all, now, changes);
+      if (all.children().size() - deleted >= AccessLimits.TOKENS_MAX) {
+        throw new MusterException(
+            ErrorCode.TOO_MANY_TOKENS,
+            "The limit of " + AccessLimits.TOKENS_MAX + " tokens has been reached.");
+      }
+    }
+    for (String role : spec.roles()) {
+      Roles.requireExists(state, role, guards);
+    }
+    Long expires = spec.seconds() == null ? null : now + spec.seconds() * 1_000;
+    PSortedMap<String, String> attributes =
+        TreePMap.singleton(DIGEST, secret.digest())
+            .plus(AccessNodes.ROLES, String.join(",", spec.roles()))
+            .plus(AccessNodes.CREATED_BY, event.author());
+    if (expires != null) {
+      attributes = attributes.plus(Token.EXPIRES, expires.toString());
+    }
+    Path path = PATH.child(spec.name());
+    changes.add(new Change.Create(path, Bytes.EMPTY, attributes, NodeLifetime.persistent(), false));
+    Token token = new Token(spec.name(), spec.roles(), now, event.author(), expires, null);
+    return new WriteDecision.Submit<>(
+        AccessWrites.audited(state, event, guards, changes),
+        done -> new Created(token, secret.text(), done.revision()));
+  }
+
+  /** Deletes a few tokens that expired long ago, and returns their number. */
+  private static int deleteExpired(Node all, long now, List<Change> changes) {
+    int before = changes.size();
+    all.children().entrySet().stream()
+        .filter(
+            token ->
+                Token.of(token.getKey(), token.getValue())
+                    .isExpired(now - AccessLimits.EXPIRED_RETENTION_MILLIS))
+        .limit(10)
+        .forEach(token -> changes.add(new Change.Delete(PATH.child(token.getKey()))));
+    return changes.size() - before;
+  }
+
+  /** Generates a secret for {@link #createFirst}, without storing it. */
+  public String generateSecret(String name) {
+    return BearerSecret.create(BearerSecret.TOKEN, name, random).text();
+  }
+
+  /**
+   * Creates the initial administrator token, unless the cluster has ever had a token.
+   *
+   * @param text from {@link #generateSecret}; pass the same text to retry after an unknown outcome
+   * @param save saves the text. It runs before the write, which may still fail
+   * @return whether the token was created
+   */
+  public CompletableFuture<Boolean> createFirst(String text, Runnable save) {
+    BearerSecret secret = BearerSecret.parse(BearerSecret.TOKEN, text);
+    if (secret == null) {
+      throw invalid();
+    }
+    Spec spec = new Spec(secret.name(), List.of(Role.ADMIN.name()), null);
+    AuditedOperation event =
+        new AuditedOperation(
+            "token.create",
+            "access/tokens/" + spec.name(),
+            "",
+            "the first one",
+            "",
+            Map.of("roles", Role.ADMIN.name()));
+    return steps.run(
+        PATH,
+        state -> {
+          if (state.tree().find(PATH) != null) {
+            return new WriteDecision.Return<>(false);
+          }
+          save.run();
+          Command.Transact first = create(state, spec, secret, event).command();
+          List<Guard> guards = new ArrayList<>(first.guards());
+          guards.add(new Guard.Absent(PATH));
+          return new WriteDecision.Submit<>(
+              new Command.Transact(guards, first.changes()), done -> true);
+        });
+  }
+
+  /** Deletes a token, which revokes it at once. */
+  public CompletableFuture<Long> delete(String name, AuditedOperation event) {
+    return steps.run(
+        PATH,
+        state -> {
+          get(state, name);
+          List<Change> changes = List.of(new Change.Delete(PATH.child(name)));
+          return new WriteDecision.Submit<>(
+              AccessWrites.audited(state, event, List.of(), changes), Reply.Done::revision);
+        });
+  }
+
+  /**
+   * Returns a token.
+   *
+   * @throws MusterException if it does not exist
+   */
+  public static Token get(State state, String name) {
+    Node node = Role.isValidName(name) ? state.tree().find(PATH.child(name)) : null;
+    if (node == null) {
+      throw new MusterException(ErrorCode.UNKNOWN_TOKEN, "Token '" + name + "' does not exist.");
+    }
+    return Token.of(name, node);
+  }
+
+  /** Returns the nodes of all tokens by name. */
+  public static NavigableMap<String, Node> nodes(State state) {
+    Node all = state.tree().find(PATH);
+    return all == null ? TreePMap.empty() : all.children();
+  }
+}

@@ -1,0 +1,331 @@
+package dev.muster.access.user;
+
+import dev.muster.access.AccessLimits;
+import dev.muster.access.AccessNodes;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.role.Role;
+import dev.muster.access.token.BearerSecret;
+import dev.muster.access.token.LastUseRecorder;
+import dev.muster.audit.AuditEvents;
+import dev.muster.audit.AuditedOperation;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * Signs users in with a password, and authenticates the session secrets that they get in return.
+ * Thread-safe and non-blocking. Futures fail with {@link MusterException} if a request is rejected.
+ */
+public final class SignIns {
+  private static final String EXPIRES = "ends";
+
+  private final ReplicatedStore store;
+  private final OptimisticWriter steps;
+  private final Passwords passwords;
+  private final LongSupplier clock;
+  private final SecureRandom random = new SecureRandom();
+  private final LastUseRecorder lastUse;
+  private final SignInThrottle byUser;
+  private final SignInThrottle byAddress;
+
+  public SignIns(Users users, ReplicatedStore store, OptimisticWriter steps, LongSupplier clock) {
+    this.store = store;
+    this.steps = steps;
+    this.passwords = users.passwords;
+    this.clock = clock;
+    this.lastUse = new LastUseRecorder(store);
+    this.byUser = new SignInThrottle(AccessLimits.FREE_FAILURES_PER_USER, clock);
+    this.byAddress = new SignInThrottle(AccessLimits.FREE_FAILURES_PER_ADDRESS, clock);
+  }
+
+  /**
+   * The credentials of a sign-in attempt.
+   *
+   * @param address the client's network address
+   * @param device the device secret from an earlier sign-in, if any
+   */
+  public record Attempt(String name, String password, String address, @Nullable String device) {
+    /** Omits the password, so that it is safe to log. */
+    @Override
+    public String toString() {
+      return "Attempt[" + name + ", " + address + "]";
+    }
+  }
+
+  /**
+   * A successful sign-in.
+   *
+   * @param secret authenticates later requests
+   * @param device the device secret, which exempts later sign-ins from the delays that other
+   *     clients' failures cause
+   */
+  public record SignedIn(Identity identity, String secret, String device, long revision) {
+    /** Omits the secrets, so that it is safe to log. */
+    @Override
+    public String toString() {
+      return "SignedIn[" + identity + "]";
+    }
+  }
+
+  public boolean userExists(String name) {
+    return Users.node(store.local(), name) != null;
+  }
+
+  /** Verifies the password and opens a session. Rehashes the password if its hash is outdated. */
+  public CompletableFuture<SignedIn> signIn(Attempt attempt) {
+    return verifyPassword(attempt)
+        .thenCompose(
+            storedHash ->
+                PasswordHash.isOutdated(storedHash)
+                    ? passwords
+                        .hash(attempt.password())
+                        .thenCompose(
+                            hash -> openSession(attempt, storedHash, new NewHash(hash, null)))
+                    : openSession(attempt, storedHash, null));
+  }
+
+  /**
+   * Changes a password, and replaces all the user's sessions with a new one.
+   *
+   * @param attempt holds the old password
+   */
+  public CompletableFuture<SignedIn> changePassword(
+      Attempt attempt, String password, AuditedOperation event) {
+    Passwords.checkStrength(attempt.name(), password);
+    return verifyPassword(attempt)
+        .thenCompose(
+            storedHash ->
+                passwords
+                    .hash(password)
+                    .thenCompose(
+                        hash -> openSession(attempt, storedHash, new NewHash(hash, event))));
+  }
+
+  /**
+   * Verifies the password and returns its stored hash. An unknown user gets the same error as a
+   * wrong password, after the same time.
+   */
+  private CompletableFuture<String> verifyPassword(Attempt attempt) {
+    Runnable refund;
+    try {
+      refund = beginAttempt(attempt, Users.node(store.local(), attempt.name()));
+    } catch (TooManySignInsException throttled) {
+      return CompletableFuture.failedFuture(throttled);
+    }
+    return store
+        .linearizable()
+        .thenCompose(
+            state -> {
+              Node user = Users.node(state, attempt.name());
+              Optional<String> storedHash =
+                  Optional.ofNullable(user)
+                      .filter(node -> !node.attributes().containsKey(User.DISABLED))
+                      .map(node -> node.attributes().get(Users.PASSWORD));
+              return passwords
+                  .matches(storedHash.orElse(null), attempt.password())
+                  .thenApply(matches -> storedHash.filter(hash -> matches));
+            })
+        .whenComplete(
+            (verified, failure) -> {
+              if (failure != null || verified.isPresent()) {
+                refund.run();
+              }
+            })
+        .thenApply(verified -> verified.orElseThrow(SignIns::wrongPassword));
+  }
+
+  private static MusterException wrongPassword() {
+    return new MusterException(
+        ErrorCode.WRONG_PASSWORD,
+        "The username or password is incorrect, or the user is disabled.");
+  }
+
+  /** Counts the attempt against the throttles, and returns a task that takes it back. */
+  private Runnable beginAttempt(Attempt attempt, @Nullable Node user) {
+    BearerSecret device = knownDevice(attempt, user);
+    if (device != null) {
+      String deviceKey = "/" + device.digest(); // A username cannot start with a slash.
+      byUser.begin(deviceKey);
+      return () -> byUser.refund(deviceKey);
+    }
+    // Invalid names share one entry, because they can be arbitrarily long.
+    String name = Role.isValidName(attempt.name()) ? attempt.name() : "";
+    byUser.begin(name);
+    try {
+      byAddress.begin(attempt.address());
+    } catch (TooManySignInsException throttled) {
+      byUser.refund(name); // The password was not checked.
+      throw throttled;
+    }
+    return () -> {
+      byUser.refund(name);
+      byAddress.refund(attempt.address());
+    };
+  }
+
+  /**
+   * Returns the attempt's device secret if the user has signed in with it before, otherwise null.
+   */
+  private static @Nullable BearerSecret knownDevice(Attempt attempt, @Nullable Node user) {
+    BearerSecret presented =
+        attempt.device() == null ? null : BearerSecret.parse(BearerSecret.DEVICE, attempt.device());
+    return presented != null
+            && user != null
+            && presented.name().equals(attempt.name())
+            && devices(user).contains(presented.digest())
+        ? presented
+        : null;
+  }
+
+  private static List<String> devices(Node user) {
+    return Arrays.asList(user.attributes().getOrDefault(AccessNodes.DEVICES, "").split(",", -1));
+  }
+
+  /**
+   * A new password hash to store.
+   *
+   * @param event the audit event, or null if the same password was only rehashed
+   */
+  private record NewHash(String hash, @Nullable AuditedOperation event) {}
+
+  private CompletableFuture<SignedIn> openSession(
+      Attempt attempt, String storedHash, @Nullable NewHash newHash) {
+    Path path = Users.PATH.child(attempt.name());
+    BearerSecret secret = BearerSecret.create(BearerSecret.SIGN_IN, attempt.name(), random);
+    BearerSecret newDevice = BearerSecret.create(BearerSecret.DEVICE, attempt.name(), random);
+    return steps.run(
+        path,
+        state -> {
+          Node user = Users.node(state, attempt.name());
+          if (user == null
+              || !storedHash.equals(user.attributes().get(Users.PASSWORD))
+              || user.attributes().containsKey(User.DISABLED)) {
+            throw wrongPassword();
+          }
+          long now = clock.getAsLong();
+          BearerSecret knownDevice = knownDevice(attempt, user);
+          BearerSecret device = knownDevice == null ? newDevice : knownDevice;
+          PSortedMap<String, String> attributes =
+              user.attributes()
+                  .plus(AccessNodes.LAST_SIGN_IN, Long.toString(now))
+                  .plus(AccessNodes.DEVICES, String.join(",", addDevice(device, devices(user))));
+          List<Change> changes = new ArrayList<>();
+          if (newHash == null) {
+            changes.addAll(evictSessions(path, user, now));
+          } else {
+            attributes = attributes.plus(Users.PASSWORD, newHash.hash());
+            changes.addAll(Users.signOut(path, user));
+            if (newHash.event() != null) {
+              changes.addAll(AuditEvents.record(state, newHash.event()));
+            }
+          }
+          changes.add(new Change.SetAttributes(path, attributes));
+          changes.add(
+              new Change.Create(
+                  path.child(secret.digest()),
+                  Bytes.EMPTY,
+                  TreePMap.singleton(EXPIRES, Long.toString(now + AccessLimits.SIGN_IN_MILLIS_MAX)),
+                  new NodeLifetime.Ttl(AccessLimits.SIGN_IN_IDLE_MILLIS),
+                  false));
+          User signedIn = User.of(attempt.name(), user);
+          return new WriteDecision.Submit<>(
+              new Command.Transact(
+                  List.of(new Guard.Modified(path, user.stat().modifiedRevision())), changes),
+              done ->
+                  new SignedIn(signedIn.identity(), secret.text(), device.text(), done.revision()));
+        });
+  }
+
+  /** Moves the device to the end of the list, and drops the oldest devices beyond the limit. */
+  private static List<String> addDevice(BearerSecret device, List<String> devices) {
+    List<String> newest = new ArrayList<>(devices);
+    newest.remove("");
+    newest.remove(device.digest());
+    newest.add(device.digest());
+    return newest.subList(
+        Math.max(0, newest.size() - AccessLimits.DEVICES_PER_USER_MAX), newest.size());
+  }
+
+  /** Deletes expired sessions, and the least recently used ones if the user is at the limit. */
+  private static List<Change> evictSessions(Path path, Node user, long now) {
+    List<Map.Entry<String, Node>> newest = new ArrayList<>(user.children().entrySet());
+    newest.removeIf(signIn -> isExpired(signIn.getValue(), now));
+    newest.sort(
+        Comparator.comparing(
+            (Map.Entry<String, Node> signIn) -> -signIn.getValue().stat().modifiedMillis()));
+    List<String> retained =
+        newest.stream()
+            .limit(AccessLimits.SESSIONS_PER_USER_MAX - 1L)
+            .map(Map.Entry::getKey)
+            .toList();
+    return user.children().keySet().stream()
+        .filter(signIn -> !retained.contains(signIn))
+        .map(signIn -> (Change) new Change.Delete(path.child(signIn)))
+        .toList();
+  }
+
+  private static boolean isExpired(Node signIn, long now) {
+    return Long.parseLong(signIn.attributes().getOrDefault(EXPIRES, "0")) <= now;
+  }
+
+  /** Returns whether the text has the prefix of a session secret rather than an API token. */
+  public static boolean isSessionSecret(String text) {
+    return text.startsWith(BearerSecret.SIGN_IN);
+  }
+
+  /**
+   * Authenticates a session secret against this node's state.
+   *
+   * @throws MusterException if the session is unknown or has ended
+   */
+  public Identity authenticate(String text) {
+    State state = store.local();
+    BearerSecret secret = BearerSecret.parse(BearerSecret.SIGN_IN, text);
+    Node user = secret == null ? null : Users.node(state, secret.name());
+    String digest = secret == null ? "" : secret.digest();
+    Node signIn = user == null ? null : user.child(digest);
+    long now = clock.getAsLong();
+    if (secret == null || user == null || signIn == null || isExpired(signIn, now)) {
+      throw new MusterException(ErrorCode.INVALID_TOKEN, "Your session has ended. Sign in again.");
+    }
+    lastUse.record(Users.PATH.child(secret.name()).child(digest), signIn, now);
+    return User.of(secret.name(), user).identity();
+  }
+
+  private static Path path(BearerSecret secret) {
+    return Users.PATH.child(secret.name()).child(secret.digest());
+  }
+
+  /** Ends a session. Does nothing if it does not exist. */
+  public CompletableFuture<Void> signOut(String text) {
+    BearerSecret secret = BearerSecret.parse(BearerSecret.SIGN_IN, text);
+    if (secret == null || store.local().tree().find(path(secret)) == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return store
+        .submit(new Command.Transact(List.of(), List.of(new Change.Delete(path(secret)))))
+        .thenAccept(reply -> {});
+  }
+}

@@ -1,0 +1,140 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to one of several servers. Reads fail over; a write does only if it was not sent.
+ */
+final class ApiClient {
+  static final ObjectMapper JSON = new ObjectMapper();
+
+  private final List<URI> servers;
+  private final @Nullable String token;
+  private final HttpClient http;
+  private volatile int current;
+
+  ApiClient(List<URI> servers, @Nullable String token, @Nullable Path caFile) {
+    if (token != null && !token.matches("[!-~]+")) {
+      throw new CliException("The token must be one word of printable ASCII.");
+    }
+    this.servers = servers;
+    this.token = token;
+    this.http = client(caFile);
+  }
+
+  static HttpClient client(@Nullable Path caFile) {
+    HttpClient.Builder builder =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(3));
+    return (caFile == null ? builder : builder.sslContext(sslContextTrusting(caFile))).build();
+  }
+
+  JsonNode json(ApiRequest request) {
+    return json(send(request));
+  }
+
+  static JsonNode json(HttpResponse<InputStream> response) {
+    try (InputStream body = response.body()) {
+      return JSON.readTree(body);
+    } catch (IOException e) {
+      throw new CliException(
+          "The response from %s (HTTP %d) is not valid JSON."
+              .formatted(response.uri(), response.statusCode()));
+    }
+  }
+
+  /** Collects an array field from every page of a list. */
+  ArrayNode list(String field, Supplier<ApiRequest> request) {
+    ArrayNode all = JSON.createArrayNode();
+    String cursor = null;
+    do {
+      JsonNode page = json(request.get().param("limit", 1000).param("cursor", cursor));
+      page.path(field).forEach(all::add);
+      cursor = page.path("next").textValue();
+    } while (cursor != null);
+    return all;
+  }
+
+  /** Returns a successful response, whose body the caller closes, or throws the server's error. */
+  HttpResponse<InputStream> send(ApiRequest request) {
+    request.header("Authorization", token == null ? null : "Bearer " + token);
+    for (int attempt = 1; ; attempt++) {
+      int index = current;
+      URI server = servers.get(index);
+      CliException failure;
+      boolean repeatable = request.isRead();
+      try {
+        var response =
+            http.send(request.toHttpRequest(server), HttpResponse.BodyHandlers.ofInputStream());
+        if (response.statusCode() < 300 || response.statusCode() == 304) {
+          return response;
+        }
+        failure = error(response);
+      } catch (ConnectException | HttpConnectTimeoutException e) {
+        repeatable = true;
+        failure = new CliException("Cannot connect to " + server + ". Check --url or MUSTER_URL.");
+      } catch (IOException e) {
+        failure = new CliException("The request to " + server + " failed: " + e.getMessage());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new CliException("Interrupted.");
+      }
+      if (failure.isTransient()) {
+        current = (index + 1) % servers.size();
+      }
+      if (!failure.isTransient() || !repeatable || attempt == servers.size()) {
+        throw failure;
+      }
+    }
+  }
+
+  private static CliException error(HttpResponse<InputStream> response) throws IOException {
+    if (response.headers().firstValue("Content-Type").orElse("").contains("problem+json")) {
+      return new CliException(json(response));
+    }
+    response.body().close();
+    return new CliException(
+        JSON.createObjectNode()
+            .put("status", response.statusCode())
+            .put("detail", response.uri() + " returned HTTP " + response.statusCode() + "."));
+  }
+
+  private static SSLContext sslContextTrusting(Path caFile) {
+    try (InputStream pem = Files.newInputStream(caFile)) {
+      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+      store.load(null, null);
+      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+        store.setCertificateEntry("ca" + store.size(), each);
+      }
+      var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trust.init(store);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, trust.getTrustManagers(), null);
+      return context;
+    } catch (IOException | GeneralSecurityException e) {
+      throw new CliException("Cannot read CA certificates from " + caFile + ": " + e);
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package dev.muster.cli;
+
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A request to the REST API. Names and parameters are percent-encoded. */
+final class ApiRequest {
+  private final String method;
+  private final StringBuilder target = new StringBuilder("/api/v1");
+  private final HttpRequest.Builder builder =
+      HttpRequest.newBuilder().timeout(Duration.ofSeconds(30)).header("User-Agent", "muster-cli");
+  private BodyPublisher body = BodyPublishers.noBody();
+
+  ApiRequest(String method, String... segments) {
+    this.method = method;
+    appendPath(segments);
+  }
+
+  ApiRequest appendPath(String... segments) {
+    for (String segment : segments) {
+      target.append('/').append(encode(segment));
+    }
+    return this;
+  }
+
+  /** Adds a query parameter, unless the value is null. */
+  ApiRequest param(String name, @Nullable Object value) {
+    if (value != null) {
+      target
+          .append(target.indexOf("?") < 0 ? '?' : '&')
+          .append(name)
+          .append('=')
+          .append(encode(value.toString()));
+    }
+    return this;
+  }
+
+  /** Sets a header, unless the value is null. */
+  ApiRequest header(String name, @Nullable String value) {
+    if (value != null) {
+      builder.setHeader(name, value);
+    }
+    return this;
+  }
+
+  ApiRequest body(BodyPublisher content) {
+    body = content;
+    return this;
+  }
+
+  ApiRequest json(Map<String, ?> fields) {
+    return header("Content-Type", "application/json")
+        .body(BodyPublishers.ofString(ApiClient.JSON.valueToTree(fields).toString()));
+  }
+
+  ApiRequest timeout(Duration timeout) {
+    builder.timeout(timeout);
+    return this;
+  }
+
+  /** Asks the server to wait, but for less time than proxies usually allow. */
+  ApiRequest waiting(long seconds) {
+    long capped = Math.max(0, Math.min(seconds, 30));
+    return header("Prefer", "wait=" + capped).timeout(Duration.ofSeconds(capped + 15));
+  }
+
+  boolean isRead() {
+    return method.equals("GET");
+  }
+
+  HttpRequest toHttpRequest(URI server) {
+    return builder
+        .uri(URI.create(server.toString().replaceFirst("/+$", "") + target))
+        .method(method, body)
+        .build();
+  }
+
+  private static String encode(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+}

@@ -1,0 +1,92 @@
+package dev.muster.cli;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** The options that select a cluster and a namespace. */
+final class ConnectionOptions {
+  @Option(
+      names = "--url",
+      scope = ScopeType.INHERIT,
+      paramLabel = "URLS",
+      description = "Comma-separated servers. Default: MUSTER_URL or http://127.0.0.1:8080.")
+  @Nullable String urls;
+
+  @Option(
+      names = {"-n", "--namespace"},
+      scope = ScopeType.INHERIT,
+      paramLabel = "NAME",
+      description = "Default: MUSTER_NAMESPACE or 'default'.")
+  @Nullable String namespace;
+
+  @Option(
+      names = "--token-file",
+      scope = ScopeType.INHERIT,
+      paramLabel = "FILE",
+      description = "File with an API token. Default: the token in MUSTER_TOKEN.")
+  @Nullable Path tokenFile;
+
+  @Option(
+      names = "--ca-file",
+      scope = ScopeType.INHERIT,
+      paramLabel = "FILE",
+      description = "PEM certificates to trust. Default: MUSTER_CA_FILE.")
+  @Nullable String caFile;
+
+  private final Map<String, String> environment;
+
+  ConnectionOptions(Map<String, String> environment) {
+    this.environment = environment;
+  }
+
+  ApiClient open() throws IOException {
+    return new ApiClient(servers(), token().orElse(null), caFile());
+  }
+
+  List<URI> servers() {
+    return Stream.of(setting(urls, "MUSTER_URL").orElse("http://127.0.0.1:8080").split(",", -1))
+        .map(ConnectionOptions::server)
+        .toList();
+  }
+
+  Optional<String> token() throws IOException {
+    return setting(tokenFile == null ? null : Files.readString(tokenFile), "MUSTER_TOKEN")
+        .map(String::strip);
+  }
+
+  @Nullable Path caFile() {
+    return setting(caFile, "MUSTER_CA_FILE").map(Path::of).orElse(null);
+  }
+
+  String namespace() {
+    return setting(namespace, "MUSTER_NAMESPACE").orElse("default");
+  }
+
+  /** Starts a request for something in the selected namespace. */
+  ApiRequest request(String method, String... segments) {
+    return new ApiRequest(method, "namespaces", namespace()).appendPath(segments);
+  }
+
+  /** Returns the option's value, or else that of the environment variable. */
+  Optional<String> setting(@Nullable String option, String variable) {
+    return option != null
+        ? Optional.of(option)
+        : Optional.ofNullable(environment.get(variable)).filter(value -> !value.isEmpty());
+  }
+
+  private static URI server(String url) {
+    if (!url.strip().matches("https?://[^\\s?#]+")) {
+      throw new CliException("'" + url + "' is not a server URL such as http://127.0.0.1:8080.");
+    }
+    return URI.create(url.strip());
+  }
+}

@@ -1,0 +1,31 @@
+package dev.muster.config;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.store.core.Node;
+import java.util.function.Function;
+
+/**
+ * Caches a value computed from an immutable node, so that only changed subtrees are visited again.
+ * The value must not refer to the node. Thread-safe.
+ */
+public final class NodeCache<T> {
+  private final Cache<Node, T> cache;
+  private final Function<Node, T> compute;
+
+  public NodeCache(int entriesMax, Function<Node, T> compute) {
+    this.cache =
+        Caffeine.newBuilder().executor(Runnable::run).weakKeys().maximumSize(entriesMax).build();
+    this.compute = compute;
+  }
+
+  public T get(Node node) {
+    // The function may recurse into this cache, which a Caffeine loader must not do.
+    T value = cache.getIfPresent(node);
+    if (value == null) {
+      value = compute.apply(node);
+      cache.put(node, value);
+    }
+    return value;
+  }
+}

@@ -1,0 +1,122 @@
+package dev.muster.config.change;
+
+import dev.muster.config.ParseExecutor;
+import dev.muster.config.RejectedWriteException;
+import dev.muster.config.WriteResult;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.ContentionException;
+import dev.muster.store.replicated.write.RetryLoop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs configuration writes in a {@link RetryLoop}, subject to the namespace's change rule.
+ *
+ * <p>A planner is a function from a state to a {@link PlannedWrite}. It runs again if a guard
+ * fails. It rejects a write by throwing {@link RejectedWriteException}; the rejection is confirmed
+ * against a linearizable read and then returned as the result. Any other exception fails the
+ * future.
+ */
+public final class ConfigWrites {
+  public static final int ATTEMPTS_MAX = 8;
+
+  private ConfigWrites() {}
+
+  /** What a planner decided. Exactly one field is set. */
+  private record Decision(@Nullable PlannedWrite write, @Nullable Rejected rejection) {}
+
+  /** Runs a write whose planner is cheap enough for an event loop. */
+  public static CompletableFuture<WriteResult> run(
+      ReplicatedStore store, Function<State, PlannedWrite> planner) {
+    return runAsync(
+        store, ATTEMPTS_MAX, state -> CompletableFuture.completedFuture(planner.apply(state)));
+  }
+
+  /** Runs a write whose planner needs a worker thread, because it parses or encrypts. */
+  public static CompletableFuture<WriteResult> runOnWorker(
+      ReplicatedStore store, int attemptsMax, Function<State, PlannedWrite> planner) {
+    return runAsync(
+        store, attemptsMax, state -> ParseExecutor.run(true, () -> planner.apply(state)));
+  }
+
+  /** Runs a write whose planner chooses its own thread. */
+  public static CompletableFuture<WriteResult> runAsync(
+      ReplicatedStore store,
+      int attemptsMax,
+      Function<State, CompletableFuture<PlannedWrite>> planner) {
+    return RetryLoop.<@Nullable WriteResult>repeat(
+            attemptsMax, () -> attempt(store, planner), Objects::isNull)
+        .thenApply(
+            result ->
+                result != null
+                    ? result
+                    : new Rejected(ErrorCode.CONTENTION, ContentionException.message(attemptsMax)));
+  }
+
+  /** Plans and submits the write once. Completes with null if another attempt is needed. */
+  private static CompletableFuture<@Nullable WriteResult> attempt(
+      ReplicatedStore store, Function<State, CompletableFuture<PlannedWrite>> planner) {
+    return RetryLoop.decide(
+            store, state -> decide(state, planner), decision -> decision.write != null)
+        .thenCompose(decision -> submit(store, decision));
+  }
+
+  private static CompletableFuture<Decision> decide(
+      State state, Function<State, CompletableFuture<PlannedWrite>> planner) {
+    try {
+      return planner
+          .apply(state)
+          .thenApply(write -> new Decision(enforceRules(state, write), null))
+          .exceptionallyCompose(
+              failure ->
+                  failure.getCause() instanceof RejectedWriteException e
+                      ? CompletableFuture.completedFuture(new Decision(null, e.rejection()))
+                      : CompletableFuture.failedFuture(failure));
+    } catch (RejectedWriteException e) {
+      return CompletableFuture.completedFuture(new Decision(null, e.rejection()));
+    }
+  }
+
+  private static PlannedWrite enforceRules(State state, PlannedWrite write) {
+    List<Guard> guards = new ArrayList<>(write.guards());
+    guards.addAll(ChangeRule.enforce(state, write.changes(), write.reviewStatus()));
+    return new PlannedWrite(guards, write.changes(), write.toResult(), write.reviewStatus());
+  }
+
+  private static CompletableFuture<@Nullable WriteResult> submit(
+      ReplicatedStore store, Decision decision) {
+    PlannedWrite write = decision.write;
+    if (write == null) {
+      return CompletableFuture.completedFuture(decision.rejection);
+    }
+    return store
+        .submit(new Command.Transact(write.guards(), write.changes()))
+        .thenApply(
+            reply ->
+                reply instanceof Reply.Rejected rejected
+                    ? permanentRejection(rejected)
+                    : write.toResult().apply((Reply.Done) reply));
+  }
+
+  /** Converts a rejection by the store, or returns null if another attempt may succeed. */
+  private static @Nullable Rejected permanentRejection(Reply.Rejected reply) {
+    return switch (reply.reason()) {
+      case DATA_BUDGET ->
+          new Rejected(ErrorCode.DATA_BUDGET_EXCEEDED, reply.detail(), reply.actual());
+      case SUBTREE_TOO_LARGE ->
+          new Rejected(ErrorCode.SUBTREE_TOO_LARGE, reply.detail(), reply.actual());
+      default -> null;
+    };
+  }
+}

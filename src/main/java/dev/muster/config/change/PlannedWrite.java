@@ -1,0 +1,68 @@
+package dev.muster.config.change;
+
+import dev.muster.config.WriteResult;
+import dev.muster.config.history.Releases;
+import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.Stat;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A transaction that was planned against one state, and the conversion of its reply.
+ *
+ * @param toResult converts the reply to a committed transaction; null makes the write start over
+ * @param reviewStatus the approval that the write has, for the namespace's change rule
+ */
+public record PlannedWrite(
+    List<Guard> guards,
+    List<Change> changes,
+    Function<Reply.Done, @Nullable WriteResult> toResult,
+    ReviewStatus reviewStatus) {
+
+  public PlannedWrite(
+      List<Guard> guards,
+      List<Change> changes,
+      Function<Reply.Done, @Nullable WriteResult> toResult) {
+    this(guards, changes, toResult, ReviewStatus.NONE);
+  }
+
+  /** Plans a write whose last change is to the target node. */
+  public static PlannedWrite put(
+      List<Guard> guards, List<Change> changes, WriteResult.Effect effect) {
+    return new PlannedWrite(guards, changes, done -> written(done, effect, true));
+  }
+
+  /** Plans a transaction that only confirms that the target already has the requested value. */
+  public static PlannedWrite unchanged(List<Guard> guards, Node target) {
+    return new PlannedWrite(
+        guards,
+        List.of(),
+        done ->
+            new WriteResult.Written(
+                WriteResult.Effect.UNCHANGED, done.revision(), target.stat(), 0, true));
+  }
+
+  public static PlannedWrite deletion(List<Guard> guards, List<Change> changes) {
+    return new PlannedWrite(guards, changes, done -> new WriteResult.Deleted(done.revision()));
+  }
+
+  public PlannedWrite withReviewStatus(ReviewStatus other) {
+    return new PlannedWrite(guards, changes, toResult, other);
+  }
+
+  /** Converts the reply to a transaction whose last change is to the target node. */
+  public static WriteResult.Written written(
+      Reply.Done done, WriteResult.Effect effect, boolean inPlace) {
+    Stat stat = done.results().get(done.results().size() - 1).stat();
+    if (stat == null) {
+      throw new IllegalStateException("The write returned no node: " + done);
+    }
+    return new WriteResult.Written(
+        effect, done.revision(), stat, Releases.createdRelease(done), inPlace);
+  }
+}

@@ -1,0 +1,225 @@
+package dev.muster.config.change;
+
+import dev.muster.config.WriteResult;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.schema.Schemas;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import org.pcollections.TreePMap;
+
+/** Starts, updates, promotes and aborts canary rollouts. */
+@Singleton
+public class RolloutWriter {
+  private final ReplicatedStore store;
+  private final Publisher publisher;
+
+  @Inject
+  public RolloutWriter(ReplicatedStore store, Secrets secrets) {
+    this(store, new Publisher(store, secrets, false));
+  }
+
+  /** Creates an instance without master keys. */
+  public RolloutWriter(ReplicatedStore store) {
+    this(store, new Secrets(MasterKeys.NONE));
+  }
+
+  private RolloutWriter(ReplicatedStore store, Publisher publisher) {
+    this.store = store;
+    this.publisher = publisher;
+  }
+
+  /** Returns a copy that writes through another store, such as a fenced one. */
+  public RolloutWriter withStore(ReplicatedStore other) {
+    return new RolloutWriter(other, publisher.withStore(other));
+  }
+
+  /**
+   * Starts a rollout of an existing item, or replaces the one in progress.
+   *
+   * @param base the item revision that the content is based on, which must be current; 0 for any
+   * @param precondition applies to the rollout
+   */
+  public CompletableFuture<WriteResult> put(
+      String namespace,
+      String item,
+      Content content,
+      RolloutPlan plan,
+      long base,
+      Publication publication,
+      Precondition precondition) {
+    content.validated();
+    return ConfigWrites.runOnWorker(
+        store,
+        ConfigWrites.ATTEMPTS_MAX,
+        state -> {
+          Node published = Preconditions.requireItem(state, namespace, item);
+          if (base != 0) {
+            Preconditions.check(
+                new Precondition.Modified(base), "the item '" + item + "'", published);
+          }
+          Preconditions.checkRollout(precondition, item, Rollouts.find(state, namespace, item));
+          ItemMetadata metadata = ItemMetadata.of(published.attributes());
+          Rejected.throwIfPresent(publisher.validate(state, namespace, item, content, metadata));
+          return planPut(state, namespace, item, published, content, publication, plan);
+        });
+  }
+
+  private PlannedWrite planPut(
+      State state,
+      String namespace,
+      String item,
+      Node published,
+      Content content,
+      Publication publication,
+      RolloutPlan plan) {
+    Rollout rollout = Rollouts.find(state, namespace, item);
+    List<Guard> guards = new ArrayList<>();
+    guards.add(
+        new Guard.Modified(Configs.path(namespace, item), published.stat().modifiedRevision()));
+    guards.add(Schemas.unchanged(state, namespace));
+    guards.add(
+        rollout == null
+            ? new Guard.Absent(Rollouts.path(namespace, item))
+            : Rollouts.unchanged(namespace, item, rollout));
+    NamespaceQuota.checkQuota(state, namespace, 0, guards);
+    List<Change> changes = new ArrayList<>();
+    Content stored =
+        ItemMetadata.isSecret(published.attributes())
+            ? publisher.encrypt(state, namespace, item, content, guards, changes)
+            : content;
+    Rollouts.add(namespace, item, stored, plan, publication, changes);
+    return PlannedWrite.put(
+        guards,
+        changes,
+        rollout == null ? WriteResult.Effect.CREATED : WriteResult.Effect.REPLACED);
+  }
+
+  /** Updates a rollout's plan, for example to raise its percentage or pause it. */
+  public CompletableFuture<WriteResult> change(
+      String namespace, String item, UnaryOperator<RolloutPlan> change, Precondition precondition) {
+    Path path = Rollouts.path(namespace, item);
+    return update(
+        namespace,
+        item,
+        precondition,
+        (state, rollout) -> {
+          RolloutPlan plan = change.apply(rollout.plan()).replacing(rollout.plan());
+          List<Change> changes = new ArrayList<>();
+          if (rollout.plan().status() == RolloutStatus.HALTED
+              && plan.status() != RolloutStatus.HALTED) {
+            // Use a new revision, or the earlier failure reports would halt it again.
+            Node content = rollout.content();
+            changes.add(
+                new Change.Put(path.child(Rollouts.CONTENT), content.data(), content.attributes()));
+          }
+          changes.add(new Change.SetAttributes(path, plan.addTo(TreePMap.empty())));
+          return PlannedWrite.put(
+                  List.of(Rollouts.unchanged(namespace, item, rollout)),
+                  changes,
+                  WriteResult.Effect.REPLACED)
+              .withReviewStatus(ChangeRule.reviewStatus(state, namespace, plan));
+        });
+  }
+
+  /**
+   * Publishes the current canary to all clients. Fails if it is replaced concurrently.
+   *
+   * @param publication empty fields default to the rollout's author and message
+   * @param precondition applies to the rollout
+   */
+  public CompletableFuture<WriteResult> promote(
+      String namespace, String item, Publication publication, Precondition precondition) {
+    Rollout current = Rollouts.find(store.local(), namespace, item);
+    Precondition effectivePrecondition =
+        current != null && precondition instanceof Precondition.None
+            ? new Precondition.Modified(current.node().stat().modifiedRevision())
+            : precondition;
+    ItemEdit edit = new Promotion(namespace, item, effectivePrecondition, null);
+    Publication effectivePublication =
+        current == null ? publication : publication.or(current.publication());
+    return publisher.publish(namespace, item, edit, effectivePublication, new Precondition.None());
+  }
+
+  /**
+   * Promotes automatically, provided that the rollout is unchanged and the fence holds.
+   *
+   * @param changes additional changes for the same transaction
+   */
+  public CompletableFuture<WriteResult> promote(
+      String namespace, Rollout rollout, Guard fence, List<Change> changes) {
+    Precondition none = new Precondition.None();
+    List<Guard> guards = List.of(fence, Rollouts.unchanged(namespace, rollout.item(), rollout));
+    ItemEdit edit =
+        new Promotion(
+            namespace,
+            rollout.item(),
+            none,
+            new Promotion.AutomaticPromotion(rollout.plan(), guards, changes));
+    return publisher.publish(namespace, rollout.item(), edit, rollout.publication(), none);
+  }
+
+  /** Aborts the rollout, so that all clients receive the published content. */
+  public CompletableFuture<WriteResult> abort(
+      String namespace, String item, Precondition precondition) {
+    return update(
+        namespace,
+        item,
+        precondition,
+        (state, rollout) ->
+            PlannedWrite.deletion(
+                List.of(Rollouts.unchanged(namespace, item, rollout)),
+                abortChanges(state, namespace, item)));
+  }
+
+  private static List<Change> abortChanges(State state, String namespace, String item) {
+    Change end = new Change.DeleteSubtree(Rollouts.path(namespace, item));
+    Path history = Releases.path(namespace, item);
+    return state.tree().find(history) == null
+        ? List.of(end)
+        : List.of(end, new Change.SetData(history, Bytes.EMPTY));
+  }
+
+  /** Runs a write to an existing rollout. */
+  private CompletableFuture<WriteResult> update(
+      String namespace,
+      String item,
+      Precondition precondition,
+      BiFunction<State, Rollout, PlannedWrite> planner) {
+    return ConfigWrites.run(
+        store,
+        state -> {
+          Rollout rollout = Rollouts.find(state, namespace, item);
+          if (rollout == null) {
+            Preconditions.requireItem(state, namespace, item);
+            throw Rollouts.notFound(item).toException();
+          }
+          Preconditions.checkRollout(precondition, item, rollout);
+          return planner.apply(state, rollout);
+        });
+  }
+}

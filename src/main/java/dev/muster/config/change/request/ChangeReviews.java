@@ -1,0 +1,149 @@
+package dev.muster.config.change.request;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.WriteResult;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.NamespaceQuota;
+import dev.muster.config.change.PlannedWrite;
+import dev.muster.config.change.request.ChangeRequests.Actor;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRequest.Resolution;
+import dev.muster.config.review.ReviewComment;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Path;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.pcollections.PSortedMap;
+
+/** Approves, rejects and comments on open change requests. */
+@Singleton
+public class ChangeReviews {
+  private final ChangeRequests requests;
+
+  ChangeReviews(ChangeRequests requests) {
+    this.requests = requests;
+  }
+
+  /** Approves a version. Fails if it is not the current one or the actor edited the request. */
+  public CompletableFuture<WriteResult> approve(
+      String namespace, long number, long version, Actor actor, String message) {
+    return requests.update(
+        namespace,
+        number,
+        actor,
+        (state, request) -> {
+          checkReviewer(request, version, actor, "approve");
+          if (!request.approvals().containsKey(actor.name())) {
+            Limits.atMost(
+                "request.approvals",
+                request.approvals().size() + 1L,
+                ConfigLimits.APPROVALS_MAX,
+                "approvals");
+          }
+          ReviewComment comment = newComment(request, actor, "approve", message);
+          return setApprovals(
+              namespace, request, request.approved(actor.name(), comment.atMillis()), comment);
+        });
+  }
+
+  /** Withdraws the actor's own approval. Fails if there is none. */
+  public CompletableFuture<WriteResult> unapprove(
+      String namespace, long number, Actor actor, String message) {
+    return requests.update(
+        namespace,
+        number,
+        actor,
+        (state, request) -> {
+          if (!request.approvals().containsKey(actor.name())) {
+            throw new Rejected(
+                    ErrorCode.INAPPLICABLE_CHANGE,
+                    "'%s' has not approved version %d of change request %d."
+                        .formatted(actor.name(), request.version(), number))
+                .toException();
+          }
+          return setApprovals(
+              namespace,
+              request,
+              request.unapproved(actor.name()),
+              newComment(request, actor, "unapprove", message));
+        });
+  }
+
+  /** Closes a request without publishing it. Fails in the same cases as {@link #approve}. */
+  public CompletableFuture<WriteResult> reject(
+      String namespace, long number, long version, Actor actor, String reason) {
+    return requests.update(
+        namespace,
+        number,
+        actor,
+        (state, request) -> {
+          checkReviewer(request, version, actor, "reject");
+          List<Change> changes = new ArrayList<>(request.close(namespace, Resolution.REJECTED));
+          changes.add(
+              new Change.SetData(
+                  ChangeRequest.path(namespace, number),
+                  newComment(request, actor, "reject", reason).appendedTo(request.node())));
+          return ChangeRequests.planUpdate(
+              number, List.of(ChangeRequests.unchanged(namespace, request)), changes);
+        });
+  }
+
+  /** Adds a comment. Fails if the request's comments or the namespace's quota are full. */
+  public CompletableFuture<WriteResult> comment(
+      String namespace, long number, Actor actor, String message) {
+    return requests.update(
+        namespace,
+        number,
+        actor,
+        (state, request) -> {
+          Bytes all = newComment(request, actor, "comment", message).appendedTo(request.node());
+          Limits.atMost("request.comments", all.length(), ReviewComment.TOTAL_BYTES_MAX, "bytes");
+          List<Guard> guards = new ArrayList<>();
+          guards.add(ChangeRequests.unchanged(namespace, request));
+          NamespaceQuota.checkQuota(state, namespace, 0, guards);
+          Change append = new Change.SetData(ChangeRequest.path(namespace, number), all);
+          return ChangeRequests.planUpdate(number, guards, List.of(append));
+        });
+  }
+
+  private static void checkReviewer(
+      ChangeRequest request, long version, Actor actor, String action) {
+    if (request.version() != version) {
+      throw request.versionConflict(version).toException();
+    }
+    if (request.editors().contains(actor.name())) {
+      throw new Rejected(
+              ErrorCode.OWN_CHANGE_REQUEST,
+              "You cannot %s a change request that you created or edited.".formatted(action))
+          .toException();
+    }
+  }
+
+  /** Drops a comment that does not fit, so that a flood of comments cannot block a reviewer. */
+  private static PlannedWrite setApprovals(
+      String namespace,
+      ChangeRequest request,
+      PSortedMap<String, String> attributes,
+      ReviewComment comment) {
+    Path path = ChangeRequest.path(namespace, request.number());
+    Bytes all = comment.appendedTo(request.node());
+    Change change =
+        comment.message().isBlank() || all.length() > ReviewComment.TOTAL_BYTES_MAX
+            ? new Change.SetAttributes(path, attributes)
+            : new Change.Put(path, all, attributes);
+    return ChangeRequests.planUpdate(
+        request.number(), List.of(ChangeRequests.unchanged(namespace, request)), List.of(change));
+  }
+
+  private static ReviewComment newComment(
+      ChangeRequest request, Actor actor, String action, String message) {
+    return new ReviewComment(
+        actor.name(), System.currentTimeMillis(), request.version(), action, message);
+  }
+}

@@ -1,0 +1,120 @@
+package dev.muster.config.change.request;
+
+import dev.muster.config.change.ItemEdit;
+import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.NamespaceQuota;
+import dev.muster.config.change.Publisher;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRequest.Item;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.schema.Schemas;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the transaction that publishes all items of a change request or starts their rollouts. The
+ * contents must have been validated against the same state.
+ */
+final class RequestPublication {
+  private final Publisher publisher;
+  private final State state;
+  private final String namespace;
+  private final List<Item> items;
+  private final Publication publication;
+  private final int approvals;
+  private final List<Guard> guards;
+  private final List<Change> changes;
+
+  /** Creates a builder that appends to {@code guards} and {@code changes}. */
+  RequestPublication(
+      Publisher publisher,
+      State state,
+      String namespace,
+      ChangeRequest request,
+      List<Guard> guards,
+      List<Change> changes) {
+    this.publisher = publisher;
+    this.state = state;
+    this.namespace = namespace;
+    this.items = new ArrayList<>(request.items());
+    Collections.reverse(items); // Children must be deleted before their folder.
+    String message = request.publication().message();
+    this.publication =
+        new Publication(
+            request.publication().author(),
+            (message.isEmpty() ? "" : message + "\n") + "change request " + request.number());
+    this.approvals = request.approvals().size();
+    this.guards = guards;
+    this.changes = changes;
+  }
+
+  /** Adds all items, deletions first. Throws if they exceed the quota. */
+  void add() {
+    guards.add(Schemas.unchanged(state, namespace));
+    for (Item item : items) {
+      Path path = Configs.path(namespace, item.name());
+      Node current = Configs.asItem(state.tree().find(path));
+      Rollouts.addEnd(state, namespace, item.name(), guards, changes);
+      if (item.content() == null && current != null) {
+        ItemWriter.addDeletion(state, path, current, publication, guards, changes);
+      }
+    }
+    int created = 0;
+    for (Item item : items) {
+      Content content = item.content();
+      if (content != null) {
+        Path path = Configs.path(namespace, item.name());
+        if (content.isEncrypted()) {
+          content = publisher.encrypt(state, namespace, item.name(), content, guards, changes);
+        }
+        Node current = state.tree().find(path);
+        guards.add(
+            current == null
+                ? new Guard.Absent(path)
+                : new Guard.Modified(path, current.stat().modifiedRevision()));
+        RolloutPlan plan = item.plan();
+        if (plan == null) {
+          created += Configs.asItem(current) == null ? 1 : 0;
+          put(path, current, content, item.metadata());
+        } else {
+          RolloutPlan approved = plan.approvedBy(approvals);
+          Rollouts.add(namespace, item.name(), content, approved, publication, changes);
+        }
+      }
+    }
+    if (!items.stream().allMatch(Item::isDeletion)) {
+      NamespaceQuota.checkQuota(state, namespace, created, guards);
+    }
+  }
+
+  private void put(Path path, @Nullable Node node, Content content, ItemMetadata metadata) {
+    ItemEdit.NewVersion version =
+        new ItemEdit.NewVersion(
+            content, metadata, Releases.Action.PUBLISHED, 0, ItemEdit.Validation.SCHEMAS, true);
+    if (node != null
+        && node.data().equals(content.data())
+        && node.attributes().equals(version.attributes())) {
+      return; // An unchanged item gets no new release.
+    }
+    if (path.depth() > 3) {
+      // A deletion in this transaction may have removed the folder.
+      changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
+    }
+
+    Publisher.addWrite(state, path, version, publication, changes);
+  }
+}

@@ -1,0 +1,80 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assesses a canary by the health of the service instances that run it. This protects clients that
+ * cannot report a failure.
+ */
+public final class HealthGate {
+  /** How long an instance may be critical without counting as failed, for example as it starts. */
+  static final long SETTLE_MILLIS = 10_000;
+
+  private HealthGate() {}
+
+  /**
+   * A registered instance.
+   *
+   * @param criticalSinceMillis null unless it is critical
+   */
+  public record InstanceHealth(String id, String address, @Nullable Long criticalSinceMillis) {}
+
+  /** Lists a service's instances. */
+  @FunctionalInterface
+  public interface Registry {
+    List<InstanceHealth> instances(State state, String namespace, String service);
+  }
+
+  /**
+   * The health of a rollout's canary instances.
+   *
+   * @param failed the ids of those that turned critical during the rollout and stayed so
+   * @param settling whether one turned critical too recently to tell
+   * @param absent whether clients received the canary, but no healthy instance runs it
+   */
+  record Assessment(List<String> failed, boolean settling, boolean absent) {
+    static final Assessment UNGATED = new Assessment(List.of(), false, false);
+  }
+
+  /**
+   * Assesses the instances that run the canary: those at a targeted address, and those whose id or
+   * address is the name of a client that received it, or the part of that name after an {@code @}.
+   */
+  static Assessment assess(
+      Rollout rollout,
+      List<Deliveries.DeliveryRecord> deliveries,
+      List<InstanceHealth> instances,
+      long nowMillis) {
+    Set<String> names = new HashSet<>();
+    for (var delivery : deliveries) {
+      names.add(delivery.client());
+      names.add(delivery.client().substring(delivery.client().lastIndexOf('@') + 1));
+    }
+    List<String> failed = new ArrayList<>();
+    boolean settling = false;
+    boolean anyHealthy = false;
+    for (InstanceHealth instance : instances) {
+      if (!names.contains(instance.id())
+          && !names.contains(instance.address())
+          && !rollout.plan().audience().includesAddress(instance.address())) {
+        continue;
+      }
+      Long since = instance.criticalSinceMillis();
+      if (since == null) {
+        anyHealthy = true;
+      } else if (nowMillis - since < SETTLE_MILLIS) {
+        settling = true;
+      } else if (since >= rollout.content().stat().modifiedMillis()) {
+        failed.add(instance.id());
+      }
+    }
+    return new Assessment(failed, settling, !deliveries.isEmpty() && !anyHealthy);
+  }
+}

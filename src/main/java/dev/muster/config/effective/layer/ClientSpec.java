@@ -1,0 +1,79 @@
+package dev.muster.config.effective.layer;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client properties that select an effective configuration.
+ *
+ * @param app the application's name; it need not have items of its own
+ * @param profiles the requested profiles; a later one overrides an earlier one
+ * @param labels the client's labels, which select variants
+ * @param items additional layers below the application's; a name that ends in {@code ?} is optional
+ * @param extensions the file extensions of the application's layers, lowest precedence first
+ * @param sharedApps other applications whose files apply below this one's, lowest precedence first
+ * @param configServer null for Muster's own rules
+ */
+public record ClientSpec(
+    String namespace,
+    String app,
+    List<String> profiles,
+    SortedMap<String, String> labels,
+    List<String> items,
+    List<String> extensions,
+    List<String> sharedApps,
+    @Nullable ConfigServerRules configServer) {
+  /** The extensions a layer may have, in their default order. */
+  public static final List<String> EXTENSIONS =
+      List.of("conf", "json", "toml", "yaml", "yml", "properties");
+
+  public static final String PROFILE_RULE =
+      "1 to 128 ASCII letters, digits, '.', '_', '-' or '@', starting with a letter or digit";
+
+  private static final Pattern PROFILE =
+      Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0," + (EffectiveLimits.NAME_CHARS_MAX - 1) + "}");
+
+  public ClientSpec {
+    profiles = List.copyOf(profiles);
+    labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+    items = List.copyOf(items);
+    extensions = List.copyOf(extensions);
+    sharedApps = List.copyOf(sharedApps);
+  }
+
+  public ClientSpec(
+      String namespace,
+      String app,
+      List<String> profiles,
+      SortedMap<String, String> labels,
+      List<String> items,
+      List<String> extensions) {
+    this(namespace, app, profiles, labels, items, extensions, List.of(), null);
+  }
+
+  /** Returns the shared applications followed by this one. */
+  public List<String> apps() {
+    return Stream.concat(sharedApps.stream(), Stream.of(app)).toList();
+  }
+
+  /** Returns a client with the default layers and no labels. */
+  public static ClientSpec of(String namespace, String app, List<String> profiles) {
+    return new ClientSpec(
+        namespace, app, profiles, Collections.emptySortedMap(), List.of(), EXTENSIONS);
+  }
+
+  public ClientSpec withLabels(SortedMap<String, String> other) {
+    return new ClientSpec(
+        namespace, app, profiles, other, items, extensions, sharedApps, configServer);
+  }
+
+  /** Returns whether the name follows {@link #PROFILE_RULE}. */
+  public static boolean isProfile(String name) {
+    return PROFILE.matcher(name).matches();
+  }
+}

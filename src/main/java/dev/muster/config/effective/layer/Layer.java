@@ -1,0 +1,32 @@
+package dev.muster.config.effective.layer;
+
+import dev.muster.format.Property;
+import java.util.Map;
+
+/**
+ * An item, or one document or profile section of it, as part of a configuration.
+ *
+ * @param section its position among the item's documents and profile sections, active or not
+ * @param revision the revision of the item, or of the rollout's content
+ * @param reason the reason it applies, such as {@code defaults} or {@code profile prod}
+ * @param prefixRank the position of its {@code %profile} prefix among the active profiles, or -1
+ * @param properties by effective key; each property keeps its key as written in the item
+ */
+public record Layer(
+    String item,
+    int section,
+    long revision,
+    String contentType,
+    String reason,
+    boolean isSecret,
+    boolean isCanary,
+    int prefixRank,
+    Map<String, Property> properties) {
+  /** The reason given for a Spring client's layer that comes from {@code muster.include}. */
+  public static final String INCLUDED = "included";
+
+  public Layer withSecrets(Map<String, Property> decrypted) {
+    return new Layer(
+        item, section, revision, contentType, reason, true, isCanary, prefixRank, decrypted);
+  }
+}

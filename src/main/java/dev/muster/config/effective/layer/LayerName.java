@@ -1,0 +1,69 @@
+package dev.muster.config.effective.layer;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The name of an item that may be a layer: {@code folder/base+variant.extension}.
+ *
+ * @param folder empty in the namespace's root
+ */
+public record LayerName(String folder, String base) {
+  public static final String DEFAULTS = "application";
+
+  /** Parses an item name. Returns null if its extension is not that of a layer. */
+  public static @Nullable LayerName parse(String item) {
+    int slash = item.lastIndexOf('/');
+    int dot = item.lastIndexOf('.');
+    if (dot <= slash + 1) {
+      return null;
+    }
+    int plus = item.indexOf('+', slash + 1);
+    LayerName name =
+        new LayerName(
+            item.substring(0, Math.max(0, slash)),
+            item.substring(slash + 1, plus < 0 ? dot : Math.min(plus, dot)));
+    return name.extensions(ClientSpec.EXTENSIONS).contains(item.substring(dot + 1)) ? name : null;
+  }
+
+  /** Returns the names of the applications' layers without a profile, lowest precedence first. */
+  public static List<LayerName> of(List<String> apps) {
+    List<String> bases =
+        Stream.concat(Stream.of(DEFAULTS), apps.stream())
+            .filter(base -> !base.contains("/"))
+            .distinct()
+            .toList();
+    return Stream.concat(Stream.of(""), apps.stream())
+        .flatMap(folder -> bases.stream().map(base -> new LayerName(folder, base)))
+        .toList();
+  }
+
+  public LayerName forProfile(String profile) {
+    return new LayerName(folder, base + "-" + profile);
+  }
+
+  /** Returns the profile if the base is {@code name-profile}, "" if it is the name, else null. */
+  public @Nullable String profileAfter(String name) {
+    if (base.equals(name)) {
+      return "";
+    }
+    String rest = base.startsWith(name + "-") ? base.substring(name.length() + 1) : "";
+    return ClientSpec.isProfile(rest) ? rest : null;
+  }
+
+  /**
+   * Returns the extensions that apply to this name: {@code application.conf} is HOCON, {@code
+   * nginx.conf} is not.
+   */
+  public List<String> extensions(List<String> requested) {
+    return profileAfter(DEFAULTS) != null
+        ? requested
+        : requested.stream().filter(extension -> !extension.equals("conf")).toList();
+  }
+
+  /** Returns the item name of a file in this folder. */
+  public String resolve(String file) {
+    return folder.isEmpty() ? file : folder + "/" + file;
+  }
+}

@@ -1,0 +1,18 @@
+package dev.muster.config.effective.layer;
+
+import dev.muster.config.rollout.Rollout;
+
+/** The caller that a configuration is computed for: its permissions and its canaries. */
+@FunctionalInterface
+public interface Viewer {
+  /** Returns whether the caller may see a secret item. If not, the item is reported as withheld. */
+  boolean mayReveal(String item);
+
+  /** Called before an item is used; throws if the caller may not read it. */
+  default void checkRead(String item) {}
+
+  /** Returns whether the caller gets the rollout's content instead of the published one. */
+  default boolean receives(Rollout rollout) {
+    return false;
+  }
+}

@@ -1,0 +1,181 @@
+package dev.muster.config.effective.merge;
+
+import dev.muster.config.effective.layer.EffectiveException;
+import dev.muster.config.effective.layer.EffectiveException.ItemLine;
+import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.merge.Merge.Definition;
+import dev.muster.format.Property;
+import dev.muster.format.Property.ValueKind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves the references between merged properties. Each property is resolved once, so the work is
+ * proportional to the output, which is limited.
+ */
+public final class ReferenceResolver {
+  /**
+   * A property's value after resolving its references.
+   *
+   * @param keys the keys that were looked up directly, including those nested in another key; empty
+   *     for a literal value
+   * @param unresolved references that stay as written
+   * @param isSecret whether any part of the value comes from a secret item
+   */
+  public record Resolved(
+      String value, ValueKind kind, List<String> keys, List<String> unresolved, boolean isSecret) {
+    static Resolved literal(Definition definition) {
+      Property property = definition.property();
+      return new Resolved(
+          property.value(), property.kind(), List.of(), List.of(), definition.layer().isSecret());
+    }
+  }
+
+  private final Function<String, @Nullable Definition> merged;
+  private final Map<String, Resolved> resolved = new HashMap<>();
+
+  /** The keys that are being resolved, outermost first. */
+  private final Set<String> path = new LinkedHashSet<>();
+
+  private long references;
+  private long chars;
+
+  public ReferenceResolver(Function<String, @Nullable Definition> merged) {
+    this.merged = merged;
+  }
+
+  /** Resolves the references in a text that is not itself a property. */
+  String interpolate(String text) {
+    Template template = Template.of(new Property("", text, ValueKind.STRING, 0, 0));
+    if (template == null) {
+      return text;
+    }
+    StringBuilder out = new StringBuilder();
+    expand(template, out, new HashSet<>(), new HashSet<>());
+    return out.toString();
+  }
+
+  /** Resolves a defined property and caches the result. */
+  public Resolved resolve(String key, Definition definition) {
+    Resolved cached = resolved.get(key);
+    if (cached != null) {
+      return cached;
+    }
+    Property property = definition.property();
+    Template template = Template.of(property);
+    Resolved result;
+    if (template == null) {
+      result = Resolved.literal(definition);
+    } else {
+      if (!path.add(key)) {
+        throw cycle(key);
+      }
+      if (path.size() > EffectiveLimits.REFERENCE_DEPTH_MAX) {
+        throw EffectiveException.tooLarge(
+            "chained references", EffectiveLimits.REFERENCE_DEPTH_MAX);
+      }
+      Set<String> keys = new LinkedHashSet<>();
+      Set<String> unresolved = new LinkedHashSet<>();
+      StringBuilder out = new StringBuilder();
+      expand(template, out, keys, unresolved);
+      path.remove(key);
+      result =
+          new Resolved(
+              out.toString(),
+              kind(property, template),
+              List.copyOf(keys),
+              List.copyOf(unresolved),
+              definition.layer().isSecret()
+                  || keys.stream()
+                      .map(resolved::get)
+                      .anyMatch(target -> target != null && target.isSecret()));
+    }
+    resolved.put(key, result);
+    return result;
+  }
+
+  /**
+   * Returns the type of a resolved value. A single reference has the type of its target. If a HOCON
+   * reference falls back to its default, it has the type of that literal.
+   */
+  private ValueKind kind(Property written, Template template) {
+    Template.Part.Reference single = template.singleReference();
+    List<String> keys = single == null ? List.of() : single.key().keys();
+    if (single == null || !keys.isEmpty() || single.key().parts().size() != 1) {
+      return ValueKind.STRING;
+    }
+    Resolved target = resolved.get(((Template.Part.Text) single.key().parts().get(0)).text());
+    if (target != null) {
+      return target.kind();
+    }
+    String defaultValue = single.defaultValue() == null ? null : single.defaultValue().asText();
+    return written.kind() == ValueKind.REFERENCE && defaultValue != null
+        ? ValueKind.ofLiteral(defaultValue)
+        : ValueKind.STRING;
+  }
+
+  private void expand(
+      Template template, StringBuilder out, Set<String> keys, Set<String> unresolved) {
+    for (Template.Part part : template.parts()) {
+      if (part instanceof Template.Part.Text plain) {
+        append(out, plain.text());
+      } else {
+        expand((Template.Part.Reference) part, out, keys, unresolved);
+      }
+    }
+  }
+
+  private void expand(
+      Template.Part.Reference reference,
+      StringBuilder out,
+      Set<String> keys,
+      Set<String> unresolved) {
+    if (++references > EffectiveLimits.REFERENCES_MAX) {
+      throw EffectiveException.tooLarge("references", EffectiveLimits.REFERENCES_MAX);
+    }
+    StringBuilder name = new StringBuilder();
+    expand(reference.key(), name, keys, new LinkedHashSet<>());
+    String key = name.toString();
+    keys.add(key);
+    Definition target = merged.apply(key);
+    if (target != null) {
+      Resolved found = resolve(key, target);
+      append(out, found.value()); // The target reports its own unresolved references.
+    } else if (reference.defaultValue() != null) {
+      expand(reference.defaultValue(), out, keys, unresolved);
+    } else {
+      append(out, reference.written());
+      unresolved.add(reference.written());
+    }
+  }
+
+  private void append(StringBuilder out, String text) {
+    chars += text.length();
+    if (chars > EffectiveLimits.RESOLVED_CHARS_MAX) {
+      throw EffectiveException.tooLarge(
+          "characters in resolved values", EffectiveLimits.RESOLVED_CHARS_MAX);
+    }
+    out.append(text);
+  }
+
+  private EffectiveException cycle(String key) {
+    List<String> keys = new ArrayList<>(path);
+    List<String> cycle = new ArrayList<>(keys.subList(keys.indexOf(key), keys.size()));
+    List<ItemLine> places = new ArrayList<>();
+    for (String step : cycle) {
+      @Nullable Definition definition = merged.apply(step);
+      if (definition != null) {
+        places.add(new ItemLine(definition.layer().item(), definition.property().line()));
+      }
+    }
+    cycle.add(key);
+    return EffectiveException.cycle("reference", cycle, places);
+  }
+}

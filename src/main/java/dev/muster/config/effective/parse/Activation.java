@@ -1,0 +1,100 @@
+package dev.muster.config.effective.parse;
+
+import dev.muster.format.FormatException;
+import dev.muster.format.Problem;
+import dev.muster.format.Property;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The condition under which a document applies, from its {@code spring.config.activate} keys.
+ *
+ * @param profiles expressions by their text, of which one must match; empty for any profile
+ * @param platform the required cloud platform; null for any
+ * @param line where the condition is written
+ */
+public record Activation(
+    Map<String, Predicate<List<String>>> profiles, @Nullable String platform, int line) {
+  static final Activation ALWAYS = new Activation(Map.of(), null, 0);
+
+  /** The server cannot detect a client's platform, so the client names it in this label. */
+  private static final String PLATFORM_LABEL = "cloud-platform";
+
+  /**
+   * Also matches Spring's relaxed spellings, and {@code spring.profiles} from before Spring Boot
+   * 2.4.
+   */
+  private static final Pattern PROFILE_KEY =
+      Pattern.compile("(?i)spring\\.(config\\.activate\\.on[-_]?profile|profiles)(\\[\\d+])?");
+
+  private static final Pattern PLATFORM_KEY =
+      Pattern.compile("(?i)spring\\.config\\.activate\\.on[-_]?cloud[-_]?platform");
+
+  /**
+   * Removes the activation keys from a document and returns their condition.
+   *
+   * @throws FormatException if a profile expression is malformed
+   */
+  static Activation extract(Map<String, Property> document) {
+    Map<String, Predicate<List<String>>> profiles = new LinkedHashMap<>();
+    String platform = null;
+    int line = 0;
+    for (var entries = document.entrySet().iterator(); entries.hasNext(); ) {
+      Map.Entry<String, Property> entry = entries.next();
+      Property property = entry.getValue();
+      if (PROFILE_KEY.matcher(entry.getKey()).matches()) {
+        ListProperty.split(property.value())
+            .forEach(text -> profiles.put(text, parse(text, property)));
+      } else if (PLATFORM_KEY.matcher(entry.getKey()).matches()) {
+        platform = property.value().isBlank() ? null : property.value().strip();
+      } else {
+        continue;
+      }
+      line = property.line();
+      entries.remove();
+    }
+    return new Activation(profiles, platform, line);
+  }
+
+  private static Predicate<List<String>> parse(String expression, Property source) {
+    try {
+      return ProfileExpression.parse(expression);
+    } catch (IllegalArgumentException malformed) {
+      throw new FormatException(
+          new Problem(
+              source.line(),
+              source.column(),
+              "The profile expression is malformed: " + malformed.getMessage() + "."));
+    }
+  }
+
+  /**
+   * Returns whether the document applies.
+   *
+   * @param active the active profiles; empty while they are still being determined
+   */
+  public boolean matches(List<String> active, Map<String, String> labels) {
+    return (platform == null
+            || platform.equalsIgnoreCase(labels.getOrDefault(PLATFORM_LABEL, "none")))
+        && (profiles.isEmpty()
+            || (!active.isEmpty()
+                && profiles.values().stream().anyMatch(test -> test.test(active))));
+  }
+
+  /** Describes the condition; empty if there is none. */
+  public String describe() {
+    List<String> parts = new ArrayList<>();
+    if (!profiles.isEmpty()) {
+      parts.add("profile " + String.join(",", profiles.keySet()));
+    }
+    if (platform != null) {
+      parts.add("label " + PLATFORM_LABEL + "=" + platform);
+    }
+    return String.join(" and ", parts);
+  }
+}

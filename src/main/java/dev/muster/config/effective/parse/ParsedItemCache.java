@@ -1,0 +1,136 @@
+package dev.muster.config.effective.parse;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.item.Content;
+import dev.muster.format.Format;
+import dev.muster.format.parse.Document;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.memory.Heap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches parsed items by the identity of their content. Parsing holds no lock, so an event loop
+ * never waits for a worker, and two threads may parse the same item.
+ */
+public final class ParsedItemCache {
+  /**
+   * A cache key that compares content by identity, because comparing bytes would cost as much as
+   * parsing.
+   */
+  private record Key(Bytes content, String type, Format format, boolean forSpring) {
+    static Key of(String item, Node node, boolean forSpring) {
+      Content content = Content.of(node);
+      return new Key(content.data(), content.type(), content.format(item), forSpring);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Key key
+          && key.content == content
+          && key.format == format
+          && key.forSpring == forSpring
+          && key.type.equals(type);
+    }
+
+    @Override
+    public int hashCode() {
+      return System.identityHashCode(content) * 31 + format.hashCode();
+    }
+  }
+
+  /** Supplies the parsed form of an item. */
+  public interface Reader {
+    ParsedItem read(String item, Node node);
+  }
+
+  /** Thrown by the inline reader when parsing must move to a worker. */
+  public static final class NeedsWorkerException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private NeedsWorkerException() {
+      super("parsing needs a worker", null, false, false);
+    }
+  }
+
+  /** A minimum weight also bounds the number of entries. */
+  private static final long WEIGHT_MIN =
+      EffectiveLimits.PARSED_BYTES_MAX / EffectiveLimits.PARSED_ENTRIES_MAX;
+
+  private final Cache<Key, ParsedItem> cache;
+  private final boolean forSpring;
+
+  public ParsedItemCache() {
+    this(
+        Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .maximumWeight(Math.min(EffectiveLimits.PARSED_BYTES_MAX, Heap.PARSED_CACHE_BYTES))
+            .weigher(
+                (Key key, ParsedItem item) ->
+                    (int) Math.max(WEIGHT_MIN, item.size().retainedBytes()))
+            .build(),
+        false);
+  }
+
+  private ParsedItemCache(Cache<Key, ParsedItem> cache, boolean forSpring) {
+    this.cache = cache;
+    this.forSpring = forSpring;
+  }
+
+  /** Returns a view of the same cache that parses by the client's rules. */
+  public ParsedItemCache of(ClientSpec client) {
+    return new ParsedItemCache(cache, client.configServer() != null);
+  }
+
+  public ParsedItem parse(String item, Content content) {
+    return forSpring ? SpringItems.parse(item, content) : ParsedItem.of(item, content);
+  }
+
+  /** Returns the cached item, or null. */
+  @Nullable ParsedItem getIfCached(String item, Node node) {
+    return cache.getIfPresent(Key.of(item, node, forSpring));
+  }
+
+  /** Returns the cached item, or parses it without caching the result. */
+  public ParsedItem peekOrParse(String item, Node node) {
+    ParsedItem cached = getIfCached(item, node);
+    return cached == null ? parse(item, Content.of(node)) : cached;
+  }
+
+  /**
+   * Returns a reader for one search on an event loop. It parses for about two milliseconds in
+   * total, and then throws {@link NeedsWorkerException}.
+   */
+  public Reader inlineReader() {
+    int[] bytesLeft = {EffectiveLimits.INLINE_BYTES_MAX};
+    return (item, node) -> {
+      if (Content.of(node).isEncrypted()) {
+        throw new NeedsWorkerException(); // Decryption may block on a key service.
+      }
+      ParsedItem cached = getIfCached(item, node);
+      if (cached != null) {
+        return cached;
+      }
+      bytesLeft[0] -= node.data().length();
+      if (bytesLeft[0] < 0
+          || Content.of(node).isOpaque()
+          || Document.mayExpand(Content.of(node).format(item), node.data().array())) {
+        throw new NeedsWorkerException();
+      }
+      return get(item, node);
+    };
+  }
+
+  public ParsedItem get(String item, Node node) {
+    ParsedItem cached = getIfCached(item, node);
+    if (cached != null) {
+      return cached;
+    }
+    ParsedItem parsed = parse(item, Content.of(node));
+    cache.put(Key.of(item, node, forSpring), parsed);
+    return parsed;
+  }
+}

@@ -1,0 +1,229 @@
+package dev.muster.config.effective.search;
+
+import static dev.muster.config.effective.layer.EffectiveException.checkLimit;
+
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.EffectiveException;
+import dev.muster.config.effective.layer.EffectiveException.ItemLine;
+import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.layer.Layer;
+import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.layer.Layers.Ignored;
+import dev.muster.config.effective.layer.Viewer;
+import dev.muster.config.effective.parse.Activation;
+import dev.muster.config.effective.parse.Include;
+import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.parse.ParsedItemCache;
+import dev.muster.config.effective.parse.Section;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the layers of a client's configuration in one state. */
+public final class LayerSearch {
+  private final State state;
+  private final ClientSpec client;
+  private final Viewer viewer;
+  private final LayerLoader loader;
+  private final List<String> profiles;
+  private final List<Layer> layers = new ArrayList<>();
+
+  /** The includes being followed, outermost first. */
+  private final List<ItemLine> including = new ArrayList<>();
+
+  private long revision;
+
+  private LayerSearch(
+      State state,
+      ClientSpec client,
+      Viewer viewer,
+      ParsedItemCache.Reader reader,
+      List<String> profiles) {
+    this.state = state;
+    this.client = client;
+    this.viewer = viewer;
+    this.loader = new LayerLoader(state, client.namespace(), viewer, reader);
+    this.profiles = profiles;
+  }
+
+  /**
+   * Returns the layers. A first pass without profiles finds the keys that activate them.
+   *
+   * @throws EffectiveException if a layer is unreadable, missing, circular or too large
+   */
+  public static Layers find(
+      State state, ClientSpec client, Viewer viewer, ParsedItemCache.Reader reader) {
+    if (client.configServer() != null) {
+      return SpringSearch.find(state, client, client.configServer(), viewer, reader);
+    }
+    Map<String, ParsedItem> parsed = new HashMap<>();
+    ParsedItemCache.Reader memoizing =
+        (item, node) -> parsed.computeIfAbsent(item, first -> reader.read(item, node));
+    Layers base = new LayerSearch(state, client, viewer, memoizing, List.of()).run();
+    return new LayerSearch(
+            state, client, viewer, memoizing, ActiveProfiles.of(client.profiles(), base.layers()))
+        .run();
+  }
+
+  private Layers run() {
+    Node namespace = NamespaceNodes.find(state, client.namespace());
+    dependOn(namespace == null ? 0 : namespace.stat().modifiedRevision());
+    boolean optedIn = namespace != null && Namespaces.hasAppNamedLayers(namespace);
+    List<Include> requested = client.items().stream().map(item -> Include.parse(item, 0)).toList();
+    List<LayerName> names = LayerName.of(client.apps());
+
+    requested.forEach(item -> include(item, "requested"));
+    for (LayerName name : names) {
+      addFiles(
+          name,
+          name.equals(names.get(0)) ? "defaults" : "application",
+          optedIn || name.base().equals(LayerName.DEFAULTS));
+    }
+    for (String profile : profiles) {
+      String reason = "profile " + profile;
+      boolean isExplicit = client.profiles().contains(profile);
+      if (isExplicit) {
+        requested.forEach(item -> include(item.forProfile(profile), reason));
+      }
+      for (LayerName name : names) {
+        addFiles(
+            name.forProfile(profile),
+            reason,
+            optedIn || (isExplicit && name.base().equals(LayerName.DEFAULTS)));
+      }
+    }
+    return loader.result(layers, profiles, revision);
+  }
+
+  /** Adds the items of one name in every format, then their variants. */
+  private void addFiles(LayerName name, String reason, boolean isEnabled) {
+    Node folder = name.folder().isEmpty() ? root() : lookUp(name.folder());
+    if (folder == null) {
+      return;
+    }
+    dependOn(folder.stat().childrenRevision());
+    List<String> extensions = name.extensions(client.extensions());
+    // A Nacos data ID may have a type instead of an extension.
+    boolean mayBeBare =
+        name.equals(new LayerName("", client.app()))
+            && !name.base().equals(LayerName.DEFAULTS)
+            && client.extensions().equals(ClientSpec.EXTENSIONS);
+    Node bare = mayBeBare ? folder.child(name.base()) : null;
+    if (bare != null && isItem(bare) && Content.of(bare).format(name.base()).isStructured()) {
+      addIf(isEnabled, name.base(), bare, reason);
+    }
+    for (String extension : extensions) {
+      String file = name.base() + "." + extension;
+      Node node = folder.child(file);
+      if (node != null && isItem(node)) {
+        addIf(isEnabled, name.resolve(file), node, reason);
+      }
+    }
+    for (Variant variant : Variant.find(folder, name, extensions, this::isItem)) {
+      String mismatch = variant.mismatchReason(client.labels());
+      if (mismatch == null) {
+        addIf(isEnabled, variant.item(), variant.node(), variant.describe());
+      } else {
+        loader.ignore(Ignored.because(variant.item(), mismatch));
+      }
+    }
+  }
+
+  private void addIf(boolean isEnabled, String item, Node node, String reason) {
+    if (isEnabled) {
+      viewer.checkRead(item);
+      add(item, node, reason);
+    } else {
+      loader.ignore(Ignored.untilOptIn(item));
+    }
+  }
+
+  private void add(String item, Node published, String reason) {
+    LayerLoader.LoadedItem loaded = loader.load(item, published, including);
+    if (loaded == null) {
+      return;
+    }
+    List<Section> sections = activeSections(item, loaded.parsed());
+    // A canary is a layer even if none of it applies, so that the client can report on it.
+    for (Section section :
+        sections.isEmpty() && loaded.isCanary() ? List.of(Section.EMPTY) : sections) {
+      for (Include include : section.includes()) {
+        including.add(new ItemLine(item, include.line()));
+        include(
+            include, "include of " + item + (include.line() == 0 ? "" : " line " + include.line()));
+        including.remove(including.size() - 1);
+      }
+      String condition = section.condition();
+      layers.add(
+          loaded.layer(section, condition.isEmpty() ? reason : condition, section.rank(profiles)));
+      checkLimit("layers", layers.size(), EffectiveLimits.LAYERS_MAX);
+    }
+  }
+
+  private List<Section> activeSections(String item, ParsedItem parsed) {
+    List<Section> active = new ArrayList<>();
+    for (Section section : parsed.lowestFirst(profiles)) {
+      Activation activation = section.activation();
+      if (activation.matches(profiles, client.labels())) {
+        active.add(section);
+      } else {
+        loader.ignore(
+            Ignored.because(
+                item,
+                "The document at line %d requires %s."
+                    .formatted(activation.line(), activation.describe())));
+      }
+    }
+    return active;
+  }
+
+  private void include(Include include, String reason) {
+    viewer.checkRead(include.item());
+    Node node = lookUp(include.item());
+    if (node != null && isItem(node)) {
+      add(include.item(), node, reason);
+    } else if (!include.optional()) {
+      throw EffectiveException.missing(
+          include.item(), including.isEmpty() ? null : including.get(including.size() - 1));
+    }
+  }
+
+  private @Nullable Node root() {
+    return state.tree().find(NamespaceNodes.configs(client.namespace()));
+  }
+
+  /**
+   * Finds a node. A missing node can only appear through a change to the nearest folder's children,
+   * so the result depends on those.
+   */
+  private @Nullable Node lookUp(String name) {
+    Node node = root();
+    for (String segment : name.split("/", -1)) {
+      if (node == null) {
+        break;
+      }
+      Node child = node.child(segment);
+      dependOn(child == null ? node.stat().childrenRevision() : child.stat().createdRevision());
+      node = child;
+    }
+    return node;
+  }
+
+  private boolean isItem(Node node) {
+    dependOn(node.stat().modifiedRevision());
+    return Configs.isItem(node);
+  }
+
+  private void dependOn(long dependencyRevision) {
+    revision = Math.max(revision, dependencyRevision);
+  }
+}

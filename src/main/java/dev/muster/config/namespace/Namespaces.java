@@ -1,0 +1,351 @@
+package dev.muster.config.namespace;
+
+import static dev.muster.store.namespace.NamespaceNodes.ALL;
+import static dev.muster.store.namespace.NamespaceNodes.INSTANCES_MAX;
+import static dev.muster.store.namespace.NamespaceNodes.configs;
+import static dev.muster.store.namespace.NamespaceNodes.coordination;
+import static dev.muster.store.namespace.NamespaceNodes.path;
+import static dev.muster.store.namespace.NamespaceNodes.services;
+
+import dev.muster.config.ListPage;
+import dev.muster.config.NamespaceAttributes;
+import dev.muster.config.WriteResult;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.ConfigWrites;
+import dev.muster.config.change.NamespaceQuota;
+import dev.muster.config.change.PlannedWrite;
+import dev.muster.config.change.Preconditions;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Retention;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.schema.Schemas;
+import dev.muster.config.secret.DataKeys;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/** Creates, configures, lists and deletes namespaces. */
+@Singleton
+public class Namespaces {
+  public static final int DESCRIPTION_BYTES_MAX = 1_024;
+
+  /** The highest instance quota that a namespace can be given. */
+  public static final long INSTANCE_QUOTA_MAX = 2_000_000;
+
+  private static final String DESCRIPTION = "description";
+  private static final String APP_NAMED_LAYERS = "app-named-layers";
+
+  private final ReplicatedStore store;
+
+  public Namespaces(ReplicatedStore store) {
+    this.store = store;
+  }
+
+  /** Returns the last revision that created or deleted a namespace, or 0 if none ever existed. */
+  public static long listRevision(State state) {
+    Node all = state.tree().find(ALL);
+    return all == null ? 0 : all.stat().childrenRevision();
+  }
+
+  public static String description(Node namespace) {
+    return namespace.attributes().getOrDefault(DESCRIPTION, "");
+  }
+
+  /**
+   * Returns whether items named after an application, or after a profile that the client did not
+   * request, are layers. Namespaces that predate the setting have it off, so that an upgrade adds
+   * no layers.
+   */
+  public static boolean hasAppNamedLayers(Node namespace) {
+    return namespace.attributes().containsKey(APP_NAMED_LAYERS);
+  }
+
+  /** Returns a namespace's attributes with {@link #hasAppNamedLayers} set. */
+  public static PSortedMap<String, String> withAppNamedLayers(
+      PSortedMap<String, String> attributes, boolean enabled) {
+    return enabled ? attributes.plus(APP_NAMED_LAYERS, "true") : attributes.minus(APP_NAMED_LAYERS);
+  }
+
+  /**
+   * Returns up to {@code limit} namespaces whose names pass the filter.
+   *
+   * @param afterName {@code ""} for the first page
+   */
+  public static ListPage<Map.Entry<String, Node>> page(
+      State state, String afterName, int limit, Predicate<String> filter) {
+    return ListPage.of(
+        ListPage.childrenAfter(state.tree().find(ALL), afterName)
+            .filter(entry -> filter.test(entry.getKey())),
+        limit);
+  }
+
+  /**
+   * The settings to change. A null field keeps its value, or has the default in a new namespace.
+   *
+   * @param instancesMax the maximum number of instances across all of the namespace's services
+   */
+  public record NamespaceUpdate(
+      @Nullable String description,
+      Retention.Update history,
+      @Nullable Long instancesMax,
+      NamespaceQuota.Update quota,
+      ChangeRule.Update rule,
+      @Nullable Boolean appNamedLayers) {
+    public NamespaceUpdate(
+        @Nullable String description,
+        Retention.Update history,
+        @Nullable Long instancesMax,
+        NamespaceQuota.Update quota) {
+      this(description, history, instancesMax, quota, ChangeRule.Update.NONE, null);
+    }
+
+    public NamespaceUpdate {
+      Limits.atMost(
+          "namespace.description",
+          description == null ? 0 : Bytes.utf8(description).length(),
+          DESCRIPTION_BYTES_MAX,
+          "bytes");
+      if (instancesMax != null) {
+        Limits.between("namespace.instances", instancesMax, 0, INSTANCE_QUOTA_MAX, "instances");
+      }
+    }
+
+    /** Returns an update that sets only the description. */
+    public static NamespaceUpdate ofDescription(String description) {
+      return new NamespaceUpdate(
+          description, Retention.Update.NONE, null, NamespaceQuota.Update.NONE);
+    }
+
+    /** Returns a namespace's attributes after this update. */
+    private PSortedMap<String, String> applyTo(PSortedMap<String, String> before) {
+      String text = description == null ? before.getOrDefault(DESCRIPTION, "") : description;
+      PSortedMap<String, String> withDescription =
+          text.isEmpty() ? TreePMap.empty() : TreePMap.singleton(DESCRIPTION, text);
+      var withInstancesMax =
+          NamespaceAttributes.withSetting(withDescription, INSTANCES_MAX, instancesMax, before);
+      return withAppNamedLayers(
+          rule.addTo(history.addTo(quota.addTo(withInstancesMax, before), before), before),
+          appNamedLayers == null ? before.containsKey(APP_NAMED_LAYERS) : appNamedLayers);
+    }
+  }
+
+  /** Creates a namespace, or sets the description of an existing one. */
+  public CompletableFuture<WriteResult> put(
+      String name, String description, Precondition precondition) {
+    return put(name, NamespaceUpdate.ofDescription(description), precondition);
+  }
+
+  /** Creates a namespace, or updates the settings of an existing one. */
+  public CompletableFuture<WriteResult> put(
+      String name, NamespaceUpdate update, Precondition precondition) {
+    return ConfigWrites.run(store, state -> put(state, name, update, precondition));
+  }
+
+  private static PlannedWrite put(
+      State state, String name, NamespaceUpdate update, Precondition precondition) {
+    Path path = path(name);
+    Node existing = state.tree().find(path);
+    PSortedMap<String, String> attributes =
+        update.applyTo(
+            existing == null ? withAppNamedLayers(TreePMap.empty(), true) : existing.attributes());
+    Preconditions.check(precondition, "the namespace '" + name + "'", existing);
+    if (existing == null) {
+      Node leftoverHistory = state.tree().find(Releases.path(name));
+      if (leftoverHistory != null) {
+        throw new Rejected(
+                ErrorCode.NAMESPACE_NOT_GONE,
+                "The history of the deleted namespace '%s' is still being removed (%d nodes left). Retry in a few seconds."
+                    .formatted(name, leftoverHistory.subtreeNodes()),
+                leftoverHistory.subtreeNodes())
+            .toException();
+      }
+      List<Guard> guards = new ArrayList<>();
+      List<Change> changes = new ArrayList<>();
+      for (Path branch : List.of(configs(name), services(name))) {
+        Node foreign = state.tree().find(branch);
+        if (foreign == null) {
+          guards.add(new Guard.Absent(branch));
+        } else if (foreign.stat().lifetime() instanceof NodeLifetime.Container
+            && foreign.children().isEmpty()
+            && foreign.data().length() == 0) {
+          // Curator creates an empty container as soon as a client queries a missing service.
+          guards.add(new Guard.Unchanged(branch, state.revision()));
+          changes.add(new Change.Delete(branch));
+        } else {
+          throw new Rejected(
+                  ErrorCode.NAMESPACE_NOT_GONE,
+                  branch
+                      + " belongs to a ZooKeeper client, such as Kafka or Dubbo. Choose another name, or delete that node first.",
+                  foreign.subtreeNodes())
+              .toException();
+        }
+      }
+      guards.add(new Guard.Absent(path));
+      guards.add(new Guard.Absent(Releases.path(name)));
+      changes.add(new Change.Ensure(configs(name), NodeLifetime.persistent()));
+      changes.add(new Change.Ensure(services(name), NodeLifetime.persistent()));
+      changes.add(new Change.Ensure(ALL, NodeLifetime.persistent()));
+      changes.add(
+          new Change.Create(path, Bytes.EMPTY, attributes, NodeLifetime.persistent(), false));
+      return PlannedWrite.put(guards, changes, WriteResult.Effect.CREATED);
+    }
+    List<Guard> guards = List.of(new Guard.Modified(path, existing.stat().modifiedRevision()));
+    return existing.attributes().equals(attributes)
+        ? PlannedWrite.unchanged(guards, existing)
+        : PlannedWrite.put(
+            guards,
+            List.of(new Change.SetAttributes(path, attributes)),
+            WriteResult.Effect.REPLACED);
+  }
+
+  /**
+   * Deletes a namespace with its schemas, histories and data keys. If the histories are too large
+   * for one revision, {@code HistoryReaper} removes them afterwards. Until then they are hidden,
+   * and the name cannot be reused.
+   *
+   * @param force whether to delete the contents too, up to {@link Limits#SUBTREE_DELETE_NODES_MAX}
+   *     nodes. Otherwise the namespace must be empty and have no restorable items
+   */
+  public CompletableFuture<WriteResult> delete(
+      String name, boolean force, Precondition precondition) {
+    return ConfigWrites.run(store, state -> delete(state, name, force, precondition));
+  }
+
+  private static PlannedWrite delete(
+      State state, String name, boolean force, Precondition precondition) {
+    Path path = path(name);
+    Node existing = state.tree().find(path);
+    if (existing == null) {
+      throw Rejected.unknownNamespace(name).toException();
+    }
+    Preconditions.check(precondition, "the namespace '" + name + "'", existing);
+    // The change rule is checked first, because force does not override it.
+    Rejected.throwIfPresent(ChangeRule.rejection(state, name));
+    List<Change> changes = new ArrayList<>();
+    for (Path branch : List.of(configs(name), services(name))) {
+      Node node = state.tree().find(branch);
+      if (node == null) {
+        continue;
+      }
+      if (!force && !node.children().isEmpty()) {
+        throw new Rejected(
+                ErrorCode.NAMESPACE_NOT_EMPTY,
+                "Namespace '%s' is not empty: %s has %d nodes. Delete them first, or use ?force=true."
+                    .formatted(name, branch, node.subtreeNodes() - 1),
+                node.subtreeNodes() - 1)
+            .toException();
+      }
+      changes.add(force ? new Change.DeleteSubtree(branch) : new Change.Delete(branch));
+    }
+    long restorable = countChildren(state, Releases.path(name));
+    if (!force && restorable > 0) {
+      throw new Rejected(
+              ErrorCode.NAMESPACE_NOT_EMPTY,
+              "Namespace '%s' has deleted items that can still be restored. Use ?force=true to delete their history too."
+                  .formatted(name),
+              restorable)
+          .toException();
+    }
+    long coordinated = countCoordinationObjects(state.tree().find(coordination(name)));
+    if (!force && coordinated > 0) {
+      throw new Rejected(
+              ErrorCode.NAMESPACE_NOT_EMPTY,
+              "Namespace '%s' has %d locks, elections, counters or other coordination objects in use. Use ?force=true to delete them too."
+                  .formatted(name, coordinated),
+              coordinated)
+          .toException();
+    }
+    List<Guard> guards = new ArrayList<>();
+    guards.add(new Guard.Modified(path, existing.stat().modifiedRevision()));
+    deleteCoordination(state, name, force, guards, changes);
+    long nodes = 1;
+    for (Path branch :
+        List.of(
+            configs(name),
+            services(name),
+            Schemas.path(name),
+            Rollouts.path(name),
+            DataKeys.of(name),
+            ChangeRequest.path(name),
+            coordination(name))) {
+      nodes += countNodes(state, branch);
+    }
+    boolean includesHistories =
+        nodes + countNodes(state, Releases.path(name)) <= Limits.SUBTREE_DELETE_NODES_MAX;
+    List<Path> relatedBranches =
+        new ArrayList<>(
+            List.of(
+                Schemas.path(name),
+                Rollouts.path(name),
+                DataKeys.of(name),
+                ChangeRequest.path(name)));
+    if (includesHistories) {
+      relatedBranches.add(Releases.path(name));
+    }
+    for (Path branch : relatedBranches) {
+      if (state.tree().find(branch) == null) {
+        guards.add(new Guard.Absent(branch)); // A concurrent write must not leave an orphan.
+      } else {
+        changes.add(new Change.DeleteSubtree(branch));
+      }
+    }
+    changes.add(new Change.Delete(path));
+    return PlannedWrite.deletion(guards, changes);
+  }
+
+  /** Counts the locks and other coordination objects, except empty ones that await removal. */
+  private static long countCoordinationObjects(@Nullable Node namespace) {
+    long inUse = 0;
+    if (namespace != null) {
+      for (Node collection : namespace.children().values()) {
+        for (Node object : collection.children().values()) {
+          inUse += object.children().isEmpty() && object.data().isEmpty() ? 0 : 1;
+        }
+      }
+    }
+    return inUse;
+  }
+
+  private static void deleteCoordination(
+      State state, String name, boolean force, List<Guard> guards, List<Change> changes) {
+    Path branch = coordination(name);
+    Node node = state.tree().find(branch);
+    if (node == null) {
+      guards.add(new Guard.Absent(branch)); // A concurrent write must not leave an orphan.
+      return;
+    }
+    if (!force) {
+      guards.add(new Guard.Unchanged(branch, node.stat().subtreeRevision()));
+    }
+    changes.add(new Change.DeleteSubtree(branch));
+  }
+
+  private static long countChildren(State state, Path branch) {
+    Node node = state.tree().find(branch);
+    return node == null ? 0 : node.children().size();
+  }
+
+  private static long countNodes(State state, Path branch) {
+    Node node = state.tree().find(branch);
+    return node == null ? 0 : node.subtreeNodes();
+  }
+}

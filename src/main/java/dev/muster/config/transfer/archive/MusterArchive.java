@@ -1,0 +1,151 @@
+package dev.muster.config.transfer.archive;
+
+import dev.muster.config.item.Content;
+import dev.muster.config.transfer.Bundle;
+import dev.muster.config.transfer.TransferException;
+import dev.muster.config.transfer.TransferLimits;
+import dev.muster.store.core.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Reads and writes Muster's export format: contents as plain files under {@code items/}, and
+ * metadata in {@code muster.json}. The same items, namespace and revision always produce the same
+ * bytes.
+ */
+public final class MusterArchive {
+  static final String MANIFEST = "muster.json";
+
+  private static final String FOLDER = "items/";
+
+  /** A fixed timestamp keeps exports reproducible. Zip timestamps have no time zone. */
+  private static final LocalDateTime TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
+
+  private MusterArchive() {}
+
+  /**
+   * Writes a bundle as a zip archive.
+   *
+   * @throws TransferException if the result would exceed the import limits
+   */
+  public static byte[] write(Bundle bundle, String namespace, long revision) {
+    checkImportLimits(bundle);
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8)) {
+      List<Manifest.Item> listed = manifestItems(bundle);
+      byte[] manifest = new Manifest(Manifest.VERSION, namespace, revision, listed).toJson();
+      if (manifest.length > TransferLimits.MANIFEST_BYTES_MAX) {
+        throw tooLarge();
+      }
+      put(zip, MANIFEST, manifest);
+      Iterator<Bundle.Item> items = bundle.items().values().iterator();
+      for (Manifest.Item entry : listed) {
+        put(zip, entry.file(), items.next().content().data().array());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (out.size() > TransferLimits.ARCHIVE_BYTES_MAX) {
+      throw tooLarge();
+    }
+    return out.toByteArray();
+  }
+
+  private static void checkImportLimits(Bundle bundle) {
+    long bytes = 0;
+    for (Bundle.Item item : bundle.items().values()) {
+      bytes +=
+          item.content().data().length()
+              + item.name().length()
+              + 512L; // Allows 512 bytes for the manifest entry.
+    }
+    if (bytes > TransferLimits.CONTENTS_BYTES_MAX
+        || bundle.items().size() >= TransferLimits.FILES_MAX) {
+      throw tooLarge();
+    }
+  }
+
+  private static TransferException tooLarge() {
+    return new TransferException(
+        "The export exceeds an archive limit (%d items, %d bytes, %d bytes compressed). Export one prefix at a time."
+            .formatted(
+                TransferLimits.FILES_MAX - 1,
+                TransferLimits.CONTENTS_BYTES_MAX,
+                TransferLimits.ARCHIVE_BYTES_MAX));
+  }
+
+  /** Assigns each item a unique file, named as much like the item as file systems allow. */
+  private static List<Manifest.Item> manifestItems(Bundle bundle) {
+    Set<String> folders = new HashSet<>();
+    for (String name : bundle.items().keySet()) {
+      for (int slash = name.indexOf('/'); slash >= 0; slash = name.indexOf('/', slash + 1)) {
+        folders.add(FOLDER + sanitize(name.substring(0, slash)));
+      }
+    }
+    Set<String> taken = new HashSet<>(folders);
+    List<Manifest.Item> listed = new ArrayList<>();
+    for (Bundle.Item item : bundle.items().values()) {
+      String file = FOLDER + sanitize(item.name());
+      while (!taken.add(file)) {
+        file += '~'; // The name collides with a folder or with another sanitized name.
+      }
+      listed.add(Manifest.Item.of(item, file));
+    }
+    return listed;
+  }
+
+  /** Replaces the characters that some file systems forbid. */
+  private static String sanitize(String name) {
+    return name.replaceAll("[\\\\:*?\"<>|]", "_");
+  }
+
+  private static void put(ZipOutputStream zip, String file, byte[] content) throws IOException {
+    ZipEntry entry = new ZipEntry(file);
+    entry.setTimeLocal(TIME);
+    zip.putNextEntry(entry);
+    zip.write(content);
+    zip.closeEntry();
+  }
+
+  static Bundle read(Archive archive) {
+    byte[] json = archive.files().get(MANIFEST);
+    if (json == null) {
+      throw new TransferException("The archive has no " + MANIFEST + ".");
+    }
+    Manifest manifest = Manifest.read(MANIFEST, json);
+    Bundle.Builder bundle = new Bundle.Builder();
+    Set<String> listed = new HashSet<>(Set.of(MANIFEST));
+    for (Manifest.Item item : manifest.items()) {
+      byte[] content = archive.files().get(item.file());
+      listed.add(item.file());
+      if (content == null) {
+        bundle.reject(item.file(), "Missing file for item '" + item.name() + "'.");
+      } else {
+        // The checksum is not verified, so that users can edit files before importing them.
+        bundle.add(
+            item.file(),
+            new Bundle.Item(
+                item.name(),
+                new Content(item.contentType(), Bytes.wrap(content)),
+                item.metadata()));
+      }
+    }
+    for (String file : archive.files().keySet()) {
+      if (!listed.contains(file)) {
+        bundle.skip(file, "is not listed in " + MANIFEST);
+      }
+    }
+    return bundle.build(
+        "namespace " + manifest.namespace() + " at revision " + manifest.revision());
+  }
+}

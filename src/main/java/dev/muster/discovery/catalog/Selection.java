@@ -1,0 +1,156 @@
+package dev.muster.discovery.catalog;
+
+import dev.muster.discovery.RendezvousHash;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Node;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable query for a service's instances. Results are ordered by distance and then by id, so
+ * the same state always gives the same response.
+ *
+ * @param worst the worst health to include, among instances that are not drained; null includes all
+ *     instances
+ * @param tags the tags that an instance must all have
+ * @param port a named port that an instance must have, or null
+ * @param near the consumer's location, or null to ignore distance
+ * @param spillBelow omits more distant instances if this many nearer ones exist; 0 omits none
+ * @param subset the size of a stable subset for the consumer; 0 selects all
+ * @param client the consumer's name, which determines its subset
+ */
+public record Selection(
+    @Nullable Health worst,
+    SortedSet<String> tags,
+    Selector where,
+    @Nullable String port,
+    @Nullable Locality near,
+    int spillBelow,
+    int subset,
+    String client) {
+  /** Selects every instance, whatever its health. */
+  public static final Selection ALL =
+      new Selection(null, Collections.emptySortedSet(), Selector.all(), null, null, 0, 0, "");
+
+  /** A consumer's location. Without a region, all other zones are equally distant. */
+  public record Locality(@Nullable String zone, @Nullable String region) {
+    int distance(Instance instance) {
+      if (zone != null && zone.equals(instance.zone()) && matchesRegion(instance.region())) {
+        return 0;
+      }
+      return region != null && region.equals(instance.region()) ? 1 : 2;
+    }
+
+    /** Returns false only if both regions are known and differ. Regions may reuse zone names. */
+    private boolean matchesRegion(@Nullable String other) {
+      return region == null || other == null || region.equals(other);
+    }
+  }
+
+  /**
+   * A selected instance.
+   *
+   * @param weight the effective weight, after the service's weight rules
+   * @param distance 0 in the same zone, 1 in the same region, otherwise 2; always 0 without a
+   *     location
+   */
+  public record SelectedInstance(
+      String id, Node node, Instance instance, int weight, int distance) {}
+
+  /** Returns whether instances can be selected without decoding or sorting them. */
+  public boolean isPlain() {
+    return tags.isEmpty() && where.isAll() && port == null && near == null && subset == 0;
+  }
+
+  /** Returns whether an instance passes the filters, ignoring distance and subsetting. */
+  public boolean matches(String id, Node node) {
+    return matchesHealth(node) && (isPlain() || matches(id, StoredInstance.decode(node.data())));
+  }
+
+  private boolean matchesHealth(Node node) {
+    return worst == null || InstanceStatus.receivesTraffic(node, worst);
+  }
+
+  private boolean matches(String id, Instance instance) {
+    return instance.tags().containsAll(tags)
+        && (port == null || instance.port(port) != null)
+        && where.matches(new InstanceLabels(id, instance));
+  }
+
+  /** Selects from a service's node, which is null if the service does not exist. */
+  public List<SelectedInstance> select(@Nullable Node service) {
+    List<SelectedInstance> selected = new ArrayList<>();
+    if (service == null) {
+      return selected;
+    }
+    ServiceSettings settings = ServiceSettings.of(service);
+    for (Map.Entry<String, Node> entry : InstanceKey.instances(service).entrySet()) {
+      String id = entry.getKey();
+      Node node = entry.getValue();
+      if (matchesHealth(node)) {
+        Instance instance = StoredInstance.decode(node.data());
+        if (matches(id, instance)) {
+          int distance = near == null ? 0 : near.distance(instance);
+          selected.add(
+              new SelectedInstance(id, node, instance, settings.weight(id, instance), distance));
+        }
+      }
+    }
+    if (near != null) {
+      selected.sort(
+          Comparator.comparingInt(
+              SelectedInstance::distance)); // The sort is stable, so ids stay in order.
+      selected = dropDistant(selected);
+    }
+    return subset == 0 ? selected : subset(selected);
+  }
+
+  /** Cuts the list only between distances, so that equally distant instances share the load. */
+  private List<SelectedInstance> dropDistant(List<SelectedInstance> nearestFirst) {
+    if (spillBelow == 0) {
+      return nearestFirst;
+    }
+    int end = 0;
+    while (end < nearestFirst.size()) {
+      boolean farther =
+          end > 0 && nearestFirst.get(end).distance() != nearestFirst.get(end - 1).distance();
+      if (farther && end >= spillBelow) {
+        break;
+      }
+      end++;
+    }
+    return nearestFirst.subList(0, end);
+  }
+
+  /**
+   * Picks the nearest instances, and among those the best by rendezvous hashing. Consumers spread
+   * over all instances, and adding or removing one changes at most one entry of each subset.
+   */
+  private List<SelectedInstance> subset(List<SelectedInstance> all) {
+    if (all.size() <= subset) {
+      return all;
+    }
+    List<SelectedInstance> ranked = new ArrayList<>(all);
+    ranked.sort(
+        Comparator.comparingInt(SelectedInstance::distance)
+            .thenComparing(
+                Comparator.<SelectedInstance>comparingDouble(
+                        selected -> RendezvousHash.score(client, selected.id(), selected.weight()))
+                    .reversed())
+            .thenComparing(SelectedInstance::id));
+    List<SelectedInstance> best = new ArrayList<>(ranked.subList(0, subset));
+    best.sort(
+        Comparator.comparingInt(SelectedInstance::distance).thenComparing(SelectedInstance::id));
+    return best;
+  }
+}

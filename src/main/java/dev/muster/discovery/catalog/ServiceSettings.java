@@ -1,0 +1,183 @@
+package dev.muster.discovery.catalog;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.StoredJson;
+import dev.muster.discovery.instance.TextRules;
+import dev.muster.format.selector.Selector;
+import dev.muster.format.selector.SelectorException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a service. The constructor validates them.
+ *
+ * @param owner a contact, such as a team; empty if unset
+ * @param protectionThreshold the fraction of instances, above 0 and at most 1, that may expire
+ *     together before mass-failure protection begins; 1 disables it
+ * @param protectionMaxMillis the maximum duration of a protection
+ * @param weights override the weights that instances register; the first matching rule applies
+ */
+public record ServiceSettings(
+    String owner,
+    String description,
+    SortedMap<String, String> metadata,
+    double protectionThreshold,
+    long protectionMaxMillis,
+    List<WeightRule> weights) {
+  /** The child of a service's node that stores the settings. */
+  public static final String NODE = ".service";
+
+  public static final ServiceSettings DEFAULT =
+      new ServiceSettings(
+          "",
+          "",
+          Collections.emptySortedMap(),
+          DiscoveryLimits.PROTECTION_THRESHOLD_DEFAULT,
+          DiscoveryLimits.PROTECTION_MILLIS_DEFAULT,
+          List.of());
+
+  private static final StoredJson<SettingsDocument> JSON = new StoredJson<>(SettingsDocument.class);
+  private static final int CACHE_BYTES_MAX = 1 << 20;
+
+  /** By node identity. Every lookup and every stream event needs the weight rules. */
+  private static final Cache<Node, ServiceSettings> PARSED =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .weakKeys()
+          .maximumWeight(CACHE_BYTES_MAX)
+          .weigher((Node node, ServiceSettings parsed) -> node.data().length())
+          .build();
+
+  /**
+   * Validates the settings.
+   *
+   * @throws InvalidInstanceException naming the invalid field
+   * @throws dev.muster.store.core.LimitExceededException naming the limit
+   */
+  public ServiceSettings {
+    TextRules.checkPlain("owner", owner);
+    Limits.atMost(
+        "service.owner", TextRules.utf8Length(owner), DiscoveryLimits.OWNER_BYTES_MAX, "bytes");
+    TextRules.checkPlain("description", description);
+    Limits.atMost(
+        "service.description",
+        TextRules.utf8Length(description),
+        DiscoveryLimits.DESCRIPTION_BYTES_MAX,
+        "bytes");
+    metadata = TextRules.checkServiceMetadata(metadata);
+    if (!(protectionThreshold > 0 && protectionThreshold <= 1)) {
+      throw new InvalidInstanceException(
+          "protectionThreshold", "must be greater than 0 and at most 1; 1 disables protection");
+    }
+    Limits.between(
+        "service.protection",
+        protectionMaxMillis,
+        DiscoveryLimits.PROTECTION_MILLIS_MIN,
+        DiscoveryLimits.PROTECTION_MILLIS_MAX,
+        "ms");
+    Limits.atMost("service.weights", weights.size(), DiscoveryLimits.WEIGHT_RULES_MAX, "rules");
+    weights = List.copyOf(weights);
+  }
+
+  /** Sets the weight of the instances whose {@link InstanceLabels} match a selector. */
+  public record WeightRule(Selector where, int weight) {
+    public WeightRule {
+      Limits.between("service.weight", weight, 0, DiscoveryLimits.WEIGHT_MAX, "");
+    }
+  }
+
+  /** The settings that service lists show. An unset value is empty. */
+  public record SettingsSummary(String owner, String description) {
+    private static final SettingsSummary NONE = new SettingsSummary("", "");
+
+    /** Reads the summary from a service's node without decoding the other settings. */
+    public static SettingsSummary of(Node service) {
+      Node node = service.child(NODE);
+      return node == null ? NONE : decode(node.data());
+    }
+
+    private static SettingsSummary decode(Bytes stored) {
+      return new SettingsSummary(
+          Objects.requireNonNullElse(StoredJson.findField(stored, "owner", "metadata"), ""),
+          Objects.requireNonNullElse(StoredJson.findField(stored, "description", "metadata"), ""));
+    }
+  }
+
+  public ServiceSettings withWeights(List<WeightRule> rules) {
+    return new ServiceSettings(
+        owner, description, metadata, protectionThreshold, protectionMaxMillis, rules);
+  }
+
+  /** Returns the settings of a service's node, or the defaults if it has none. */
+  public static ServiceSettings of(@Nullable Node service) {
+    Node node = service == null ? null : service.child(NODE);
+    return node == null ? DEFAULT : PARSED.get(node, stored -> decode(stored.data()));
+  }
+
+  /** Returns the node that stores a service's settings, or null if it has none. */
+  public static @Nullable Node node(@Nullable Node service) {
+    return service == null ? null : service.child(NODE);
+  }
+
+  /** Returns an instance's effective weight. */
+  public int weight(String id, Instance instance) {
+    if (!weights.isEmpty()) {
+      InstanceLabels labels = new InstanceLabels(id, instance);
+      for (WeightRule rule : weights) {
+        if (rule.where().matches(labels)) {
+          return rule.weight();
+        }
+      }
+    }
+    return instance.weight();
+  }
+
+  /** The stored fields. Those of the {@link SettingsSummary} come first. */
+  record SettingsDocument(
+      String owner,
+      String description,
+      SortedMap<String, String> metadata,
+      @Nullable Double protectionThreshold,
+      @Nullable Long protectionMaxMillis,
+      List<RuleDocument> weights) {}
+
+  record RuleDocument(String where, int weight) {}
+
+  public Bytes encode() {
+    var rules =
+        weights.stream()
+            .map(rule -> new RuleDocument(rule.where().toString(), rule.weight()))
+            .toList();
+    return JSON.toBytes(
+        new SettingsDocument(
+            owner, description, metadata, protectionThreshold, protectionMaxMillis, rules));
+  }
+
+  public static ServiceSettings decode(Bytes stored) {
+    try {
+      SettingsDocument json = JSON.read(stored);
+      return new ServiceSettings(
+          json.owner,
+          json.description,
+          json.metadata,
+          Objects.requireNonNullElse(json.protectionThreshold, DEFAULT.protectionThreshold),
+          Objects.requireNonNullElse(json.protectionMaxMillis, DEFAULT.protectionMaxMillis),
+          json.weights.stream()
+              .map(rule -> new WeightRule(Selector.parse(rule.where), rule.weight))
+              .toList());
+    } catch (UncheckedIOException | SelectorException e) {
+      throw new IllegalStateException("the settings of a service are unreadable", e);
+    }
+  }
+}

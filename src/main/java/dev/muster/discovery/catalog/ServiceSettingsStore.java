@@ -1,0 +1,165 @@
+package dev.muster.discovery.catalog;
+
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.instance.DiscoveryErrors;
+import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceLimits;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.RetryLoop;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the settings of services. A service exists while it has settings or instances. Thread-safe
+ * and non-blocking. Futures fail like those of {@link ReplicatedStore}, or with a {@link
+ * MusterException}.
+ */
+public final class ServiceSettingsStore {
+  private final ReplicatedStore store;
+
+  public ServiceSettingsStore(ReplicatedStore store) {
+    this.store = store;
+  }
+
+  /** Returns a copy that writes through another store, such as a fenced one. */
+  public ServiceSettingsStore withStore(ReplicatedStore other) {
+    return new ServiceSettingsStore(other);
+  }
+
+  /**
+   * The result of a write.
+   *
+   * @param created whether the service had no settings before
+   * @param modifiedRevision the revision that last changed the settings
+   * @param revision the store's revision after the write
+   */
+  public record SettingsWritten(
+      ServiceSettings settings, boolean created, long modifiedRevision, long revision) {}
+
+  /**
+   * Updates a service's settings.
+   *
+   * @param expected the expected modification revision; 0 requires that no settings exist, and null
+   *     accepts any
+   * @param change receives the current settings or the defaults; may run several times
+   */
+  public CompletableFuture<SettingsWritten> update(
+      String namespace,
+      String service,
+      @Nullable Long expected,
+      UnaryOperator<ServiceSettings> change) {
+    Path path = InstanceKey.servicePath(namespace, service);
+    return RetryLoop.run(
+        DiscoveryLimits.ATTEMPTS_MAX,
+        () -> DiscoveryErrors.contention(service),
+        () -> tryUpdate(namespace, path, expected, change));
+  }
+
+  /** Deletes a service's settings, and yields the resulting revision. */
+  public CompletableFuture<Long> reset(String namespace, String service, @Nullable Long expected) {
+    Path path = InstanceKey.servicePath(namespace, service);
+    return RetryLoop.run(
+        DiscoveryLimits.ATTEMPTS_MAX,
+        () -> DiscoveryErrors.contention(service),
+        () -> tryReset(namespace, service, path.child(ServiceSettings.NODE), expected));
+  }
+
+  private CompletableFuture<@Nullable SettingsWritten> tryUpdate(
+      String namespace,
+      Path service,
+      @Nullable Long expected,
+      UnaryOperator<ServiceSettings> change) {
+    State state = store.local();
+    Node services = state.tree().find(InstanceKey.namespacePath(namespace));
+    if (services == null || !NamespaceNodes.exists(state, namespace)) {
+      return RetryLoop.retryIfFound(
+          store,
+          latest -> NamespaceNodes.exists(latest, namespace),
+          DiscoveryErrors.unknownNamespace(namespace));
+    }
+    Node node = state.tree().find(service);
+    Node before = ServiceSettings.node(node);
+    Path path = service.child(ServiceSettings.NODE);
+    if (hasOtherRevision(before, expected)) {
+      return failIfStillConflicting(path, service.name(), expected);
+    }
+    if (node == null) {
+      InstanceLimits.requireReadable(service.name(), state);
+      DiscoveryLimits.checkServiceLimit(services);
+    }
+    ServiceSettings updated = change.apply(ServiceSettings.of(node));
+    Bytes data = updated.encode();
+    boolean unchanged = before != null && before.data().equals(data);
+    List<Change> changes =
+        before == null
+            ? List.of(
+                new Change.Ensure(service, NodeLifetime.container()),
+                Change.Create.persistent(path, data))
+            : unchanged ? List.of() : List.of(new Change.SetData(path, data));
+    List<Guard> guards =
+        List.of(
+            new Guard.Exists(NamespaceNodes.path(namespace)),
+            GuardedWrites.unchanged(path, before));
+    return GuardedWrites.commit(store, guards, changes)
+        .thenApply(
+            revision ->
+                revision == null
+                    ? null
+                    : new SettingsWritten(
+                        updated,
+                        before == null,
+                        unchanged ? revision(before) : revision,
+                        revision));
+  }
+
+  private CompletableFuture<@Nullable Long> tryReset(
+      String namespace, String service, Path path, @Nullable Long expected) {
+    Node before = store.local().tree().find(path);
+    if (before == null) {
+      return RetryLoop.retryIfFound(
+          store,
+          latest -> latest.tree().find(path) != null,
+          DiscoveryErrors.unknownService(namespace, service));
+    }
+    if (hasOtherRevision(before, expected)) {
+      return failIfStillConflicting(path, service, expected);
+    }
+    return GuardedWrites.commit(
+        store, List.of(GuardedWrites.unchanged(path, before)), List.of(new Change.Delete(path)));
+  }
+
+  private static boolean hasOtherRevision(@Nullable Node before, @Nullable Long expected) {
+    return expected != null && expected != revision(before);
+  }
+
+  private static long revision(@Nullable Node node) {
+    return node == null ? 0 : node.stat().modifiedRevision();
+  }
+
+  private <T> CompletableFuture<@Nullable T> failIfStillConflicting(
+      Path path, String service, @Nullable Long expected) {
+    return store
+        .linearizable()
+        .thenApply(
+            latest -> {
+              Node current = latest.tree().find(path);
+              if (expected != null && hasOtherRevision(current, expected)) {
+                throw DiscoveryErrors.conflict(
+                    "the configuration of service '" + service + "'", expected, revision(current));
+              }
+              return null;
+            });
+  }
+}

@@ -1,0 +1,118 @@
+package dev.muster.discovery.health;
+
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A leader task that removes instances that stay critical for longer than their {@link
+ * AgentOptions} allow.
+ */
+public final class CriticalReaper implements LeaderTask {
+  /** A new leader waits this long, so that checks can recover from an outage of the cluster. */
+  public static final long SETTLE_MILLIS = 60_000;
+
+  public static final long SCAN_INTERVAL_MILLIS = 5_000;
+
+  /** The work of one tick, in visited nodes. A scan continues on the next tick. */
+  private static final int TICK_BUDGET = 10_000;
+
+  private static final int CRITICAL_COST = 50;
+
+  private final ReplicatedStore store;
+  private final LongSupplier clockMillis;
+  private final Deque<Level> scan = new ArrayDeque<>();
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
+  private long nextScanMillis;
+
+  private record Level(Path path, Iterator<Map.Entry<String, Node>> children) {}
+
+  public CriticalReaper(ReplicatedStore store, LongSupplier clockMillis) {
+    this.store = store;
+    this.clockMillis = clockMillis;
+  }
+
+  @Override
+  public void begin(LeaderTerm term) {
+    leaderTerm = term;
+    nextScanMillis = SETTLE_MILLIS;
+    scan.clear();
+  }
+
+  @Override
+  public void end() {
+    scan.clear();
+  }
+
+  @Override
+  public void tick(long termMillis) {
+    if (scan.isEmpty() && termMillis >= nextScanMillis) {
+      nextScanMillis = termMillis + SCAN_INTERVAL_MILLIS;
+      descend(InstanceKey.SERVICES, store.local().tree().find(InstanceKey.SERVICES));
+    }
+    for (int budget = TICK_BUDGET; budget > 0 && !scan.isEmpty(); budget--) {
+      Level level = scan.getFirst();
+      if (!level.children.hasNext()) {
+        scan.pop();
+        continue;
+      }
+      var child = level.children.next();
+      Node node = child.getValue();
+      if (level.path.depth() < InstanceKey.SERVICE_DEPTH) {
+        descend(level.path.child(child.getKey()), node);
+      } else if (AgentOptions.agentHost(node) != null
+          && InstanceStatus.health(node) == Health.CRITICAL) {
+        budget -= CRITICAL_COST;
+        if (isOverdue(node)) {
+          remove(level.path.child(child.getKey()), node);
+        }
+      }
+    }
+  }
+
+  private void descend(Path path, @Nullable Node node) {
+    if (node != null) {
+      scan.push(new Level(path, node.children().entrySet().iterator()));
+    }
+  }
+
+  private boolean isOverdue(Node node) {
+    var components = InstanceStatus.of(node).components();
+    long now = clockMillis.getAsLong();
+    return !InstanceStatus.isProtected(node)
+        && AgentOptions.removeAfterMillisOf(node).entrySet().stream()
+            .anyMatch(
+                delay -> {
+                  var component = components.get(delay.getKey());
+                  return component != null
+                      && component.health() == Health.CRITICAL
+                      && now - component.sinceMillis() >= delay.getValue();
+                });
+  }
+
+  /** The next scan retries a failure. The instance's lease, if it has one, expires by itself. */
+  private void remove(Path path, Node node) {
+    var unused =
+        store.submit(
+            new Command.Transact(
+                List.of(
+                    leaderTerm.fence(), new Guard.Modified(path, node.stat().modifiedRevision())),
+                List.of(new Change.Delete(path))));
+  }
+}

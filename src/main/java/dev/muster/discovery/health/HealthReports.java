@@ -1,0 +1,124 @@
+package dev.muster.discovery.health;
+
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.instance.DiscoveryErrors;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.Safeguards;
+import dev.muster.discovery.instance.StatusWording;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Node;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the health that instances report in their heartbeats. Thread-safe and non-blocking.
+ * Futures fail like those of {@link ReplicatedStore}, or with a {@link MusterException}.
+ */
+public final class HealthReports {
+  private final ReplicatedStore store;
+  private final InstanceStatusWriter statusWriter;
+  private final LongSupplier clockMillis;
+
+  public HealthReports(
+      ReplicatedStore store, InstanceStatusWriter statusWriter, LongSupplier clockMillis) {
+    this.store = store;
+    this.statusWriter = statusWriter;
+    this.clockMillis = clockMillis;
+  }
+
+  /** The health that an instance reports. */
+  public record HealthReport(Health health, String output) {
+    /**
+     * Parses a report. Long output is truncated later rather than rejected, so that it cannot make
+     * a heartbeat fail.
+     *
+     * @throws InvalidInstanceException if the status is unknown
+     */
+    public static HealthReport of(@Nullable String status, @Nullable String output) {
+      return new HealthReport(health(status), output == null ? "" : output);
+    }
+
+    private static Health health(@Nullable String status) {
+      return switch (status == null ? "" : status) {
+        case "pass" -> Health.PASSING;
+        case "warn" -> Health.WARNING;
+        case "fail" -> Health.CRITICAL;
+        default -> throw new InvalidInstanceException("status", "must be 'pass', 'warn' or 'fail'");
+      };
+    }
+  }
+
+  /**
+   * The effect of a report.
+   *
+   * @param changed whether the report changed the status
+   * @param heldBackMillis how much longer {@link FlapDamping} delays the recovery. The instance
+   *     must report it again after that time.
+   */
+  public record ReportResult(boolean changed, long heldBackMillis) {}
+
+  /** Records a report. A report that does not change the health writes nothing. */
+  public CompletableFuture<ReportResult> record(InstanceKey key, HealthReport report) {
+    AtomicLong heldBackMillis = new AtomicLong();
+    return tryRecord(key, report, heldBackMillis)
+        .thenCompose(
+            outcome ->
+                outcome == InstanceStatusWriter.UpdateOutcome.WRITTEN
+                    ? CompletableFuture.completedFuture(outcome)
+                    // The local state may lack a report that another node just wrote.
+                    : store
+                        .linearizable()
+                        .thenCompose(latest -> tryRecord(key, report, heldBackMillis)))
+        .thenApply(
+            outcome ->
+                switch (outcome) {
+                  case WRITTEN -> new ReportResult(heldBackMillis.get() == 0, heldBackMillis.get());
+                  case UNCHANGED -> new ReportResult(false, heldBackMillis.get());
+                  case GONE -> throw DiscoveryErrors.unknownInstance(key);
+                });
+  }
+
+  /**
+   * Applies the report to the local state, and sets {@code heldBackMillis} to the resulting delay.
+   */
+  private CompletableFuture<InstanceStatusWriter.UpdateOutcome> tryRecord(
+      InstanceKey key, HealthReport report, AtomicLong heldBackMillis) {
+    Node node = store.local().tree().find(key.path());
+    return node == null
+        ? CompletableFuture.completedFuture(InstanceStatusWriter.UpdateOutcome.GONE)
+        : statusWriter.update(
+            key,
+            node.stat().createdRevision(),
+            status -> applyReport(status, report, Safeguards.of(node), heldBackMillis));
+  }
+
+  /**
+   * Returns the status after a report, which also restores the lease. Flap damping may ignore it.
+   */
+  private InstanceStatus applyReport(
+      InstanceStatus status,
+      HealthReport report,
+      Safeguards safeguards,
+      AtomicLong heldBackMillis) {
+    long now = clockMillis.getAsLong();
+    InstanceStatus updated =
+        status
+            .with(InstanceStatus.HEARTBEAT, report.health(), report.output(), now)
+            .with(InstanceStatus.LEASE, Health.PASSING, StatusWording.HEARTBEATS_RESUMED, now);
+    boolean isBetter = updated.health().compareTo(status.health()) < 0;
+    long hold =
+        isBetter && status.protectedBy() == null && safeguards.flapDamping()
+            ? FlapDamping.remainingMillis(status.history(), now)
+            : 0;
+    heldBackMillis.set(hold);
+    if (hold > 0) {
+      return status;
+    }
+    return updated.protectedBy() == null ? updated : updated.withProtection(null);
+  }
+}

@@ -1,0 +1,154 @@
+package dev.muster.discovery.health.probe;
+
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.CheckTlsSettings;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.SocketAddress;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A probe in flight. It ends exactly once, with the first result or at its timeout, and then closes
+ * its resources. Thread-safe.
+ */
+final class RunningProbe {
+  private final Prober.Target target;
+  private final CheckSpec spec;
+  private final Vertx vertx;
+  private final CompletableFuture<ProbeResult> result = new CompletableFuture<>();
+  private final long timer;
+  private volatile String stage = "waiting for its turn";
+  private volatile @Nullable ProbeResult fallback;
+
+  /** Guarded by this. Null once the probe has ended. */
+  private @Nullable List<Runnable> cleanups = new ArrayList<>();
+
+  /** Starts the timeout. */
+  RunningProbe(Vertx vertx, Prober.Target target, CheckSpec spec) {
+    this.vertx = vertx;
+    this.target = target;
+    this.spec = spec;
+    this.fallback = new ProbeResult.Skipped("the node was too busy to start the probe");
+    this.timer = vertx.setTimer(spec.settings().timeoutMillis(), id -> onTimeout());
+  }
+
+  Prober.Target target() {
+    return target;
+  }
+
+  CheckSpec spec() {
+    return spec;
+  }
+
+  Vertx vertx() {
+    return vertx;
+  }
+
+  CompletableFuture<ProbeResult> result() {
+    return result;
+  }
+
+  int timeoutMillis() {
+    return (int) spec.settings().timeoutMillis();
+  }
+
+  /** Marks the start of contact with the instance. From now on, a timeout is critical. */
+  void markStarted(String newStage) {
+    stage = newStage;
+    fallback = null;
+  }
+
+  /** Sets the stage that the output names if the probe fails or times out. */
+  void setStage(String newStage) {
+    stage = newStage;
+  }
+
+  /** Sets the result to use if the probe fails or times out. */
+  void setFallback(ProbeResult fallbackResult) {
+    fallback = fallbackResult;
+  }
+
+  boolean isDone() {
+    return result.isDone();
+  }
+
+  /** Registers a cleanup for the end of the probe, or runs it now if the probe has ended. */
+  void onFinish(Runnable cleanup) {
+    synchronized (this) {
+      if (cleanups != null) {
+        cleanups.add(cleanup);
+        return;
+      }
+    }
+    cleanup.run();
+  }
+
+  void finish(ProbeResult probeResult) {
+    List<Runnable> toClose;
+    synchronized (this) {
+      toClose = cleanups;
+      cleanups = null;
+    }
+    if (toClose == null) {
+      return;
+    }
+    vertx.cancelTimer(timer);
+    toClose.forEach(Runnable::run);
+    result.complete(probeResult);
+  }
+
+  /** Ends the probe after a network or protocol error. */
+  void fail(Throwable failure) {
+    ProbeResult fallbackResult = fallback;
+    finish(
+        fallbackResult != null
+            ? fallbackResult
+            : ProbeResult.critical(stage + ": " + describe(failure)));
+  }
+
+  private void onTimeout() {
+    ProbeResult fallbackResult = fallback;
+    finish(
+        fallbackResult != null
+            ? fallbackResult
+            : ProbeResult.critical(
+                "no response within %d ms: %s".formatted(spec.settings().timeoutMillis(), stage)));
+  }
+
+  /**
+   * Returns a socket address for the approved IP address, so that no second lookup happens.
+   *
+   * @param name the server name for the request and for TLS
+   */
+  SocketAddress socketAddress(InetAddress approved, String name) {
+    try {
+      InetAddress named = InetAddress.getByAddress(name, approved.getAddress());
+      return SocketAddress.inetSocketAddress(new InetSocketAddress(named, target.port()));
+    } catch (UnknownHostException impossible) {
+      throw new IllegalStateException("The IP address has an invalid length.", impossible);
+    }
+  }
+
+  /** Returns the check's TLS server name, or else the target's address. */
+  String serverName() {
+    CheckTlsSettings tls = spec.tls();
+    String name = tls == null ? null : tls.serverName();
+    return name == null ? target.address() : name;
+  }
+
+  /** Describes a failure together with its cause, which alone explains a failed TLS handshake. */
+  static String describe(Throwable failure) {
+    Throwable cause = failure.getCause();
+    String message = failure.getMessage();
+    String text =
+        message == null || message.isBlank() ? failure.getClass().getSimpleName() : message;
+    return cause == null || text.contains(String.valueOf(cause.getMessage()))
+        ? text
+        : text + ": " + cause.getMessage();
+  }
+}

@@ -1,0 +1,16 @@
+package dev.muster.discovery.health.runner;
+
+/** Receives this node's check events for metrics. Methods must not block or throw. */
+public interface CheckListener {
+  CheckListener NONE = new CheckListener() {};
+
+  /**
+   * Reports a finished probe.
+   *
+   * @param outcome passing, warning, critical or not_asked
+   */
+  default void probed(String type, String outcome, long nanos) {}
+
+  /** Reports that another node disagreed with a critical result. */
+  default void disputed() {}
+}

@@ -1,0 +1,44 @@
+package dev.muster.discovery.health.runner;
+
+import dev.muster.discovery.RendezvousHash;
+import dev.muster.discovery.instance.InstanceKey;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assigns checks to nodes by {@link RendezvousHash} hashing. Nodes that see the same members agree
+ * without coordination, and a membership change moves only that member's checks.
+ */
+final class CheckPlacement {
+  private CheckPlacement() {}
+
+  static long hash(InstanceKey key, String check) {
+    return RendezvousHash.hash(key.namespace(), key.service(), key.id(), check);
+  }
+
+  /** Returns the node that runs a check, or null if there are no nodes. */
+  static @Nullable String owner(Collection<String> nodes, long check) {
+    return best(nodes, check, null);
+  }
+
+  /** Returns the node that would run the check if its owner were gone, if any. */
+  static @Nullable String backup(Collection<String> nodes, long check) {
+    return best(nodes, check, owner(nodes, check));
+  }
+
+  private static @Nullable String best(
+      Collection<String> nodes, long check, @Nullable String excluded) {
+    String best = null;
+    long bestScore = 0;
+    for (String node : nodes) {
+      long score = RendezvousHash.pair(check, RendezvousHash.hash(node));
+      boolean isHigher = best == null || Long.compareUnsigned(score, bestScore) > 0;
+      if (!node.equals(excluded)
+          && (isHigher || (score == bestScore && node.compareTo(best) > 0))) {
+        best = node;
+        bestScore = score;
+      }
+    }
+    return best;
+  }
+}

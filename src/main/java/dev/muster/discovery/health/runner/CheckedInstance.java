@@ -1,0 +1,47 @@
+package dev.muster.discovery.health.runner;
+
+import dev.muster.discovery.health.check.CheckJson;
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.TargetPort;
+import dev.muster.discovery.health.probe.Prober;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.Port;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.store.core.Bytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An instance with active checks, on any node. It holds only what is needed to assign the checks,
+ * and shares its bytes with the tree.
+ *
+ * @param hashes the placement hash of each check, in order
+ */
+record CheckedInstance(InstanceKey key, long createdRevision, Bytes stored, List<Long> hashes) {
+
+  static CheckedInstance of(InstanceKey key, long createdRevision, Bytes stored) {
+    List<Long> hashes = new ArrayList<>();
+    for (CheckSpec check : CheckJson.readStored(stored)) {
+      hashes.add(CheckPlacement.hash(key, check.id()));
+    }
+    return new CheckedInstance(key, createdRevision, stored, List.copyOf(hashes));
+  }
+
+  List<CheckSpec> checks() {
+    return CheckJson.readStored(stored);
+  }
+
+  /** Returns the address and port that a check probes. */
+  Prober.Target target(CheckSpec check) {
+    Instance instance = StoredInstance.decode(stored);
+    Map<String, Integer> named = new HashMap<>();
+    for (Port port : instance.ports()) {
+      named.put(port.name(), port.number());
+    }
+    TargetPort port = check.settings().port();
+    return new Prober.Target(port.hostOr(instance.address()), port.resolve(instance.port(), named));
+  }
+}

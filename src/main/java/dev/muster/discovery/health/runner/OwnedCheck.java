@@ -1,0 +1,59 @@
+package dev.muster.discovery.health.runner;
+
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.probe.Prober;
+import dev.muster.discovery.instance.Health;
+import org.jspecify.annotations.Nullable;
+
+/** A check that is assigned to this node. Confined to the runner's thread. */
+final class OwnedCheck {
+  final CheckedInstance instance;
+  final CheckSpec spec;
+  final Prober.Target target;
+  final long hash;
+
+  /** Orders checks that are due at the same time. */
+  final long sequence;
+
+  long dueMillis;
+
+  HealthThresholds thresholds;
+
+  /**
+   * Since when the results have been better than the stored health, or negative if they are not.
+   */
+  long betterSinceMillis = -1;
+
+  /** The last probe's result, or null before the first. */
+  @Nullable Health lastResult;
+
+  /** The last probe's output, or empty before the first. */
+  String output = "";
+
+  /** Whether the check has moved to another node or its instance was removed. */
+  boolean released;
+
+  /** Whether a write or a confirmation by another node is in flight. */
+  boolean reporting;
+
+  OwnedCheck(
+      CheckedInstance instance,
+      CheckSpec spec,
+      Prober.Target target,
+      long hash,
+      long sequence,
+      long dueMillis) {
+    this.instance = instance;
+    this.spec = spec;
+    this.target = target;
+    this.hash = hash;
+    this.sequence = sequence;
+    this.thresholds = new HealthThresholds(spec.settings(), spec.settings().initial());
+    this.dueMillis = dueMillis;
+  }
+
+  /** Discards the results so far and starts from the given health. */
+  void reset(Health health) {
+    thresholds = new HealthThresholds(spec.settings(), health);
+  }
+}

@@ -1,0 +1,108 @@
+package dev.muster.discovery.instance;
+
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.RejectedException;
+
+/** The errors of discovery operations. */
+public final class DiscoveryErrors {
+  private DiscoveryErrors() {}
+
+  /** Throws for a rejection that another attempt cannot avoid. */
+  public static void throwUnlessConflict(Reply.Rejected rejected) {
+    switch (rejected.reason()) {
+      case NODE_EXISTS,
+          NO_NODE,
+          REVISION_CONFLICT,
+          VERSION_CONFLICT,
+          NO_SESSION,
+          SESSION_EXISTS -> {}
+      default -> throw new RejectedException(rejected);
+    }
+  }
+
+  public static MusterException unknownNamespace(String namespace) {
+    return new MusterException(
+        ErrorCode.UNKNOWN_NAMESPACE,
+        "namespace '" + namespace + "' does not exist: create it first");
+  }
+
+  public static MusterException unknownService(String namespace, String service) {
+    return new MusterException(
+        ErrorCode.UNKNOWN_SERVICE,
+        "no settings exist for service '" + service + "' of namespace '" + namespace + "'");
+  }
+
+  public static MusterException unknownInstance(InstanceKey key) {
+    return new MusterException(
+        ErrorCode.UNKNOWN_INSTANCE,
+        "instance '"
+            + key.id()
+            + "' of service '"
+            + key.service()
+            + "' is not registered or its lease has expired; register it again");
+  }
+
+  public static MusterException unknownHost(String address) {
+    return new MusterException(
+        ErrorCode.UNKNOWN_HOST, "no maintenance is in progress for host '" + address + "'");
+  }
+
+  public static MusterException tooManyInstances(String namespace, long actual, long max) {
+    return new MusterException(
+            ErrorCode.TOO_MANY_INSTANCES,
+            "namespace '"
+                + namespace
+                + "' has "
+                + actual
+                + " instances and its quota is "
+                + max
+                + ": deregister some, or raise its 'instancesMax'")
+        .withActual(actual)
+        .with("max", max);
+  }
+
+  public static MusterException noLease(InstanceKey key, String reason) {
+    return new MusterException(
+        ErrorCode.NO_LEASE, "instance '" + key.id() + "' has no lease of its own: " + reason);
+  }
+
+  public static MusterException conflict(InstanceKey key, long expected, long actual) {
+    return conflict("instance '" + key.id() + "'", expected, actual);
+  }
+
+  /** Returns a revision conflict. An actual revision of 0 means that the target does not exist. */
+  public static MusterException conflict(String target, long expected, long actual) {
+    return new MusterException(
+            ErrorCode.REVISION_CONFLICT,
+            expected == 0
+                ? target + " already exists, last modified at revision " + actual
+                : target
+                    + (actual == 0
+                        ? " does not exist; expected revision " + expected
+                        : " was last modified at revision " + actual + ", not " + expected))
+        .withActual(actual);
+  }
+
+  static MusterException contention(InstanceKey key) {
+    return new MusterException(
+        ErrorCode.CONTENTION,
+        "instance '"
+            + key.id()
+            + "' was modified concurrently "
+            + DiscoveryLimits.ATTEMPTS_MAX
+            + " times. Check whether several processes use this id");
+  }
+
+  public static MusterException contention(String service) {
+    return new MusterException(
+        ErrorCode.CONTENTION,
+        "service '"
+            + service
+            + "' was modified concurrently "
+            + DiscoveryLimits.ATTEMPTS_MAX
+            + " times. Retry the request");
+  }
+}

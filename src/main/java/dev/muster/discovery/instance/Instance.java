@@ -1,0 +1,151 @@
+package dev.muster.discovery.instance;
+
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.PlainText;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data that an instance registers. The constructor validates it.
+ *
+ * @param address an IPv4 or IPv6 address, or a host name
+ * @param port the main port, or 0 if the instance listens on none
+ * @param ports named ports in registration order, which may include the main port
+ * @param weight the relative amount of traffic; 0 receives none
+ * @param zone a rack, data center or availability zone
+ * @param region a group of zones that are close to each other
+ * @param version the version of the instance's software
+ * @param tags sorted, so that a different order is not a change
+ */
+public record Instance(
+    String address,
+    int port,
+    List<Port> ports,
+    int weight,
+    @Nullable String zone,
+    @Nullable String region,
+    @Nullable String version,
+    SortedSet<String> tags,
+    SortedMap<String, String> metadata) {
+  // Zones can be queried through DNS, so they have the syntax of a DNS label.
+  private static final Pattern LOCALITY =
+      Pattern.compile("[A-Za-z0-9]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?");
+
+  /**
+   * Validates the instance.
+   *
+   * @throws InvalidInstanceException naming the invalid field
+   * @throws LimitExceededException naming the limit
+   */
+  public Instance {
+    InstanceAddresses.check(address);
+    Limits.between("instance.port", port, 0, DiscoveryLimits.PORT_MAX, "");
+    Limits.between("instance.weight", weight, 0, DiscoveryLimits.WEIGHT_MAX, "");
+    ports = checkPorts(ports);
+    if (zone != null) {
+      checkLocality("zone", zone);
+    }
+    if (region != null) {
+      checkLocality("region", region);
+    }
+    if (version != null) {
+      TextRules.checkPlain("version", version);
+      Limits.between(
+          "instance.version",
+          TextRules.utf8Length(version),
+          1,
+          DiscoveryLimits.VERSION_BYTES_MAX,
+          "bytes");
+    }
+    tags = TextRules.checkTags(tags);
+    metadata = TextRules.checkInstanceMetadata(metadata);
+  }
+
+  /** Returns whether the text is a valid name for a zone or a region. */
+  public static boolean isLocality(String text) {
+    return LOCALITY.matcher(text).matches();
+  }
+
+  /**
+   * Returns the first valid address among those that another product's client sent, ignoring an
+   * IPv6 zone or a final dot. If there is none, returns a host name that never resolves.
+   */
+  public static String usableAddress(String... candidates) {
+    for (String candidate : candidates) {
+      try {
+        return InstanceAddresses.check(candidate.replaceFirst("%.*|\\.$", ""));
+      } catch (InvalidInstanceException unusable) {
+        // Try the next one.
+      }
+    }
+    return "unknown.invalid";
+  }
+
+  /** Returns whether the text is a valid version. */
+  public static boolean isVersion(String text) {
+    return !text.isEmpty()
+        && TextRules.utf8Length(text) <= DiscoveryLimits.VERSION_BYTES_MAX
+        && PlainText.firstInvalidIndex(text).isEmpty();
+  }
+
+  /** Returns an instance with the default weight and no labels. */
+  public static Instance of(String address, int port) {
+    return new Instance(
+        address,
+        port,
+        List.of(),
+        DiscoveryLimits.WEIGHT_DEFAULT,
+        null,
+        null,
+        null,
+        Collections.emptySortedSet(),
+        Collections.emptySortedMap());
+  }
+
+  public Instance withWeight(int newWeight) {
+    return new Instance(address, port, ports, newWeight, zone, region, version, tags, metadata);
+  }
+
+  /** Returns the number of the named port, or null if there is none. */
+  public @Nullable Integer port(String name) {
+    for (Port named : ports) {
+      if (named.name().equals(name)) {
+        return named.number();
+      }
+    }
+    return null;
+  }
+
+  private static List<Port> checkPorts(List<Port> ports) {
+    Limits.between("instance.ports", ports.size(), 0, DiscoveryLimits.PORTS_MAX, "ports");
+    Set<String> names = new HashSet<>();
+    for (Port port : ports) {
+      if (!names.add(port.name())) {
+        throw new InvalidInstanceException("ports", "'" + port.name() + "' appears twice");
+      }
+    }
+    return List.copyOf(ports);
+  }
+
+  /** Returns a zone or region name, or throws {@link InvalidInstanceException} if it is invalid. */
+  public static String checkLocality(String field, String name) {
+    if (!LOCALITY.matcher(name).matches()) {
+      throw new InvalidInstanceException(
+          field,
+          "a "
+              + field
+              + " must be 1 to 63 characters from A-Z a-z 0-9 _ - and start and end with a "
+              + "letter or digit");
+    }
+    return name;
+  }
+}

@@ -1,0 +1,109 @@
+package dev.muster.discovery.instance;
+
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.InvalidInstanceException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Validates instance addresses: IPv4, IPv6 or a host name. Never does a DNS lookup. */
+public final class InstanceAddresses {
+  private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
+  private static final Pattern IPV4 =
+      Pattern.compile(
+          "(0|[1-9][0-9]{0,2})\\.(0|[1-9][0-9]{0,2})\\.(0|[1-9][0-9]{0,2})\\.(0|[1-9][0-9]{0,2})");
+  private static final Pattern IPV6_CHARACTERS = Pattern.compile("[0-9A-Fa-f:][0-9A-Fa-f:.]+");
+  // RFC 1123, section 2.1, plus the underscores that Docker Compose puts in container names.
+  // A last label of digits only would be mistaken for an IPv4 address.
+  private static final Pattern HOST_NAME =
+      Pattern.compile(
+          "([A-Za-z0-9]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?\\.)*"
+              + "(?![0-9]+$)[A-Za-z0-9]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?");
+  private static final int OCTET_MAX = 255;
+
+  private InstanceAddresses() {}
+
+  /** Returns the address, or throws {@link InvalidInstanceException} if it is invalid. */
+  public static String check(String address) {
+    if (address.isEmpty() || address.length() > DiscoveryLimits.ADDRESS_LENGTH_MAX) {
+      throw invalid(
+          "has "
+              + address.length()
+              + " characters; 1 to "
+              + DiscoveryLimits.ADDRESS_LENGTH_MAX
+              + " are allowed");
+    }
+    if (address.indexOf(':') >= 0) {
+      return checkIpv6(address);
+    }
+    return NUMERIC.matcher(address).matches() ? checkIpv4(address) : checkHostName(address);
+  }
+
+  /**
+   * Returns the canonical form: IPv6 as {@link InetAddress} prints it, host names in lower case.
+   */
+  public static String canonical(String address) {
+    if (address.indexOf(':') < 0) {
+      return address.toLowerCase(Locale.ROOT);
+    }
+    try {
+      return InetAddress.getByName(address).getHostAddress();
+    } catch (UnknownHostException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
+  private static String checkIpv4(String address) {
+    var octets = IPV4.matcher(address);
+    boolean valid = octets.matches();
+    for (int i = 1; valid && i <= 4; i++) {
+      valid = Integer.parseInt(octets.group(i)) <= OCTET_MAX;
+    }
+    if (!valid) {
+      throw invalid(
+          "is not an IPv4 address: expected four numbers from 0 to 255 without leading zeros");
+    }
+    if (address.equals("0.0.0.0")) {
+      throw unspecified(address);
+    }
+    return address;
+  }
+
+  private static String checkIpv6(String address) {
+    // The characters are checked first. That excludes brackets, zones and any text that InetAddress
+    // would look up as a name.
+    if (IPV6_CHARACTERS.matcher(address).matches()) {
+      try {
+        if (InetAddress.getByName(address).isAnyLocalAddress()) {
+          throw unspecified(address);
+        }
+        return address;
+      } catch (UnknownHostException malformed) {
+        throw invalidIpv6();
+      }
+    }
+    throw invalidIpv6();
+  }
+
+  private static String checkHostName(String address) {
+    if (!HOST_NAME.matcher(address).matches()) {
+      throw invalid(
+          "must be an IP address or a host name without a port. A label has 1 to 63 "
+              + "letters, digits, inner hyphens or inner underscores");
+    }
+    return address;
+  }
+
+  private static InvalidInstanceException invalidIpv6() {
+    return invalid("is not an IPv6 address such as 2001:db8::7. Omit brackets, zone and port");
+  }
+
+  private static InvalidInstanceException unspecified(String address) {
+    return invalid(address + " is a wildcard address; use one that clients can reach");
+  }
+
+  private static InvalidInstanceException invalid(String message) {
+    return new InvalidInstanceException("address", message);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.muster.discovery.instance;
+
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import java.util.SortedMap;
+
+/** Identifies an instance and its node in the tree. The constructor validates the names. */
+public record InstanceKey(String namespace, String service, String id) {
+  /**
+   * The parent of all namespaces' services. ZooKeeper clients' own nodes here are never stored
+   * under an instance id, so scans for instances skip them.
+   */
+  public static final Path SERVICES = Path.of("/services");
+
+  /** The depth of a service's path. Its instances are its children. */
+  public static final int SERVICE_DEPTH = 3;
+
+  /**
+   * Ids start with a letter or digit. A service's other children start with a dot and sort first.
+   */
+  private static final String FIRST_ID = "0";
+
+  private static final String BEFORE_FIRST_ID = "/";
+
+  public InstanceKey {
+    DiscoveryLimits.checkNamespace(namespace);
+    DiscoveryLimits.checkName("service", service);
+    DiscoveryLimits.checkName("id", id);
+  }
+
+  /** Returns the key of the instance at a path. */
+  public static InstanceKey of(Path node) {
+    return new InstanceKey(node.segment(1), node.segment(2), node.name());
+  }
+
+  /** Returns the parent of a namespace's services, which exists as long as the namespace does. */
+  public static Path namespacePath(String namespace) {
+    return SERVICES.child(DiscoveryLimits.checkNamespace(namespace));
+  }
+
+  public static Path servicePath(String namespace, String service) {
+    return namespacePath(namespace).child(DiscoveryLimits.checkName("service", service));
+  }
+
+  /** Returns a service's instances by id, without the children that hold service-wide data. */
+  public static SortedMap<String, Node> instances(Node service) {
+    return service.children().tailMap(FIRST_ID);
+  }
+
+  /** Returns the instances after an id. An empty id selects all. */
+  public static SortedMap<String, Node> instances(Node service, String afterId) {
+    String after = afterId.compareTo(FIRST_ID) < 0 ? BEFORE_FIRST_ID : afterId;
+    return service.children().tailMap(after, false);
+  }
+
+  /** Returns the number of a service's instances. */
+  public static int count(Node service) {
+    return service.children().size() - service.children().headMap(FIRST_ID).size();
+  }
+
+  /** Returns whether the path has the form of an instance's path. */
+  public static boolean isInstance(Path path) {
+    return path.depth() == SERVICE_DEPTH + 1 && path.isAtOrUnder(SERVICES) && isId(path.name());
+  }
+
+  /** Returns whether a child of a service is an instance. */
+  public static boolean isId(String child) {
+    return child.compareTo(FIRST_ID) >= 0;
+  }
+
+  public Path servicePath() {
+    return servicePath(namespace, service);
+  }
+
+  public Path path() {
+    return servicePath().child(id);
+  }
+}

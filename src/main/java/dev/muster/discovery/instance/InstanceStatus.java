@@ -1,0 +1,286 @@
+package dev.muster.discovery.instance;
+
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.store.core.Node;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * The immutable status that the server maintains for an instance. It is stored in the attributes of
+ * the instance's node, so updating the registration keeps it, and a new registration starts without
+ * it.
+ *
+ * @param components the sources of health: {@link #LEASE}, {@link #HEARTBEAT}, and {@link #CHECK}
+ *     plus the id of each active check. A component that has always passed may be missing.
+ * @param history the most recent changes of the overall health, oldest first
+ * @param drainingSinceMillis when the drain began, or null if there is none
+ * @param maintenance the reason why the host is in maintenance, or null if it is not
+ * @param protectedBy the mass-failure protection that keeps this critical instance in traffic, if
+ *     any
+ */
+public record InstanceStatus(
+    SortedMap<String, Component> components,
+    List<HealthChange> history,
+    @Nullable Long drainingSinceMillis,
+    @Nullable String maintenance,
+    @Nullable ProtectionScope protectedBy) {
+  /** The component that is critical while the instance's lease is expired. */
+  public static final String LEASE = "lease";
+
+  /** The component for the health that the instance reports in its heartbeats. */
+  public static final String HEARTBEAT = "heartbeat";
+
+  /** The prefix of an active check's component. The check's id follows. */
+  public static final String CHECK = "check:";
+
+  /** The output of a check that has no result yet. */
+  public static final String NOT_CHECKED = "has not been checked yet";
+
+  static final String HEALTH_ATTRIBUTE = "health";
+  static final String STATUS_ATTRIBUTE = "status";
+  static final String HISTORY_ATTRIBUTE = "history";
+  static final String DRAINING_ATTRIBUTE = "draining";
+  static final String MAINTENANCE_ATTRIBUTE = "maintenance";
+  static final String PROTECTED_ATTRIBUTE = "kept";
+
+  private static final String ELLIPSIS = "...";
+  private static final InstanceStatus NONE =
+      new InstanceStatus(Collections.emptySortedMap(), List.of(), null, null, null);
+
+  public InstanceStatus {
+    components = Collections.unmodifiableSortedMap(new TreeMap<>(components));
+    history = List.copyOf(history);
+  }
+
+  /** The current health of one component. */
+  public record Component(Health health, long sinceMillis, String output) {}
+
+  /**
+   * A change of the overall health.
+   *
+   * @param component the component that caused the change
+   * @param reason that component's output
+   */
+  public record HealthChange(long atMillis, Health health, String component, String reason) {}
+
+  /** The kind of failure domain whose protection keeps an instance in traffic. */
+  public enum ProtectionScope {
+    SERVICE("service"),
+    ZONE("zone");
+
+    private final String text;
+
+    ProtectionScope(String text) {
+      this.text = text;
+    }
+
+    public String text() {
+      return text;
+    }
+  }
+
+  /** Returns the empty status, which is passing. */
+  public static InstanceStatus none() {
+    return NONE;
+  }
+
+  public static InstanceStatus of(Node node) {
+    return of(node.attributes());
+  }
+
+  public static InstanceStatus of(Map<String, String> attributes) {
+    String status = attributes.get(STATUS_ATTRIBUTE);
+    String history = attributes.get(HISTORY_ATTRIBUTE);
+    String draining = attributes.get(DRAINING_ATTRIBUTE);
+    String maintenance = attributes.get(MAINTENANCE_ATTRIBUTE);
+    String protectedBy = attributes.get(PROTECTED_ATTRIBUTE);
+    if (status == null && history == null && draining == null && maintenance == null) {
+      return NONE;
+    }
+    return new InstanceStatus(
+        status == null ? Collections.emptySortedMap() : StatusJson.readComponents(status),
+        history == null ? List.of() : StatusJson.readHistory(history),
+        draining == null ? null : Long.valueOf(draining),
+        maintenance,
+        protectedBy(protectedBy));
+  }
+
+  /** Returns the overall health without decoding the status. */
+  public static Health health(Node node) {
+    String health = node.attributes().get(HEALTH_ATTRIBUTE);
+    Health found = health == null ? null : Health.find(health);
+    return found == null ? Health.PASSING : found;
+  }
+
+  /**
+   * Returns the first output among the least healthy components, worded for clients and truncated.
+   * Returns null if the instance is passing or there is no such output.
+   */
+  public static @Nullable String reason(Node node) {
+    Health overall = health(node);
+    String status = node.attributes().get(STATUS_ATTRIBUTE);
+    if (overall == Health.PASSING || status == null) {
+      return null;
+    }
+    for (var component : StatusJson.readComponents(status).entrySet()) {
+      String output = StatusWording.forDisplay(component.getKey(), component.getValue().output());
+      if (component.getValue().health() == overall && !output.isEmpty()) {
+        return TextRules.utf8Length(output) <= DiscoveryLimits.REASON_BYTES_MAX
+            ? output
+            : TextRules.sanitize(output, DiscoveryLimits.REASON_BYTES_MAX, ELLIPSIS);
+      }
+    }
+    return null;
+  }
+
+  /** Returns the protection that keeps a critical instance in traffic, if any. */
+  public static @Nullable ProtectionScope protectedBy(Node node) {
+    return protectedBy(node.attributes().get(PROTECTED_ATTRIBUTE));
+  }
+
+  private static @Nullable ProtectionScope protectedBy(@Nullable String text) {
+    return text == null
+        ? null
+        : text.equals(ProtectionScope.ZONE.text) ? ProtectionScope.ZONE : ProtectionScope.SERVICE;
+  }
+
+  public static boolean isProtected(Node node) {
+    return node.attributes().containsKey(PROTECTED_ATTRIBUTE);
+  }
+
+  public static boolean isInMaintenance(Node node) {
+    return node.attributes().containsKey(MAINTENANCE_ATTRIBUTE);
+  }
+
+  /**
+   * Returns whether the instance is draining or its host is in maintenance, whatever its health.
+   */
+  public static boolean isDrained(Node node) {
+    return node.attributes().containsKey(DRAINING_ATTRIBUTE) || isInMaintenance(node);
+  }
+
+  /**
+   * Returns whether the instance receives new traffic: it is not drained, and it is either
+   * protected or at least as healthy as {@code worst}.
+   */
+  public static boolean receivesTraffic(Node node, Health worst) {
+    return !isDrained(node) && (health(node).compareTo(worst) <= 0 || isProtected(node));
+  }
+
+  /** Returns the worst health of all components. */
+  public Health health() {
+    Health worst = Health.PASSING;
+    for (Component component : components.values()) {
+      worst = worst.worse(component.health());
+    }
+    return worst;
+  }
+
+  /** Returns a component's health. A missing component is passing. */
+  public Health health(String component) {
+    Component current = components.get(component);
+    return current == null ? Health.PASSING : current.health();
+  }
+
+  /**
+   * Records a component's health. If the health is the same, the status stays unchanged, except
+   * that the first result replaces {@link #NOT_CHECKED}.
+   */
+  public InstanceStatus with(String component, Health health, String output, long nowMillis) {
+    if (health(component) == health && (!isUnchecked(component) || output.equals(NOT_CHECKED))) {
+      return this;
+    }
+    SortedMap<String, Component> updated = new TreeMap<>(components);
+    String sanitized = TextRules.sanitize(output, DiscoveryLimits.OUTPUT_BYTES_MAX, ELLIPSIS);
+    updated.put(component, new Component(health, nowMillis, sanitized));
+    return withComponents(updated, component, sanitized, nowMillis);
+  }
+
+  /** Returns whether the component still waits for its first result. */
+  public boolean isUnchecked(String component) {
+    Component current = components.get(component);
+    return current != null && current.output().equals(NOT_CHECKED);
+  }
+
+  /** Removes the components that fail the test, such as those of removed checks. */
+  public InstanceStatus retainComponents(Predicate<String> component, long nowMillis) {
+    SortedMap<String, Component> updated = new TreeMap<>(components);
+    return updated.keySet().removeIf(name -> !component.test(name))
+        ? withComponents(updated, "registration", "checks were removed", nowMillis)
+        : this;
+  }
+
+  private InstanceStatus withComponents(
+      SortedMap<String, Component> updated, String component, String reason, long nowMillis) {
+    InstanceStatus changed =
+        new InstanceStatus(updated, history, drainingSinceMillis, maintenance, protectedBy);
+    Health overall = changed.health();
+    if (overall == health()) {
+      return changed;
+    }
+    List<HealthChange> extended = new ArrayList<>(history);
+    String reasonText = TextRules.sanitize(reason, DiscoveryLimits.REASON_BYTES_MAX, ELLIPSIS);
+    extended.add(new HealthChange(nowMillis, overall, component, reasonText));
+    int surplus = Math.max(0, extended.size() - DiscoveryLimits.HISTORY_MAX);
+    return new InstanceStatus(
+        updated,
+        extended.subList(surplus, extended.size()),
+        drainingSinceMillis,
+        maintenance,
+        overall == Health.CRITICAL ? protectedBy : null);
+  }
+
+  public boolean isLeaseExpired() {
+    return health(LEASE) == Health.CRITICAL;
+  }
+
+  public InstanceStatus withDraining(@Nullable Long sinceMillis) {
+    return new InstanceStatus(components, history, sinceMillis, maintenance, protectedBy);
+  }
+
+  public InstanceStatus withMaintenance(@Nullable String reasonText) {
+    return new InstanceStatus(components, history, drainingSinceMillis, reasonText, protectedBy);
+  }
+
+  public InstanceStatus withProtection(@Nullable ProtectionScope scope) {
+    return new InstanceStatus(components, history, drainingSinceMillis, maintenance, scope);
+  }
+
+  /** Returns a node's attributes with this status in place of the stored one. */
+  public PSortedMap<String, String> writeTo(PSortedMap<String, String> attributes) {
+    PSortedMap<String, String> all = attributes;
+    Health overall = health();
+    all = put(all, HEALTH_ATTRIBUTE, overall == Health.PASSING ? null : overall.text());
+    all =
+        put(
+            all,
+            STATUS_ATTRIBUTE,
+            components.isEmpty() ? null : StatusJson.COMPONENTS.toText(components));
+    all =
+        put(all, HISTORY_ATTRIBUTE, history.isEmpty() ? null : StatusJson.HISTORY.toText(history));
+    all =
+        put(
+            all,
+            DRAINING_ATTRIBUTE,
+            drainingSinceMillis == null ? null : Long.toString(drainingSinceMillis));
+    all = put(all, MAINTENANCE_ATTRIBUTE, maintenance);
+    return put(all, PROTECTED_ATTRIBUTE, protectedBy == null ? null : protectedBy.text);
+  }
+
+  public PSortedMap<String, String> attributes() {
+    return writeTo(TreePMap.empty());
+  }
+
+  private static PSortedMap<String, String> put(
+      PSortedMap<String, String> attributes, String name, @Nullable String value) {
+    return value == null ? attributes.minus(name) : attributes.plus(name, value);
+  }
+}

@@ -1,0 +1,151 @@
+package dev.muster.discovery.protection;
+
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import java.util.List;
+
+/**
+ * A group of instances that can fail together, and that mass-failure protection covers as a unit.
+ */
+sealed interface FailureDomain {
+  /** Returns the path of the node that stores the domain's protection. */
+  Path protectionPath();
+
+  ProtectionPolicy policy(State state);
+
+  /** Counts the domain's instances in a state. */
+  InstanceCounts count(State state, ZoneCounter census);
+
+  /** Returns the mark for the instances that this domain's protection keeps in traffic. */
+  InstanceStatus.ProtectionScope scope();
+
+  /** Returns the changes that store the protection and create its parent node. */
+  List<Change> protect(Protection protection);
+
+  /**
+   * The conditions under which a domain is protected.
+   *
+   * @param instancesMin the minimum number of serving instances before the failure
+   * @param servicesMin the minimum number of services with expired instances
+   * @param threshold the fraction of the serving instances that the expired ones must exceed
+   * @param millisMax the maximum duration of the protection
+   */
+  record ProtectionPolicy(int instancesMin, int servicesMin, double threshold, long millisMax) {
+    boolean isTriggered(int lost, int services, int total) {
+      return total >= instancesMin && services >= servicesMin && lost > threshold * total;
+    }
+
+    /** Returns whether any total could meet the conditions. If not, counting is unnecessary. */
+    boolean mayTrigger(int lost, int services) {
+      return isTriggered(lost, services, Math.max(lost, instancesMin));
+    }
+  }
+
+  /**
+   * Instance counts of a domain.
+   *
+   * @param serving the instances that receive traffic
+   * @param protectedCount those among them that receive it only because of a protection
+   */
+  record InstanceCounts(int serving, int protectedCount) {}
+
+  /** All instances of the service at a path. */
+  record ServiceDomain(Path path) implements FailureDomain {
+    @Override
+    public Path protectionPath() {
+      return Protection.pathOf(path);
+    }
+
+    @Override
+    public ProtectionPolicy policy(State state) {
+      ServiceSettings settings = ServiceSettings.of(state.tree().find(path));
+      return new ProtectionPolicy(
+          DiscoveryLimits.PROTECTED_INSTANCES_MIN,
+          1,
+          settings.protectionThreshold(),
+          settings.protectionMaxMillis());
+    }
+
+    @Override
+    public InstanceCounts count(State state, ZoneCounter census) {
+      Node service = state.tree().find(path);
+      int serving = 0;
+      int protectedCount = 0;
+      if (service != null) {
+        for (Node instance : InstanceKey.instances(service).values()) {
+          if (InstanceStatus.receivesTraffic(instance, Health.WARNING)) {
+            serving++;
+            protectedCount += InstanceStatus.isProtected(instance) ? 1 : 0;
+          }
+        }
+      }
+      return new InstanceCounts(serving, protectedCount);
+    }
+
+    @Override
+    public InstanceStatus.ProtectionScope scope() {
+      return InstanceStatus.ProtectionScope.SERVICE;
+    }
+
+    @Override
+    public List<Change> protect(Protection protection) {
+      return List.of(protection.putAt(protectionPath()));
+    }
+
+    @Override
+    public String toString() {
+      return "service " + path;
+    }
+  }
+
+  /** All instances in a zone, across services. */
+  record ZoneDomain(String name) implements FailureDomain {
+    private static final ProtectionPolicy POLICY =
+        new ProtectionPolicy(
+            DiscoveryLimits.ZONE_INSTANCES_MIN,
+            DiscoveryLimits.ZONE_SERVICES_MIN,
+            DiscoveryLimits.ZONE_THRESHOLD,
+            DiscoveryLimits.ZONE_PROTECTION_MILLIS);
+
+    @Override
+    public Path protectionPath() {
+      return Zones.PROTECTED.child(name);
+    }
+
+    @Override
+    public ProtectionPolicy policy(State state) {
+      return POLICY;
+    }
+
+    @Override
+    public InstanceCounts count(State state, ZoneCounter census) {
+      ZoneCounter.ZoneCounts count = census.countZone(name, state);
+      return new InstanceCounts(count.eligible(), count.eligibleProtected());
+    }
+
+    @Override
+    public InstanceStatus.ProtectionScope scope() {
+      return InstanceStatus.ProtectionScope.ZONE;
+    }
+
+    @Override
+    public List<Change> protect(Protection protection) {
+      return List.of(
+          new Change.Ensure(Zones.PROTECTED, NodeLifetime.persistent()),
+          protection.putAt(protectionPath()));
+    }
+
+    @Override
+    public String toString() {
+      return "zone " + name;
+    }
+  }
+}

@@ -1,0 +1,340 @@
+package dev.muster.discovery.protection;
+
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects mass failures. If too many instances of a service or zone expire together, a network
+ * fault is more likely than the failure of them all. The domain is then protected: instances that
+ * expired recently, or expire later, stay in traffic.
+ *
+ * <p>A new leader resumes the protections stored in the tree. Guarded by the lock of {@link
+ * LeaseMonitor}.
+ */
+final class MassFailureProtector {
+  private static final Logger LOG = Logger.getLogger(LeaseMonitor.class);
+
+  private final ReplicatedStore store;
+  private final LongSupplier clockMillis;
+  private final ZoneCounter census = new ZoneCounter();
+  private final Map<FailureDomain, DomainFailures> domains = new HashMap<>();
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
+
+  MassFailureProtector(ReplicatedStore store, LongSupplier clockMillis) {
+    this.store = store;
+    this.clockMillis = clockMillis;
+  }
+
+  void begin(LeaderTerm term) {
+    end();
+    leaderTerm = term;
+    State state = store.local();
+    Node zones = state.tree().find(Zones.PROTECTED);
+    if (zones != null) {
+      zones.children().keySet().forEach(zone -> begin(new FailureDomain.ZoneDomain(zone), state));
+    }
+    Node all = state.tree().find(InstanceKey.SERVICES);
+    if (all == null) {
+      return;
+    }
+    for (Map.Entry<String, Node> namespace : all.children().entrySet()) {
+      for (Map.Entry<String, Node> service : namespace.getValue().children().entrySet()) {
+        if (Protection.stored(service.getValue()) != null) {
+          begin(
+              new FailureDomain.ServiceDomain(
+                  InstanceKey.servicePath(namespace.getKey(), service.getKey())),
+              state);
+        }
+      }
+    }
+  }
+
+  private void begin(FailureDomain domain, State state) {
+    Protection stored = storedProtection(domain, state);
+    if (stored != null) {
+      long remainingMillis = stored.untilMillis() - clockMillis.getAsLong();
+      long max = stored.untilMillis() - stored.sinceMillis();
+      failuresOf(domain).resume(stored, Math.min(remainingMillis, max), 0);
+    }
+  }
+
+  void end() {
+    domains.clear();
+    census.clear();
+  }
+
+  private DomainFailures failuresOf(FailureDomain domain) {
+    return domains.computeIfAbsent(domain, key -> new DomainFailures());
+  }
+
+  /** Returns the domain's protection as stored in the tree, if any. */
+  private static @Nullable Protection storedProtection(FailureDomain domain, State state) {
+    Node node = state.tree().find(domain.protectionPath());
+    return node == null ? null : Protection.decode(node.data());
+  }
+
+  /**
+   * Records expired leases, and starts the protections that they trigger.
+   *
+   * @return the leases that are now protected, including some that expired earlier
+   */
+  Set<ExpiredLease> onExpired(List<ExpiredLease> leases, State state, long nowMillis) {
+    Set<FailureDomain> touched = new LinkedHashSet<>();
+    for (ExpiredLease lease : leases) {
+      for (ExpiredLease.OwnedInstance instance : lease.instances) {
+        if (countsAsFailure(instance)) {
+          for (FailureDomain domain : instance.domains()) {
+            failuresOf(domain).add(instance.path(), lease);
+            touched.add(domain);
+          }
+        }
+      }
+    }
+    Set<ExpiredLease> protectedLeases = new LinkedHashSet<>();
+    for (FailureDomain domain : touched) {
+      DomainFailures failures = failuresOf(domain);
+      failures.prune(nowMillis);
+      Protection triggered =
+          failures.protection() == null
+              ? detectMassFailure(domain, failures, state, nowMillis)
+              : null;
+      if (triggered != null) {
+        protectedLeases.addAll(failures.protect(triggered, nowMillis));
+      }
+    }
+    protectedLeases.addAll(leases);
+    protectedLeases.removeIf(lease -> !applyProtections(lease));
+    return protectedLeases;
+  }
+
+  /**
+   * Returns whether the expiry counts as a failure, which requires that the instance was serving.
+   * One that an earlier leader marked as protected counts only while that protection lasts.
+   */
+  private boolean countsAsFailure(ExpiredLease.OwnedInstance instance) {
+    return instance.wasServing()
+        && (instance.previousProtection() == null
+            || instance.domains().stream()
+                .anyMatch(
+                    domain ->
+                        domain.scope() == instance.previousProtection() && isProtected(domain)));
+  }
+
+  private boolean isProtected(FailureDomain domain) {
+    DomainFailures failures = domains.get(domain);
+    return failures != null && failures.protection() != null;
+  }
+
+  void onHeartbeat(ExpiredLease lease) {
+    forEachDomain(lease, (instance, failures) -> failures.remove(instance, lease));
+  }
+
+  void onClosed(ExpiredLease lease) {
+    lease.closed = true;
+    forEachDomain(lease, (instance, failures) -> failures.onClosed(lease));
+  }
+
+  private interface FailuresAction {
+    void accept(Path instance, DomainFailures failures);
+  }
+
+  private void forEachDomain(ExpiredLease lease, FailuresAction action) {
+    for (ExpiredLease.OwnedInstance instance : lease.instances) {
+      for (FailureDomain domain : instance.domains()) {
+        DomainFailures failures = domains.get(domain);
+        if (failures != null) {
+          action.accept(instance.path(), failures);
+        }
+      }
+    }
+  }
+
+  /** Adds the lease to each of its protected domains, and returns whether there is one. */
+  private boolean applyProtections(ExpiredLease lease) {
+    lease.protectedBy.clear();
+    for (ExpiredLease.OwnedInstance instance : lease.instances) {
+      if (!instance.wasServing()) {
+        continue;
+      }
+      for (FailureDomain domain : instance.domains()) {
+        DomainFailures failures = domains.get(domain);
+        if (failures != null && failures.protection() != null) {
+          failures.addProtected(lease);
+          lease.protectedBy.putIfAbsent(instance.path(), domain);
+        }
+      }
+    }
+    return lease.isProtected();
+  }
+
+  private @Nullable Protection detectMassFailure(
+      FailureDomain domain, DomainFailures failures, State state, long nowMillis) {
+    FailureDomain.ProtectionPolicy policy = domain.policy(state);
+    int services = failures.countServices(policy.servicesMin());
+    if (!policy.mayTrigger(failures.recent().size(), services)
+        || !failures.needsCount(policy, nowMillis)) {
+      return null;
+    }
+    failures.forgetReplaced(state);
+    int lost = failures.recent().size();
+    int total = domain.count(state, census).serving() + countNotServing(failures, state);
+    failures.recordCount(total, nowMillis);
+    if (!policy.isTriggered(lost, failures.countServices(policy.servicesMin()), total)) {
+      return null;
+    }
+    LOG.warnf(
+        "%s is protected: %d of %d serving instances missed their heartbeats "
+            + "(threshold %s). Serving the last known healthy instances",
+        domain, lost, total, policy.threshold());
+    long now = clockMillis.getAsLong();
+    return new Protection(now, lost, total, policy.threshold(), now + policy.millisMax());
+  }
+
+  /** Counts the failed instances that the tree no longer shows as serving. */
+  private static int countNotServing(DomainFailures failures, State state) {
+    int count = 0;
+    for (Path lost : failures.recent()) {
+      Node node = state.tree().find(lost);
+      count += node != null && InstanceStatus.receivesTraffic(node, Health.WARNING) ? 0 : 1;
+    }
+    return count;
+  }
+
+  /**
+   * Ends the protections that are over, and retries the writes that did not commit.
+   *
+   * @param pending the domains that have status updates still to be written
+   * @return the leases that the ended protections covered
+   */
+  Set<ExpiredLease> review(State state, Set<FailureDomain> pending, long nowMillis) {
+    Set<ExpiredLease> released = new LinkedHashSet<>();
+    Iterator<Map.Entry<FailureDomain, DomainFailures>> all = domains.entrySet().iterator();
+    while (all.hasNext()) {
+      Map.Entry<FailureDomain, DomainFailures> entry = all.next();
+      FailureDomain domain = entry.getKey();
+      DomainFailures failures = entry.getValue();
+      Protection stored = storedProtection(domain, state);
+      Protection protection = failures.protection();
+      if (protection != null) {
+        FailureDomain.InstanceCounts counts =
+            pending.contains(domain) ? null : domain.count(state, census);
+        String reason = endReason(failures, protection, stored != null, counts, nowMillis);
+        if (reason != null) {
+          LOG.infof("%s is no longer protected: %s", domain, reason);
+          released.addAll(failures.release());
+        } else if (counts != null) {
+          storeIfOutdated(domain, failures, protection, stored, counts, nowMillis);
+        }
+      }
+      if (failures.protection() == null && stored != null) {
+        submit(List.of(new Change.Delete(domain.protectionPath())), failures, nowMillis);
+      }
+      failures.prune(nowMillis);
+      if (failures.isIdle(nowMillis) && stored == null) {
+        all.remove();
+      }
+    }
+    for (ExpiredLease lease : released) {
+      if (!applyProtections(lease)) {
+        lease.release();
+      }
+    }
+    return released;
+  }
+
+  /**
+   * Returns the reason to end a protection, or null if it continues.
+   *
+   * @param counts the domain's counts, or null while status updates are pending
+   */
+  private static @Nullable String endReason(
+      DomainFailures failures,
+      Protection protection,
+      boolean isStored,
+      FailureDomain.@Nullable InstanceCounts counts,
+      long nowMillis) {
+    if (failures.wasDeleted(isStored)) {
+      return "ended by an operator";
+    }
+    if (failures.isPastDeadline(nowMillis)) {
+      return "the maximum duration has elapsed";
+    }
+    if (counts == null) {
+      return null;
+    }
+    boolean withinThreshold = counts.protectedCount() <= protection.threshold() * counts.serving();
+    return failures.hasRecovered(withinThreshold, nowMillis)
+        ? "enough instances resumed their heartbeats"
+        : null;
+  }
+
+  /** Writes the protection if the stored one is missing or has outdated counts. */
+  private void storeIfOutdated(
+      FailureDomain domain,
+      DomainFailures failures,
+      Protection protection,
+      @Nullable Protection stored,
+      FailureDomain.InstanceCounts counts,
+      long nowMillis) {
+    Protection current =
+        counts.protectedCount() > protection.lost()
+            ? protection.withCounts(counts.protectedCount(), counts.serving())
+            : protection;
+    failures.update(current);
+    if (!current.equals(stored)) {
+      submit(domain.protect(current), failures, nowMillis);
+    }
+  }
+
+  /** Submits without waiting. The next review retries a failure. */
+  private void submit(List<Change> changes, DomainFailures failures, long nowMillis) {
+    Path parent = changes.get(0).path().parent();
+    List<Guard> guards = List.of(leaderTerm.fence(), new Guard.Exists(parent));
+    failures.onWriteSubmitted(nowMillis);
+    var unused = store.submit(new Command.Transact(guards, changes));
+  }
+
+  /** Returns the changes that store those of the domains' protections that were never stored. */
+  List<Change> unstoredProtections(
+      Collection<FailureDomain> candidates, State state, long nowMillis) {
+    List<Change> changes = new ArrayList<>();
+    for (FailureDomain domain : candidates) {
+      DomainFailures failures = domains.get(domain);
+      Protection protection = failures == null ? null : failures.protection();
+      if (failures != null
+          && protection != null
+          && !failures.observeStored(storedProtection(domain, state) != null)) {
+        changes.addAll(domain.protect(protection));
+        failures.onWriteSubmitted(nowMillis);
+      }
+    }
+    return changes;
+  }
+
+  int countProtected(Class<? extends FailureDomain> type) {
+    return (int)
+        domains.entrySet().stream()
+            .filter(each -> type.isInstance(each.getKey()) && each.getValue().protection() != null)
+            .count();
+  }
+}

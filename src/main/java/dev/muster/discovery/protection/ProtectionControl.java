@@ -1,0 +1,65 @@
+package dev.muster.discovery.protection;
+
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.instance.DiscoveryErrors;
+import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Lets operators end a mass-failure protection, which starts the grace period of the expired
+ * instances. Thread-safe and non-blocking. Futures fail like those of {@link ReplicatedStore}, or
+ * with a {@link MusterException}.
+ */
+public final class ProtectionControl {
+  private final ReplicatedStore store;
+
+  public ProtectionControl(ReplicatedStore store) {
+    this.store = store;
+  }
+
+  /** Ends a service's protection, if it has one, and yields the resulting revision. */
+  public CompletableFuture<Long> endForService(String namespace, String service) {
+    Path path = Protection.pathOf(InstanceKey.servicePath(namespace, service));
+    return store
+        .linearizable()
+        .thenCompose(
+            state ->
+                NamespaceNodes.exists(state, namespace)
+                    ? end(state, path)
+                    : CompletableFuture.failedFuture(DiscoveryErrors.unknownNamespace(namespace)));
+  }
+
+  /**
+   * Ends a zone's protection, if it has one, and yields the resulting revision.
+   *
+   * @throws InvalidInstanceException if the zone name is invalid
+   */
+  public CompletableFuture<Long> endForZone(String zone) {
+    Path path = new FailureDomain.ZoneDomain(Instance.checkLocality("zone", zone)).protectionPath();
+    return store.linearizable().thenCompose(state -> end(state, path));
+  }
+
+  private CompletableFuture<Long> end(State state, Path path) {
+    Node node = state.tree().find(path);
+    if (node == null) {
+      return CompletableFuture.completedFuture(state.revision());
+    }
+    // A conflict means that the protection has just ended.
+    return GuardedWrites.commit(
+            store,
+            List.of(new Guard.Created(path, node.stat().createdRevision())),
+            List.of(new Change.Delete(path)))
+        .thenApply(revision -> revision == null ? store.local().revision() : revision);
+  }
+}

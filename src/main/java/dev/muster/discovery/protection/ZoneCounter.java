@@ -1,0 +1,121 @@
+package dev.muster.discovery.protection;
+
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the instances in each zone, across all services. The first count takes about a second per
+ * million instances, and later ones recount only the services that changed. Not thread-safe.
+ */
+final class ZoneCounter {
+  private Map<Path, ServiceCounts> byService = new HashMap<>();
+
+  /** A service's counts by zone, as of a subtree revision. */
+  private record ServiceCounts(long revision, Map<String, ZoneCounts> zones) {}
+
+  /**
+   * The instance counts of a zone.
+   *
+   * @param serving the instances that receive traffic
+   * @param eligible the serving instances whose service takes part in zone protection
+   * @param protectedCount the instances that a protection keeps in traffic
+   * @param eligibleProtected the protected instances among those that take part
+   */
+  record ZoneCounts(int all, int serving, int eligible, int protectedCount, int eligibleProtected) {
+    static final ZoneCounts NONE = new ZoneCounts(0, 0, 0, 0, 0);
+
+    ZoneCounts plus(ZoneCounts other) {
+      return new ZoneCounts(
+          all + other.all,
+          serving + other.serving,
+          eligible + other.eligible,
+          protectedCount + other.protectedCount,
+          eligibleProtected + other.eligibleProtected);
+    }
+  }
+
+  void clear() {
+    byService = new HashMap<>();
+  }
+
+  ZoneCounts countZone(String zone, State state) {
+    count(state);
+    ZoneCounts sum = ZoneCounts.NONE;
+    for (ServiceCounts service : byService.values()) {
+      ZoneCounts counts = service.zones.get(zone);
+      sum = counts == null ? sum : sum.plus(counts);
+    }
+    return sum;
+  }
+
+  /** Returns the counts of every zone that has instances. */
+  SortedMap<String, ZoneCounts> countAllZones(State state) {
+    count(state);
+    SortedMap<String, ZoneCounts> all = new TreeMap<>();
+    for (ServiceCounts service : byService.values()) {
+      service.zones.forEach((zone, count) -> all.merge(zone, count, ZoneCounts::plus));
+    }
+    return all;
+  }
+
+  private void count(State state) {
+    Map<Path, ServiceCounts> updated = new HashMap<>();
+    Node services = state.tree().find(InstanceKey.SERVICES);
+    if (services != null) {
+      services
+          .children()
+          .forEach(
+              (namespace, all) ->
+                  all.children()
+                      .forEach(
+                          (name, service) -> {
+                            Path path = InstanceKey.SERVICES.child(namespace).child(name);
+                            updated.put(path, countIfChanged(path, service));
+                          }));
+    }
+    byService = updated;
+  }
+
+  private ServiceCounts countIfChanged(Path path, Node service) {
+    ServiceCounts cached = byService.get(path);
+    long revision = service.stat().subtreeRevision();
+    return cached != null && cached.revision == revision
+        ? cached
+        : new ServiceCounts(revision, count(service));
+  }
+
+  private static Map<String, ZoneCounts> count(Node service) {
+    boolean allowsProtection = allowsProtection(service);
+    Map<String, ZoneCounts> zones = new HashMap<>();
+    for (Node instance : InstanceKey.instances(service).values()) {
+      String zone = StoredInstance.zone(instance.data());
+      if (zone != null) {
+        int serving = InstanceStatus.receivesTraffic(instance, Health.WARNING) ? 1 : 0;
+        int protectedCount = InstanceStatus.isProtected(instance) ? 1 : 0;
+        int eligible = allowsProtection ? serving : 0;
+        ZoneCounts one =
+            new ZoneCounts(1, serving, eligible, protectedCount, eligible * protectedCount);
+        zones.merge(zone, one, ZoneCounts::plus);
+      }
+    }
+    return zones.isEmpty() ? Map.of() : zones;
+  }
+
+  /**
+   * Returns whether a service takes part in zone protection. Disabling its own disables that too.
+   */
+  static boolean allowsProtection(@Nullable Node service) {
+    return ServiceSettings.of(service).protectionThreshold() < 1;
+  }
+}

@@ -1,0 +1,61 @@
+package dev.muster.discovery.protection;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the zones of the registered instances. */
+public final class Zones {
+  /** Has a child for each protected zone, whose data is the {@link Protection}. */
+  static final Path PROTECTED = Path.of("/muster/zones");
+
+  private final ZoneCounter counter = new ZoneCounter();
+
+  /**
+   * A zone with its instance counts across all services.
+   *
+   * @param serving the instances that receive traffic
+   * @param kept the expired instances that a protection keeps in traffic
+   * @param protection null unless the zone is protected
+   */
+  public record Zone(
+      String zone,
+      int instances,
+      int serving,
+      int kept,
+      @JsonProperty("protected") @Nullable Protection protection) {}
+
+  /**
+   * Returns all zones by name. Thread-safe. The first call takes about a second per million
+   * instances, and later ones recount only the services that changed.
+   */
+  public synchronized List<Zone> list(State state) {
+    SortedMap<String, ZoneCounter.ZoneCounts> counts = counter.countAllZones(state);
+    Node protectedZones = state.tree().find(PROTECTED);
+    if (protectedZones != null) {
+      protectedZones
+          .children()
+          .keySet()
+          .forEach(zone -> counts.putIfAbsent(zone, ZoneCounter.ZoneCounts.NONE));
+    }
+    List<Zone> zones = new ArrayList<>();
+    for (Map.Entry<String, ZoneCounter.ZoneCounts> zone : counts.entrySet()) {
+      Node protectionNode = protectedZones == null ? null : protectedZones.child(zone.getKey());
+      ZoneCounter.ZoneCounts count = zone.getValue();
+      zones.add(
+          new Zone(
+              zone.getKey(),
+              count.all(),
+              count.serving(),
+              count.protectedCount(),
+              protectionNode == null ? null : Protection.decode(protectionNode.data())));
+    }
+    return zones;
+  }
+}

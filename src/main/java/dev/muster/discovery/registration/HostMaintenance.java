@@ -1,0 +1,206 @@
+package dev.muster.discovery.registration;
+
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.health.InstanceStatusWriter;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.DiscoveryErrors;
+import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.InstanceAddresses;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.discovery.instance.TextRules;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/**
+ * Puts hosts into maintenance, which takes all current and future instances at an address out of
+ * traffic, in all namespaces.
+ *
+ * <p>The host's record is written first, and then each instance is updated. A registration in
+ * between reads the record itself. Futures fail like those of {@link ReplicatedStore}.
+ */
+public final class HostMaintenance {
+  /** Has a child for each host in maintenance, whose data is the reason. */
+  public static final Path ALL = Path.of("/muster/hosts");
+
+  private static final int BATCH_INSTANCES_MAX = 500;
+
+  private final ReplicatedStore store;
+  private final InstanceStatusWriter statusWriter;
+  private final Executor workers;
+
+  /**
+   * Creates the service. The workers scan all instances, which takes about a second per million.
+   */
+  public HostMaintenance(
+      ReplicatedStore store, InstanceStatusWriter statusWriter, Executor workers) {
+    this.store = store;
+    this.statusWriter = statusWriter;
+    this.workers = workers;
+  }
+
+  /**
+   * The result of beginning or ending a maintenance.
+   *
+   * @param address the host's canonical address
+   * @param instances the number of affected instances
+   * @param revision a revision at which all of them are updated
+   */
+  public record MaintenanceChanged(String address, int instances, long revision) {}
+
+  /**
+   * Begins a maintenance or changes its reason. Repeating it updates any instances that were
+   * missed.
+   *
+   * @throws InvalidInstanceException if the address or the reason is invalid
+   */
+  public CompletableFuture<MaintenanceChanged> begin(String address, String reason) {
+    Path path = path(address);
+    String validReason = TextRules.checkPlain("reason", reason);
+    Limits.between(
+        "host.reason",
+        TextRules.utf8Length(validReason),
+        1,
+        DiscoveryLimits.MAINTENANCE_BYTES_MAX,
+        "bytes");
+    List<Change> changes =
+        List.of(
+            new Change.Ensure(ALL, NodeLifetime.persistent()),
+            new Change.Put(path, Bytes.utf8(validReason), TreePMap.empty()));
+    return store
+        .submit(new Command.Transact(List.of(), changes))
+        .thenCompose(
+            reply -> {
+              if (reply instanceof Reply.Rejected rejected) {
+                DiscoveryErrors.throwUnlessConflict(rejected);
+                throw new IllegalStateException(rejected.detail());
+              }
+              Guard guard = new Guard.Modified(path, ((Reply.Done) reply).revision());
+              return updateInstances(path.name(), validReason, guard);
+            });
+  }
+
+  /** Ends a maintenance. Repeating it updates any instances that an interrupted call missed. */
+  public CompletableFuture<MaintenanceChanged> end(String address) {
+    Path path = path(address);
+    return GuardedWrites.commit(store, List.of(), List.of(new Change.Delete(path)))
+        .thenCompose(
+            revision -> {
+              return updateInstances(path.name(), null, new Guard.Absent(path))
+                  .thenApply(
+                      result -> {
+                        if (revision == null && result.instances() == 0) {
+                          throw DiscoveryErrors.unknownHost(address);
+                        }
+                        return result;
+                      });
+            });
+  }
+
+  /**
+   * Updates the host's instances in batches.
+   *
+   * @param reason the reason, or null to end the maintenance of the instances that are in one
+   * @param guard fails once another call has begun or ended the maintenance
+   */
+  private CompletableFuture<MaintenanceChanged> updateInstances(
+      String host, @Nullable String reason, Guard guard) {
+    return CompletableFuture.supplyAsync(
+            () -> findInstances(host, reason == null, store.local()), workers)
+        .thenCompose(
+            found ->
+                updateInstances(found, 0, reason, guard)
+                    .thenApply(
+                        all ->
+                            new MaintenanceChanged(host, found.size(), store.local().revision())));
+  }
+
+  private CompletableFuture<Void> updateInstances(
+      List<HostedInstance> found, int from, @Nullable String reason, Guard guard) {
+    if (from >= found.size()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    int to = Math.min(found.size(), from + BATCH_INSTANCES_MAX);
+    return CompletableFuture.allOf(
+            found.subList(from, to).stream()
+                .map(
+                    instance ->
+                        statusWriter.update(
+                            instance.key,
+                            instance.created,
+                            List.of(guard),
+                            status ->
+                                status.withMaintenance(
+                                    reason == null ? instance.otherReason : reason)))
+                .toArray(CompletableFuture[]::new))
+        .thenComposeAsync(done -> updateInstances(found, to, reason, guard), workers);
+  }
+
+  /** An affected instance. If it has a second host, that may be in maintenance too. */
+  private record HostedInstance(InstanceKey key, long created, @Nullable String otherReason) {}
+
+  private static List<HostedInstance> findInstances(
+      String host, boolean onlyInMaintenance, State state) {
+    List<HostedInstance> found = new ArrayList<>();
+    Node all = state.tree().find(InstanceKey.SERVICES);
+    if (all == null) {
+      return found;
+    }
+    for (Map.Entry<String, Node> namespace : all.children().entrySet()) {
+      for (Map.Entry<String, Node> service : namespace.getValue().children().entrySet()) {
+        for (Map.Entry<String, Node> instance :
+            InstanceKey.instances(service.getValue()).entrySet()) {
+          if (onlyInMaintenance && !InstanceStatus.isInMaintenance(instance.getValue())) {
+            continue;
+          }
+          String address = StoredInstance.address(instance.getValue().data());
+          String agent = AgentOptions.agentHost(instance.getValue());
+          boolean advertised = InstanceAddresses.canonical(address).equals(host);
+          if (advertised || host.equals(agent)) {
+            String other = advertised ? agent : address;
+            found.add(
+                new HostedInstance(
+                    new InstanceKey(namespace.getKey(), service.getKey(), instance.getKey()),
+                    instance.getValue().stat().createdRevision(),
+                    other == null ? null : maintenanceReason(state, other)));
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Returns the reason why the host is in maintenance, or null if it is not. */
+  public static @Nullable String maintenanceReason(State state, String address) {
+    Node node = state.tree().find(path(address));
+    return node == null ? null : node.data().utf8();
+  }
+
+  /** Returns a guard that holds while the host's maintenance is unchanged since the state. */
+  static Guard unchangedGuard(State state, String address) {
+    Path path = path(address);
+    return GuardedWrites.unchanged(path, state.tree().find(path));
+  }
+
+  private static Path path(String address) {
+    return ALL.child(InstanceAddresses.canonical(InstanceAddresses.check(address)));
+  }
+}

@@ -1,0 +1,90 @@
+package dev.muster.discovery.registration;
+
+import dev.muster.discovery.instance.DiscoveryErrors;
+import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceLimits;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.RetryLoop;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Changes one aspect of a registered instance, and keeps its health, checks and drain. */
+public final class InstanceEdits {
+  private InstanceEdits() {}
+
+  /** Changes the weight or labels, but not the address. Returns the revision of the change. */
+  public static CompletableFuture<Long> edit(
+      ReplicatedStore store, InstanceKey key, UnaryOperator<Instance> change) {
+    return GuardedWrites.retry(key, () -> tryEdit(store, key, change));
+  }
+
+  /** Moves an instance to a session if it belongs to another session with the same owner. */
+  public static CompletableFuture<Long> takeOver(
+      ReplicatedStore store, InstanceKey key, long session, String owner) {
+    return GuardedWrites.retry(key, () -> tryTakeOver(store, key, session, owner));
+  }
+
+  private static CompletableFuture<@Nullable Long> tryEdit(
+      ReplicatedStore store, InstanceKey key, UnaryOperator<Instance> change) {
+    Node node = store.local().tree().find(key.path());
+    if (node == null) {
+      return RetryLoop.retryIfFound(
+          store,
+          latest -> latest.tree().find(key.path()) != null,
+          DiscoveryErrors.unknownInstance(key));
+    }
+    Instance changed = change.apply(StoredInstance.decode(node.data()));
+    InstanceLimits.requireReadable(key, changed, store.local());
+    return submit(
+        store,
+        key,
+        node,
+        new Change.SetData(key.path(), Registration.replaceInstance(node.data(), changed)));
+  }
+
+  private static CompletableFuture<@Nullable Long> tryTakeOver(
+      ReplicatedStore store, InstanceKey key, long session, String owner) {
+    State state = store.local();
+    Node node = state.tree().find(key.path());
+    if (node != null
+        && node.stat().lifetime() instanceof NodeLifetime.Ephemeral life
+        && life.session() != session) {
+      Session previous = state.sessions().get(life.session());
+      if (previous != null && previous.owner().equals(owner)) {
+        return submit(
+            store,
+            key,
+            node,
+            new Change.Delete(key.path()),
+            new Change.Create(
+                key.path(),
+                node.data(),
+                node.attributes(),
+                new NodeLifetime.Ephemeral(session),
+                false));
+      }
+    }
+    return CompletableFuture.<@Nullable Long>completedFuture(state.revision());
+  }
+
+  /** Applies changes if the instance is still as it was read. Returns null to retry. */
+  private static CompletableFuture<@Nullable Long> submit(
+      ReplicatedStore store, InstanceKey key, Node node, Change... changes) {
+    List<Guard> unchanged =
+        List.of(
+            new Guard.Modified(key.path(), node.stat().modifiedRevision()),
+            new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
+    return GuardedWrites.commit(store, unchanged, List.of(changes));
+  }
+}

@@ -1,0 +1,225 @@
+package dev.muster.discovery.registration;
+
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.DiscoveryErrors;
+import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceLifetime;
+import dev.muster.discovery.instance.InstanceLimits;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.Heartbeats;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.RetryLoop;
+import dev.muster.store.session.SessionId;
+import dev.muster.store.session.Sessions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Registers instances, renews their leases and deregisters them. Thread-safe and non-blocking.
+ * Futures fail like those of {@link ReplicatedStore}, or with a {@link MusterException}.
+ */
+public final class InstanceRegistry {
+  private final ReplicatedStore store;
+  private final Sessions sessions;
+  private final Heartbeats heartbeats;
+  private final AddressPolicy policy;
+  private final RegistrationWriter writer;
+
+  /** Uses the default limits. */
+  public InstanceRegistry(
+      ReplicatedStore store,
+      Sessions sessions,
+      Heartbeats heartbeats,
+      AddressPolicy policy,
+      LongSupplier clockMillis) {
+    this(store, sessions, heartbeats, policy, InstanceLimits.DEFAULT, clockMillis);
+  }
+
+  /**
+   * Creates a registry.
+   *
+   * @param policy decides which addresses active checks may probe
+   * @param clockMillis the wall clock for timestamps in the status
+   */
+  public InstanceRegistry(
+      ReplicatedStore store,
+      Sessions sessions,
+      Heartbeats heartbeats,
+      AddressPolicy policy,
+      InstanceLimits limits,
+      LongSupplier clockMillis) {
+    this.store = store;
+    this.sessions = sessions;
+    this.heartbeats = heartbeats;
+    this.policy = policy;
+    this.writer = new RegistrationWriter(store, sessions, heartbeats, limits, clockMillis);
+  }
+
+  /** A renewed lease, valid for {@code ttlMillis} from now. */
+  public record Renewed(InstanceKey key, long session, long ttlMillis, long modifiedRevision) {}
+
+  public record Deregistered(InstanceKey key, long revision) {}
+
+  /**
+   * Registers an instance or updates its registration. An identical registration only renews the
+   * lease.
+   *
+   * @throws InvalidInstanceException if the address policy does not allow its checks
+   */
+  public CompletableFuture<Registered> register(InstanceKey key, Registration registration) {
+    policy.checkRegistration(registration.instance().address(), registration.checks());
+    return GuardedWrites.retry(
+        key,
+        () ->
+            registration.presence() instanceof Presence.Bound bound
+                ? sessions
+                    .keepAlive(bound.session(), bound.secret())
+                    .thenCompose(session -> writer.write(key, registration, session, store.local()))
+                : writer.write(key, registration, null, store.local()));
+  }
+
+  /**
+   * Atomically creates or changes a leased or persistent registration with {@link AgentOptions}.
+   *
+   * @param update receives the current registration, or null if there is none with such options;
+   *     may run several times
+   */
+  public CompletableFuture<Registered> upsert(
+      InstanceKey key, Function<@Nullable Registration, Registration> update) {
+    return GuardedWrites.retry(
+        key,
+        () -> {
+          State state = store.local();
+          Node node = state.tree().find(key.path());
+          Registration updated =
+              update.apply(
+                  node == null
+                      ? null
+                      : Registration.readAgentRegistration(
+                          node, InstanceLifetime.sessionOf(node, state)));
+          return tryRegister(key, updated, state);
+        });
+  }
+
+  /** Stores a leased or persistent registration derived from a state. Yields null on a conflict. */
+  public CompletableFuture<@Nullable Registered> tryRegister(
+      InstanceKey key, Registration registration, State state) {
+    policy.checkRegistration(registration.instance().address(), registration.checks());
+    return writer.write(key, registration, null, state);
+  }
+
+  /**
+   * Renews the instance's lease without writing to the Raft log.
+   *
+   * <p>Fails if a linearizable read does not find the instance. A local read is not enough: it may
+   * have just registered on another node.
+   */
+  public CompletableFuture<Renewed> renew(InstanceKey key) {
+    return GuardedWrites.retry(
+        key,
+        () -> {
+          State state = store.local();
+          Node node = state.tree().find(key.path());
+          return node != null
+              ? renew(key, node, state)
+              : store.confirmed().thenCompose(current -> renew(key, current));
+        });
+  }
+
+  /**
+   * Removes an instance and closes its lease.
+   *
+   * @param modifiedRevision the expected revision for compare-and-delete, or null for any
+   */
+  public CompletableFuture<Deregistered> deregister(
+      InstanceKey key, @Nullable Long modifiedRevision) {
+    return GuardedWrites.retry(key, () -> deregisterOnce(key, modifiedRevision));
+  }
+
+  /** Reports a missing namespace as such, because registering again would not help the client. */
+  private static MusterException notFound(InstanceKey key, State state) {
+    return NamespaceNodes.exists(state, key.namespace())
+        ? DiscoveryErrors.unknownInstance(key)
+        : DiscoveryErrors.unknownNamespace(key.namespace());
+  }
+
+  private CompletableFuture<@Nullable Renewed> renew(InstanceKey key, State linearizable) {
+    Node node = linearizable.tree().find(key.path());
+    return node == null
+        ? CompletableFuture.failedFuture(notFound(key, linearizable))
+        : renew(key, node, linearizable);
+  }
+
+  /** Yields null if the instance has meanwhile registered with another lease. */
+  private CompletableFuture<@Nullable Renewed> renew(InstanceKey key, Node node, State state) {
+    Session session = InstanceLifetime.sessionOf(node, state);
+    if (session == null) {
+      return CompletableFuture.failedFuture(DiscoveryErrors.noLease(key, "it is persistent"));
+    }
+    if (!InstanceLifetime.hasOwnLease(node)) {
+      return CompletableFuture.failedFuture(
+          DiscoveryErrors.noLease(
+              key, "keep session " + SessionId.format(session.id()) + " alive instead"));
+    }
+    return heartbeats
+        .renew(session)
+        .thenApply(
+            recorded -> {
+              State now = store.local();
+              Node current = now == state ? node : now.tree().find(key.path());
+              if (current == null) {
+                throw notFound(key, now);
+              }
+              return InstanceLifetime.belongsTo(current, session.id())
+                  ? new Renewed(
+                      key, session.id(), session.ttlMillis(), current.stat().modifiedRevision())
+                  : null;
+            });
+  }
+
+  private CompletableFuture<@Nullable Deregistered> deregisterOnce(
+      InstanceKey key, @Nullable Long modifiedRevision) {
+    State state = store.local();
+    Node node = state.tree().find(key.path());
+    if (node == null) {
+      return RetryLoop.retryIfFound(
+          store,
+          latest -> latest.tree().find(key.path()) != null,
+          DiscoveryErrors.unknownInstance(key));
+    }
+    List<Guard> guards = new ArrayList<>();
+    guards.add(new Guard.Created(key.path(), node.stat().createdRevision()));
+    if (modifiedRevision != null) {
+      guards.add(new Guard.Modified(key.path(), modifiedRevision));
+    }
+    return store
+        .submit(new Command.Transact(guards, List.of(new Change.Delete(key.path()))))
+        .thenApply(
+            reply -> {
+              if (reply instanceof Reply.Rejected rejected) {
+                if (modifiedRevision != null && rejected.index() == guards.size() - 1) {
+                  throw DiscoveryErrors.conflict(key, modifiedRevision, rejected.actual());
+                }
+                DiscoveryErrors.throwUnlessConflict(rejected);
+                return null;
+              }
+              writer.closeOwnSession(node, state);
+              return new Deregistered(key, ((Reply.Done) reply).revision());
+            });
+  }
+}

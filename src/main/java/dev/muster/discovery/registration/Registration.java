@@ -1,0 +1,236 @@
+package dev.muster.discovery.registration;
+
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.health.check.CheckJson;
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceLifetime;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.Port;
+import dev.muster.discovery.instance.Safeguards;
+import dev.muster.discovery.instance.StatusWording;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+
+/**
+ * A request to register an instance.
+ *
+ * @param checks the active health checks that the cluster runs
+ * @param agent null for an instance that registers itself
+ * @param declared null if the status follows only from heartbeats, checks and drains
+ */
+public record Registration(
+    Instance instance,
+    List<CheckSpec> checks,
+    Presence presence,
+    @Nullable AgentOptions agent,
+    @Nullable DeclaredStatus declared,
+    Safeguards safeguards) {
+  /**
+   * Validates the registration.
+   *
+   * @throws InvalidInstanceException if a check refers to an unknown port, two checks have the same
+   *     id, or a tag contains a comma
+   */
+  public Registration {
+    for (String tag : instance.tags()) {
+      if (tag.indexOf(',') >= 0) {
+        throw new InvalidInstanceException(
+            "tags", "'" + tag + "' contains a comma, which separates tags in queries");
+      }
+    }
+    checks =
+        CheckSpec.checkAll(
+            checks, instance.ports().stream().map(Port::name).collect(Collectors.toSet()));
+  }
+
+  public Registration(
+      Instance instance, List<CheckSpec> checks, Presence presence, @Nullable AgentOptions agent) {
+    this(instance, checks, presence, agent, null, Safeguards.ALL);
+  }
+
+  public Registration(Instance instance, List<CheckSpec> checks, Presence presence) {
+    this(instance, checks, presence, null);
+  }
+
+  /** Creates a registration without active checks. */
+  public Registration(Instance instance, Presence presence) {
+    this(instance, List.of(), presence);
+  }
+
+  /** Returns a registration with the default weight and lease, and no labels. */
+  public static Registration of(String address, int port) {
+    return new Registration(Instance.of(address, port), Presence.Lease.DEFAULT);
+  }
+
+  public Registration with(Presence other) {
+    return new Registration(instance, checks, other, agent, declared, safeguards);
+  }
+
+  public Registration with(List<CheckSpec> others) {
+    return new Registration(instance, others, presence, agent, declared, safeguards);
+  }
+
+  public Registration with(DeclaredStatus status) {
+    return new Registration(instance, checks, presence, agent, status, safeguards);
+  }
+
+  public Registration with(Safeguards others) {
+    return new Registration(instance, checks, presence, agent, declared, others);
+  }
+
+  public Bytes encode() {
+    return encode(null);
+  }
+
+  /** Encodes the instance with the payload that another protocol's client expects to read back. */
+  public Bytes encode(@Nullable String original) {
+    Long graceMillis = presence instanceof Presence.Lease lease ? lease.graceMillis() : null;
+    return StoredInstance.encode(
+        instance, graceMillis, checks.stream().map(CheckJson::toDocument).toList(), original);
+  }
+
+  /** Replaces the address, weight and labels of a stored instance, and keeps everything else. */
+  static Bytes replaceInstance(Bytes stored, Instance instance) {
+    // The grace period is the only part of the presence that is stored with the instance.
+    OptionalLong grace = StoredInstance.graceMillis(stored);
+    var presence =
+        new Presence.Lease(
+            DiscoveryLimits.TTL_MILLIS_DEFAULT, grace.isPresent() ? grace.getAsLong() : null);
+    return new Registration(instance, CheckJson.readStored(stored), presence)
+        .encode(StoredInstance.original(stored));
+  }
+
+  /** Returns whether registering can change the status even if the stored data stays the same. */
+  boolean setsStatus() {
+    return agent != null || declared != null;
+  }
+
+  /**
+   * Returns the attributes of the instance's node after this registration.
+   *
+   * @param before the node that is changed or replaced, if any
+   * @param base its attributes if it is changed, otherwise those of the new {@link
+   *     InstanceLifetime}
+   */
+  PSortedMap<String, String> attributes(
+      @Nullable Node before, PSortedMap<String, String> base, State state, long nowMillis) {
+    InstanceStatus status =
+        withCheckComponents(
+            InstanceStatus.of(agent == null || before == null ? base : before.attributes()),
+            nowMillis);
+    if (declared != null) {
+      status = declared.applyTo(status, nowMillis);
+    } else if (agent == null) {
+      // This is probably a new process, which has not reported its health yet.
+      status =
+          status.with(InstanceStatus.HEARTBEAT, Health.PASSING, "registration changed", nowMillis);
+    } else {
+      if (before == null
+          || !InstanceLifetime.hasOwnLease(before)
+          || !(presence instanceof Presence.Lease)) {
+        status =
+            status.with(
+                InstanceStatus.HEARTBEAT, agent.reported(), InstanceStatus.NOT_CHECKED, nowMillis);
+      } else if (status.isLeaseExpired() && status.protectedBy() == null) {
+        // Registering renews the lease, but only a heartbeat restores the health.
+        status = status.with(InstanceStatus.HEARTBEAT, Health.CRITICAL, "lease expired", nowMillis);
+      }
+      status =
+          status
+              .with(
+                  InstanceStatus.LEASE, Health.PASSING, StatusWording.HEARTBEATS_RESUMED, nowMillis)
+              .withProtection(null);
+    }
+    String maintenance =
+        hosts()
+            .map(host -> HostMaintenance.maintenanceReason(state, host))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
+    return AgentOptions.store(
+        agent, safeguards.writeTo(status.withMaintenance(maintenance).writeTo(base)));
+  }
+
+  /**
+   * Returns the guards under which the result of {@link #attributes} is still valid. Fails if a
+   * member could not read the checks.
+   */
+  List<Guard> guards(InstanceKey key, @Nullable Node before, State state) {
+    if (!state.settings().has(Feature.EXTENDED_CATALOG)
+        && checks.stream().anyMatch(CheckSpec::isExtended)) {
+      throw new InvalidInstanceException(
+          "checks",
+          "a request body, PUT, PATCH, DELETE or a timeout above the interval needs all members of the cluster to be upgraded");
+    }
+    List<Guard> guards =
+        new ArrayList<>(hosts().map(host -> HostMaintenance.unchangedGuard(state, host)).toList());
+    if (setsStatus() && before != null) {
+      guards.add(new Guard.Modified(key.path(), before.stat().modifiedRevision()));
+    }
+    return guards;
+  }
+
+  private Stream<String> hosts() {
+    return agent == null
+        ? Stream.of(instance.address())
+        : Stream.of(instance.address(), agent.host());
+  }
+
+  /** Reads a stored registration. Returns null unless it has {@link AgentOptions}. */
+  static @Nullable Registration readAgentRegistration(Node node, @Nullable Session lease) {
+    String host = AgentOptions.agentHost(node);
+    if (host == null) {
+      return null;
+    }
+    return new Registration(
+        StoredInstance.decode(node.data()),
+        CheckJson.readStored(node.data()),
+        lease == null
+            ? new Presence.Persistent()
+            : new Presence.Lease(
+                lease.ttlMillis(),
+                StoredInstance.graceMillis(node.data()).orElse(lease.ttlMillis())),
+        new AgentOptions(
+            host,
+            InstanceStatus.of(node).health(InstanceStatus.HEARTBEAT),
+            AgentOptions.removeAfterMillisOf(node)));
+  }
+
+  /** Gives new checks their initial health, and drops the components of removed checks. */
+  InstanceStatus withCheckComponents(InstanceStatus before, long nowMillis) {
+    InstanceStatus status = before;
+    for (CheckSpec check : checks) {
+      String component = InstanceStatus.CHECK + check.settings().id();
+      if (!before.components().containsKey(component)) {
+        status =
+            status.with(
+                component, check.settings().initial(), InstanceStatus.NOT_CHECKED, nowMillis);
+      }
+    }
+    return status.retainComponents(this::hasSource, nowMillis);
+  }
+
+  private boolean hasSource(String component) {
+    return !component.startsWith(InstanceStatus.CHECK)
+        || checks.stream()
+            .anyMatch(check -> component.equals(InstanceStatus.CHECK + check.settings().id()));
+  }
+}

@@ -1,0 +1,243 @@
+package dev.muster.discovery.registration;
+
+import dev.muster.discovery.instance.DiscoveryErrors;
+import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceLifetime;
+import dev.muster.discovery.instance.InstanceLimits;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.Heartbeats;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.RetryLoop;
+import dev.muster.store.session.Sessions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Makes one attempt to store a registration, and opens and closes the instance's own lease. */
+final class RegistrationWriter {
+  private final ReplicatedStore store;
+  private final Sessions sessions;
+  private final Heartbeats heartbeats;
+  private final InstanceLimits limits;
+  private final LongSupplier clockMillis;
+
+  RegistrationWriter(
+      ReplicatedStore store,
+      Sessions sessions,
+      Heartbeats heartbeats,
+      InstanceLimits limits,
+      LongSupplier clockMillis) {
+    this.store = store;
+    this.sessions = sessions;
+    this.heartbeats = heartbeats;
+    this.limits = limits;
+    this.clockMillis = clockMillis;
+  }
+
+  /** Stores the registration. Yields null on a conflict, so that the caller can retry. */
+  CompletableFuture<@Nullable Registered> write(
+      InstanceKey key, Registration registration, @Nullable Session bound, State state) {
+    if (!NamespaceNodes.exists(state, key.namespace())) {
+      return RetryLoop.retryIfFound(
+          store,
+          latest -> NamespaceNodes.exists(latest, key.namespace()),
+          DiscoveryErrors.unknownNamespace(key.namespace()));
+    }
+    limits.check(key, registration.instance(), state);
+    Node node = state.tree().find(key.path());
+    Session currentSession = InstanceLifetime.sessionOf(node, state);
+    if (node != null && keepsLifetime(node, currentSession, registration.presence())) {
+      return update(key, node, state, currentSession, registration);
+    }
+    if (node == null) {
+      Admission.checkQuota(key, state);
+    }
+    Creation creation = new Creation(key, node, state, registration, clockMillis.getAsLong());
+    return registration.presence() instanceof Presence.Lease lease
+        ? createWithLease(creation, lease)
+        : create(creation, bound);
+  }
+
+  /**
+   * A registration that creates a new node.
+   *
+   * @param before the node that it replaces, if any
+   */
+  private record Creation(
+      InstanceKey key,
+      @Nullable Node before,
+      State state,
+      Registration registration,
+      long nowMillis) {
+
+    List<Guard> guards() {
+      List<Guard> guards = new ArrayList<>();
+      guards.add(new Guard.Exists(NamespaceNodes.path(key.namespace())));
+      guards.add(
+          before == null
+              ? new Guard.Absent(key.path())
+              : new Guard.Created(key.path(), before.stat().createdRevision()));
+      guards.addAll(registration.guards(key, before, state));
+      return guards;
+    }
+
+    List<Change> changes(InstanceLifetime lifetime) {
+      List<Change> changes = new ArrayList<>();
+      changes.add(new Change.Ensure(key.servicePath(), NodeLifetime.container()));
+      if (before != null) {
+        changes.add(new Change.Delete(key.path()));
+      }
+      changes.add(
+          new Change.Create(
+              key.path(),
+              registration.encode(),
+              registration.attributes(before, lifetime.attributes(), state, nowMillis),
+              lifetime.life(),
+              false));
+      return changes;
+    }
+  }
+
+  private static boolean keepsLifetime(Node node, @Nullable Session session, Presence presence) {
+    if (presence instanceof Presence.Lease lease) {
+      return session != null
+          && InstanceLifetime.hasOwnLease(node)
+          && session.ttlMillis() == lease.ttlMillis();
+    }
+    if (presence instanceof Presence.Bound bound) {
+      return session != null
+          && !InstanceLifetime.hasOwnLease(node)
+          && session.id() == bound.session();
+    }
+    return !node.stat().lifetime().isEphemeral();
+  }
+
+  /** Updates the instance in place. It keeps its node and its session. */
+  private CompletableFuture<@Nullable Registered> update(
+      InstanceKey key,
+      Node node,
+      State state,
+      @Nullable Session session,
+      Registration registration) {
+    Bytes data = registration.encode();
+    var attributes =
+        registration.attributes(node, node.attributes(), state, clockMillis.getAsLong());
+    boolean sameAttributes = attributes.equals(node.attributes());
+    // The lease is renewed before the write, so that a failed renewal means that nothing was done.
+    CompletableFuture<State> renewal =
+        session != null && registration.presence() instanceof Presence.Lease
+            ? heartbeats.renew(session).thenApply(recorded -> store.local())
+            : null;
+    if (node.data().equals(data) && (!registration.setsStatus() || sameAttributes)) {
+      return (renewal == null ? store.confirmed() : renewal)
+          .thenApply(current -> ifUnchanged(key, node, session, current));
+    }
+    List<Guard> guards = new ArrayList<>();
+    guards.add(new Guard.Created(key.path(), node.stat().createdRevision()));
+    if (session != null) {
+      guards.add(new Guard.SessionAlive(session.id()));
+    }
+    guards.addAll(registration.guards(key, node, state));
+    guards.add(new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
+    Change change =
+        sameAttributes
+            ? new Change.SetData(key.path(), data)
+            : new Change.Put(key.path(), data, attributes);
+    return (renewal == null ? CompletableFuture.completedFuture(state) : renewal)
+        .thenCompose(renewed -> GuardedWrites.commit(store, guards, List.of(change)))
+        .thenApply(
+            revision ->
+                revision == null ? null : Registered.of(key, false, session, revision, revision));
+  }
+
+  /**
+   * Completes an identical registration without writing to the Raft log. Yields null if a
+   * linearizable read shows that the instance has changed or expired, because this node may lag.
+   */
+  private static @Nullable Registered ifUnchanged(
+      InstanceKey key, Node node, @Nullable Session session, State linearizable) {
+    long modified = node.stat().modifiedRevision();
+    Node current = linearizable.tree().find(key.path());
+    return current != null && current.stat().modifiedRevision() == modified
+        ? Registered.of(key, false, session, modified, linearizable.revision())
+        : null;
+  }
+
+  /**
+   * Submits the session and the node together, so that a registration takes one Raft round trip.
+   */
+  private CompletableFuture<@Nullable Registered> createWithLease(
+      Creation creation, Presence.Lease lease) {
+    Command.OpenSession open =
+        sessions.newSession(lease.ttlMillis(), InstanceLifetime.owner(creation.key));
+    Command.Transact transact =
+        new Command.Transact(
+            creation.guards(), creation.changes(InstanceLifetime.ownLease(open.id())));
+    CompletableFuture<Reply> openReply = store.submit(open);
+    CompletableFuture<Reply> createReply = store.submit(transact);
+    return openReply.thenCombine(
+        createReply,
+        (opened, created) -> {
+          if (opened instanceof Reply.Rejected rejected) {
+            DiscoveryErrors.throwUnlessConflict(rejected);
+            return null;
+          }
+          if (created instanceof Reply.Rejected rejected) {
+            closeSession(open.id());
+            DiscoveryErrors.throwUnlessConflict(rejected);
+            return null;
+          }
+          closeOwnSession(creation.before, creation.state);
+          long revision = ((Reply.Done) created).revision();
+          return new Registered(
+              creation.key,
+              creation.before == null,
+              open.id(),
+              open.ttlMillis(),
+              revision,
+              revision);
+        });
+  }
+
+  private CompletableFuture<@Nullable Registered> create(
+      Creation creation, @Nullable Session bound) {
+    InstanceLifetime lifetime =
+        bound == null ? InstanceLifetime.persistent() : InstanceLifetime.boundTo(bound.id());
+    return GuardedWrites.commit(store, creation.guards(), creation.changes(lifetime))
+        .thenApply(
+            revision -> {
+              if (revision == null) {
+                return null;
+              }
+              closeOwnSession(creation.before, creation.state);
+              return Registered.of(
+                  creation.key, creation.before == null, bound, revision, revision);
+            });
+  }
+
+  /** Ends the lease of an instance that was replaced or removed. */
+  void closeOwnSession(@Nullable Node node, State state) {
+    Session session = InstanceLifetime.sessionOf(node, state);
+    if (session != null && node != null && InstanceLifetime.hasOwnLease(node)) {
+      closeSession(session.id());
+    }
+  }
+
+  /** Closes a session without waiting. If that fails, the session owns nothing and expires. */
+  @SuppressWarnings("FutureReturnValueIgnored")
+  private void closeSession(long session) {
+    store.submit(new Command.CloseSessions(List.of(), List.of(session)));
+  }
+}

@@ -1,0 +1,35 @@
+package dev.muster.format;
+
+import java.math.BigInteger;
+import java.util.regex.Pattern;
+
+/** Reads numbers of bounded length. */
+public final class NumberLiterals {
+  /**
+   * Matches a JSON number that is short enough to parse cheaply. Group 1 is the fraction and
+   * exponent.
+   */
+  public static final Pattern LITERAL =
+      Pattern.compile("-?(?:0|[1-9]\\d{0,99})((?:\\.\\d{1,99})?(?:[eE][+-]?\\d{1,3})?)");
+
+  /** Returns the integer in canonical decimal form, without a plus sign or leading zeros. */
+  public static String canonicalInteger(String digits, int radix, Span span) {
+    checkLength(digits, span);
+    return new BigInteger(digits, radix).toString();
+  }
+
+  public static void checkLength(String number, Span span) {
+    if (number.length() > FormatLimits.NUMBER_CHARS_MAX) {
+      throw new FormatException(
+          Problem.at(
+              span,
+              "A number of "
+                  + number.length()
+                  + " digits; "
+                  + FormatLimits.NUMBER_CHARS_MAX
+                  + " are allowed."));
+    }
+  }
+
+  private NumberLiterals() {}
+}

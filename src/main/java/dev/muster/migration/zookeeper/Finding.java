@@ -1,4 +1,0 @@
-package dev.muster.migration.zookeeper;
-
-/** A znode that was not imported, or that differs between two servers. */
-public record Finding(String path, String reason) {}

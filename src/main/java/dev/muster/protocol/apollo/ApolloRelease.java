@@ -1,0 +1,100 @@
+package dev.muster.protocol.apollo;
+
+import dev.muster.config.transfer.archive.ApolloNames;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.format.Format;
+import dev.muster.format.FormatException;
+import dev.muster.format.edit.PropertyText;
+import dev.muster.format.parse.Document;
+import dev.muster.format.parse.PropertyView;
+import dev.muster.protocol.http.Numbers;
+import dev.muster.service.config.fallback.FallbackService.SelectedItem;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * An Apollo namespace as one client sees it.
+ *
+ * @param items at least one; a later one overrides an earlier one
+ */
+record ApolloRelease(List<SelectedItem> items, long version) {
+  /** Returns the version in a release key, or -1 if Muster did not issue the key. */
+  static long versionOf(String key) {
+    int dot = key.indexOf('.');
+    return dot < 0 ? -1 : Numbers.parseNonNegative(key.substring(0, dot));
+  }
+
+  String key() {
+    return version + "." + fingerprint();
+  }
+
+  /** Returns whether a key stands for the same content, even if the version has moved since. */
+  boolean matches(String key) {
+    return key.endsWith("." + fingerprint());
+  }
+
+  SelectedItem top() {
+    return items.get(items.size() - 1);
+  }
+
+  boolean isProperties() {
+    return top().name().endsWith(ApolloNames.PROPERTIES);
+  }
+
+  /**
+   * Returns the merged properties or, for other formats, the text under the key {@code content}.
+   */
+  Map<String, String> configurations() {
+    if (!isProperties()) {
+      return Map.of("content", text(top()));
+    }
+    Map<String, String> merged = new LinkedHashMap<>();
+    for (SelectedItem item : items) {
+      try {
+        for (Document document : Document.parseAll(Format.PROPERTIES, item.content().utf8())) {
+          PropertyView.of(document).forEach((key, property) -> merged.put(key, property.value()));
+        }
+      } catch (FormatException malformed) {
+        throw unreadable(item, "a properties file");
+      }
+    }
+    return merged;
+  }
+
+  String asProperties() {
+    return configurations().entrySet().stream()
+        .map(entry -> PropertyText.line(entry.getKey(), entry.getValue()) + "\n")
+        .collect(Collectors.joining());
+  }
+
+  String asRaw() {
+    return isProperties() ? asProperties() : text(top());
+  }
+
+  /** Includes the names, because items that were published together share a revision. */
+  private UUID fingerprint() {
+    String revisions =
+        items.stream()
+            .map(item -> item.revision() + " " + item.name())
+            .collect(Collectors.joining("\n"));
+    return UUID.nameUUIDFromBytes(revisions.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String text(SelectedItem item) {
+    String text = item.content().text();
+    if (text == null) {
+      throw unreadable(item, "text");
+    }
+    return text;
+  }
+
+  private static MusterException unreadable(SelectedItem item, String expected) {
+    return new MusterException(
+        ErrorCode.UNREADABLE_LAYER, "Item '" + item.name() + "' is not " + expected + ".");
+  }
+}

@@ -1,0 +1,19 @@
+package dev.muster.protocol.dns;
+
+import dev.muster.service.discovery.PublicCatalog.Snapshot;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+
+/** A domain that this server is authoritative for. Thread-safe. */
+interface AuthoritativeZone {
+  Name domain();
+
+  /** Returns whether the lookup takes more than about two milliseconds. */
+  boolean isSlow(Snapshot snapshot, Name name);
+
+  /** Looks up a name within the domain. Owner names preserve the question's case. */
+  MusterZone.LookupResult find(Snapshot snapshot, Name name, int type);
+
+  /** Returns the SOA record, which sets the negative-caching TTL (RFC 2308). */
+  Record soaRecord(Snapshot snapshot);
+}

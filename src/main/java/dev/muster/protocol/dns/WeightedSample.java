@@ -1,0 +1,43 @@
+package dev.muster.protocol.dns;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.function.DoubleSupplier;
+
+/**
+ * Weighted random sampling without replacement (Efraimidis and Spirakis, 2006). Heavier items tend
+ * to come first. Items of weight 0 are drawn only if all weights are 0.
+ */
+final class WeightedSample {
+  private WeightedSample() {}
+
+  private record Candidate<T>(T item, double time) {}
+
+  /**
+   * Returns up to {@code max} items in weighted random order.
+   *
+   * @param random a source of uniform random numbers in [0, 1)
+   */
+  static <T> List<T> of(Map<T, Integer> weights, int max, DoubleSupplier random) {
+    boolean allZero = weights.values().stream().allMatch(weight -> weight == 0);
+    // A max-heap, so that the latest time is evicted first.
+    PriorityQueue<Candidate<T>> earliest =
+        new PriorityQueue<>(Comparator.<Candidate<T>>comparingDouble(Candidate::time).reversed());
+    for (Map.Entry<T, Integer> entry : weights.entrySet()) {
+      int weight = allZero ? 1 : entry.getValue();
+      if (weight > 0) {
+        // An exponentially distributed time, with the weight as its rate.
+        earliest.add(new Candidate<>(entry.getKey(), -Math.log(1 - random.getAsDouble()) / weight));
+        if (earliest.size() > max) {
+          earliest.remove();
+        }
+      }
+    }
+    List<Candidate<T>> sampled = new ArrayList<>(earliest);
+    sampled.sort(Comparator.comparingDouble(Candidate::time));
+    return sampled.stream().map(Candidate::item).toList();
+  }
+}

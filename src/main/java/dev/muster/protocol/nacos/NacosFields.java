@@ -1,0 +1,139 @@
+package dev.muster.protocol.nacos;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.config.transfer.archive.NacosItems;
+import dev.muster.error.MusterException;
+import dev.muster.protocol.http.Json;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.store.core.Limits;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The fields of a gRPC request or the parameters of an HTTP request. As in Nacos, an absent, null
+ * or empty field has its default value.
+ *
+ * @param defaultNamespace the Muster namespace for Nacos' {@code public} namespace
+ */
+record NacosFields(JsonNode json, String defaultNamespace) {
+  static NacosFields of(Exchange exchange) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    exchange.parameterNames().forEach(name -> json.put(name, exchange.parameter(name, "")));
+    return new NacosFields(json, exchange.namespace());
+  }
+
+  /** Returns the namespace as the client wrote it. Each API has its own name for the field. */
+  String tenant() {
+    return text("tenant", text("namespaceId", text("namespace")));
+  }
+
+  String namespace() {
+    String tenant = tenant();
+    return tenant.isEmpty() || tenant.equals("public") ? defaultNamespace : tenant;
+  }
+
+  String group() {
+    return text("group", text("groupName", NacosItems.DEFAULT_GROUP));
+  }
+
+  String text(String name) {
+    return text(name, "");
+  }
+
+  String text(String name, String defaultValue) {
+    JsonNode value = json.path(name);
+    if (value.isContainerNode()) {
+      throw MusterException.invalidParameter(name, "must not be an object or an array");
+    }
+    return value.isNull() || value.asText().isEmpty() ? defaultValue : value.asText();
+  }
+
+  String required(String name) {
+    String value = text(name);
+    if (value.isEmpty()) {
+      throw MusterException.invalidParameter(name, "is required");
+    }
+    return value;
+  }
+
+  boolean flag(String name, boolean defaultValue) {
+    return switch (text(name).toLowerCase(Locale.ROOT)) {
+      case "" -> defaultValue;
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw MusterException.invalidParameter(name, "must be true or false");
+    };
+  }
+
+  int integer(String name, int defaultValue) {
+    return text(name).isEmpty() ? defaultValue : integer(name);
+  }
+
+  int integer(String name) {
+    try {
+      return Integer.parseInt(required(name));
+    } catch (NumberFormatException malformed) {
+      throw MusterException.invalidParameter(name, "must be an integer");
+    }
+  }
+
+  /** Returns a nested object, which HTTP clients send as JSON text or as {@code a=1,b=2}. */
+  NacosFields object(String name) {
+    if (json.path(name).isObject()) {
+      return new NacosFields(json.path(name), defaultNamespace);
+    }
+    String text = text(name).strip();
+    if (text.startsWith("{")) {
+      return new NacosFields(Json.decode(text.getBytes(UTF_8), JsonNode.class), defaultNamespace);
+    }
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    if (!text.isEmpty() && !text.equals("null")) {
+      for (String pair : text.split(",", -1)) {
+        String[] parts = pair.split("=", 2);
+        if (parts.length < 2) {
+          throw MusterException.invalidParameter(name, "must be a JSON object");
+        }
+        object.put(parts[0], parts[1]);
+      }
+    }
+    return new NacosFields(object, defaultNamespace);
+  }
+
+  List<NacosFields> list(String name, int sizeMax) {
+    // HTTP clients send an array as JSON text.
+    JsonNode array =
+        json.path(name).isTextual()
+            ? Json.decode(text(name).getBytes(UTF_8), JsonNode.class)
+            : json.path(name);
+    if (!array.isArray()) {
+      throw MusterException.invalidParameter(name, "must be an array");
+    }
+    Limits.atMost("nacos." + name, array.size(), sizeMax, "entries");
+    return array.valueStream().map(entry -> new NacosFields(entry, defaultNamespace)).toList();
+  }
+
+  /** Returns a copy in which a field that is absent or empty has this value. */
+  NacosFields withDefault(String name, String value) {
+    ObjectNode copy = JsonNodeFactory.instance.objectNode();
+    json.forEachEntry(copy::set);
+    return new NacosFields(copy.put(name, text(name, value)), defaultNamespace);
+  }
+
+  /** Returns all fields that are not null. */
+  SortedMap<String, String> toMap() {
+    SortedMap<String, String> map = new TreeMap<>();
+    json.forEachEntry(
+        (name, value) -> {
+          if (!value.isNull()) {
+            map.put(name, text(name));
+          }
+        });
+    return map;
+  }
+}

@@ -1,0 +1,75 @@
+package dev.muster.protocol.nacos;
+
+import dev.muster.error.MusterException;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.Routes;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.store.core.Bytes;
+import io.smallrye.mutiny.Uni;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+
+/** The conventions of Nacos' HTTP APIs. Version 1 returns bare values, later ones an envelope. */
+final class NacosHttp {
+  /** Fits the largest item, percent-encoded. */
+  static final int CONFIG_FORM_BYTES_MAX =
+      3 * RequestLimits.BODY_BYTES_MAX + RequestLimits.JSON_BODY_BYTES_MAX;
+
+  private static final String FORM_READ = "nacos.formRead";
+  private static final Pattern ENVELOPED = Pattern.compile("/nacos/+v[23]/");
+
+  private NacosHttp() {}
+
+  /** Creates a handler for parameters from the query string and a small form body. */
+  static Routes.Handler form(BiFunction<Exchange, NacosFields, Uni<HttpResult>> handler) {
+    return form(RequestLimits.JSON_BODY_BYTES_MAX, handler);
+  }
+
+  static Routes.Handler form(
+      int bytesMax, BiFunction<Exchange, NacosFields, Uni<HttpResult>> handler) {
+    return exchange ->
+        readForm(exchange, bytesMax).chain(() -> handler.apply(exchange, NacosFields.of(exchange)));
+  }
+
+  /** Reads the form, unless it has been read for its credentials. */
+  static Uni<Exchange> readForm(Exchange exchange, int bytesMax) {
+    if (exchange.context().get(FORM_READ) != null) {
+      return Uni.createFrom().item(exchange);
+    }
+    exchange.context().put(FORM_READ, true);
+    return exchange.form(bytesMax);
+  }
+
+  static Uni<HttpResult> respond(Exchange exchange, Uni<? extends Versioned<?>> read) {
+    return read.flatMap(result -> Workers.run(result.large(), () -> ok(exchange, result.get())));
+  }
+
+  static HttpResult ok(Exchange exchange, Object data) {
+    if (hasEnvelope(exchange.context())) {
+      return HttpResult.of(200).withJson(Map.of("code", 0, "message", "success", "data", data));
+    }
+    return data instanceof String || data instanceof Boolean
+        ? text(200, data.toString())
+        : HttpResult.of(200).withJson(data);
+  }
+
+  static HttpResult error(RoutingContext context, int status, MusterException error) {
+    return hasEnvelope(context)
+        ? HttpResult.of(status)
+            .withJson(Map.of("code", NacosErrors.envelopeCode(error), "message", error.detail()))
+        : text(status, error.detail());
+  }
+
+  private static HttpResult text(int status, String text) {
+    return HttpResult.of(status).withContent("text/plain;charset=UTF-8", Bytes.utf8(text));
+  }
+
+  private static boolean hasEnvelope(RoutingContext context) {
+    return ENVELOPED.matcher(context.request().path()).find();
+  }
+}

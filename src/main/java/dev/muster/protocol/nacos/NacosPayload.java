@@ -1,0 +1,100 @@
+package dev.muster.protocol.nacos;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.WireFormat;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.protocol.http.Json;
+import dev.muster.store.core.Limits;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The envelope of every gRPC message. Its body is JSON, so it needs no generated classes.
+ *
+ * <pre>{@code
+ * message Payload  { Metadata metadata = 2; google.protobuf.Any body = 3; }
+ * message Metadata { string type = 3; map<string, string> headers = 7; string clientIp = 8; }
+ * }</pre>
+ */
+record NacosPayload(String type, String clientIp, String accessToken, JsonNode body) {
+  private static final int METADATA = 2;
+  private static final int BODY = 3;
+  private static final int TYPE = 3;
+  private static final int HEADERS = 7;
+  private static final int CLIENT_IP = 8;
+  private static final int KEY = 1;
+  private static final int VALUE = 2;
+  private static final int METADATA_BYTES_MAX = 16 << 10;
+
+  static NacosPayload decode(Buffer message) {
+    try {
+      ByteString payload = UnsafeByteOperations.unsafeWrap(message.getBytes());
+      ByteString metadata = field(payload, METADATA);
+      Limits.atMost("nacos.headers", metadata.size(), METADATA_BYTES_MAX, "bytes");
+      String token = "";
+      for (ByteString header : repeated(metadata, HEADERS)) {
+        if (field(header, KEY).toStringUtf8().equalsIgnoreCase("accessToken")) {
+          token = field(header, VALUE).toStringUtf8();
+        }
+      }
+      return new NacosPayload(
+          field(metadata, TYPE).toStringUtf8(),
+          field(metadata, CLIENT_IP).toStringUtf8(),
+          token,
+          Json.decode(field(field(payload, BODY), VALUE).toByteArray(), JsonNode.class));
+    } catch (IOException malformed) {
+      throw new MusterException(ErrorCode.MALFORMED_BODY, "The message is not a Nacos payload.");
+    }
+  }
+
+  static Buffer encode(String type, Map<String, Object> body) {
+    ByteString metadata = message(TYPE, ByteString.copyFromUtf8(type));
+    ByteString any = message(VALUE, UnsafeByteOperations.unsafeWrap(Json.encode(body)));
+    return Buffer.buffer(message(METADATA, metadata).concat(message(BODY, any)).toByteArray());
+  }
+
+  String requestId() {
+    return body.path("requestId").asText("");
+  }
+
+  /** Omits the token. */
+  @Override
+  public String toString() {
+    return type;
+  }
+
+  /** Encodes a message with one field. Concatenating messages merges their fields. */
+  static ByteString message(int number, ByteString value) {
+    return UnknownFieldSet.newBuilder()
+        .mergeLengthDelimitedField(number, value)
+        .build()
+        .toByteString();
+  }
+
+  private static ByteString field(ByteString message, int number) throws IOException {
+    List<ByteString> values = repeated(message, number);
+    return values.isEmpty() ? ByteString.EMPTY : values.get(values.size() - 1);
+  }
+
+  private static List<ByteString> repeated(ByteString message, int number) throws IOException {
+    List<ByteString> values = new ArrayList<>(1);
+    CodedInputStream input = message.newCodedInput();
+    input.enableAliasing(true);
+    for (int tag = input.readTag(); tag != 0; tag = input.readTag()) {
+      if (tag == (number << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
+        values.add(input.readBytes());
+      } else {
+        input.skipField(tag);
+      }
+    }
+    return values;
+  }
+}

@@ -1,0 +1,149 @@
+package dev.muster.protocol.zookeeper;
+
+import dev.muster.store.core.Bytes;
+import io.vertx.core.buffer.Buffer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.proto.ReplyHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Buffers a client's responses and events as length-prefixed frames, in revision order. An event is
+ * held back while the client has writes in flight that may precede it. Thread-safe.
+ */
+final class OutputBuffer {
+  /** The memory overhead of a queued event, excluding its frame. */
+  private static final long EVENT_BYTES = 64;
+
+  private final Frames frames = new Frames();
+  private final BinaryOutputArchive archive = BinaryOutputArchive.getArchive(frames);
+  private final Deque<QueuedEvent> events = new ArrayDeque<>();
+  private long eventBytes;
+  private long responseCount;
+
+  private record QueuedEvent(long revision, Bytes frame) {}
+
+  /** Queues an event. Must be called in revision order. */
+  synchronized void addEvent(long revision, byte[] frame) {
+    events.add(new QueuedEvent(revision, Bytes.wrap(frame)));
+    eventBytes += frame.length;
+  }
+
+  /** Moves the events up to and including a revision to the send buffer. */
+  synchronized void releaseEvents(long revision) {
+    for (QueuedEvent first = events.peek();
+        first != null && first.revision <= revision;
+        first = events.peek()) {
+      events.remove();
+      eventBytes -= first.frame.length();
+      addRaw(first.frame.array());
+    }
+  }
+
+  /** Adds a response, after all events up to its zxid. */
+  synchronized void addResponse(int xid, long zxid, int error, @Nullable Record body) {
+    releaseEvents(zxid);
+    responseCount++;
+    int start = frames.begin();
+    try {
+      new ReplyHeader(xid, zxid, error).serialize(archive, "header");
+      if (body != null) {
+        body.serialize(archive, "response");
+      }
+    } catch (IOException impossible) {
+      throw new UncheckedIOException("Failed to write to an in-memory buffer.", impossible);
+    }
+    frames.end(start);
+  }
+
+  synchronized long responseCount() {
+    return responseCount;
+  }
+
+  /** Adds bytes without framing them. */
+  synchronized void addRaw(byte[] bytes) {
+    frames.write(bytes, 0, bytes.length);
+  }
+
+  /**
+   * Drains the send buffer, or returns null if it is empty.
+   *
+   * @param allEvents whether to release all events, because no pending response can precede them
+   */
+  synchronized @Nullable Buffer drain(boolean allEvents) {
+    if (allEvents) {
+      releaseEvents(Long.MAX_VALUE);
+    }
+    if (frames.size() == 0) {
+      return null;
+    }
+    Buffer drained = Buffer.buffer(frames.toByteArray());
+    frames.reset();
+    return drained;
+  }
+
+  /** Returns the size of the send buffer, excluding held-back events. */
+  synchronized int readyBytes() {
+    return frames.size();
+  }
+
+  synchronized long size() {
+    return frames.size() + eventBytes;
+  }
+
+  /** Estimates the heap in use. An event's frame may be shared with other clients. */
+  synchronized long memoryBytes() {
+    return frames.capacity() + eventBytes + events.size() * EVENT_BYTES;
+  }
+
+  /** Encodes a standalone frame, for messages that have no header or go to many clients. */
+  static byte[] encode(Record... records) {
+    Frames frame = new Frames();
+    int start = frame.begin();
+    try {
+      for (Record each : records) {
+        each.serialize(BinaryOutputArchive.getArchive(frame), "record");
+      }
+    } catch (IOException impossible) {
+      throw new UncheckedIOException("Failed to write to an in-memory buffer.", impossible);
+    }
+    frame.end(start);
+    return frame.toByteArray();
+  }
+
+  private static final class Frames extends ByteArrayOutputStream {
+    private static final int RETAINED_BYTES_MAX = 4 << 10;
+
+    /** Shrinks the buffer after a large response. */
+    @Override
+    public synchronized void reset() {
+      super.reset();
+      if (buf.length > RETAINED_BYTES_MAX) {
+        buf = new byte[1 << 10];
+      }
+    }
+
+    int capacity() {
+      return buf.length;
+    }
+
+    /** Reserves the length prefix. */
+    int begin() {
+      int start = count;
+      write(new byte[Integer.BYTES], 0, Integer.BYTES);
+      return start;
+    }
+
+    void end(int start) {
+      int length = count - start - Integer.BYTES;
+      for (int i = 0; i < Integer.BYTES; i++) {
+        buf[start + i] = (byte) (length >>> (24 - 8 * i));
+      }
+    }
+  }
+}

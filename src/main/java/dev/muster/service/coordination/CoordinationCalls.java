@@ -1,0 +1,147 @@
+package dev.muster.service.coordination;
+
+import dev.muster.access.permission.Address;
+import dev.muster.coordination.PrimitiveKey;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.Wait;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.session.Sessions;
+import dev.muster.store.watch.Changes;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The reads, session checks and waits that all coordination services share. */
+@Singleton
+class CoordinationCalls {
+  private final BlockingQueries queries;
+  private final Sessions sessions;
+  private final ReplicatedStore store;
+
+  CoordinationCalls(BlockingQueries queries, Sessions sessions, ReplicatedStore store) {
+    this.queries = queries;
+    this.sessions = sessions;
+    this.store = store;
+  }
+
+  static Address address(PrimitiveKey key) {
+    return Addresses.namespace(key.namespace(), key.collection(), key.name());
+  }
+
+  static NavigableMap<String, Node> children(@Nullable Node node) {
+    return node == null ? Collections.emptyNavigableMap() : node.children();
+  }
+
+  static boolean isLarge(@Nullable Node node) {
+    return node != null && node.subtreeNodes() > RequestLimits.PAGE_ITEMS_MAX;
+  }
+
+  /** Keeps a poll waiting when the node of an empty queue or group is garbage-collected. */
+  static <T> Observation<T> stableIfEmpty(boolean empty, Observation<T> observation) {
+    return empty ? observation.withFingerprint(() -> new byte[0]) : observation;
+  }
+
+  /** Long-polls a collection. The function builds a page from the collection's nodes. */
+  <P> Uni<Versioned<P>> list(
+      Call call,
+      String namespace,
+      String collection,
+      ReadOptions options,
+      BiFunction<State, NavigableMap<String, Node>, P> page) {
+    Path path = PrimitiveKey.parentPath(NamespaceChecks.requireName(namespace), collection);
+    StateQuery<P> query =
+        state -> {
+          Node all = state.tree().find(path);
+          return Observation.ofSubtree(all, () -> page.apply(state, children(all)))
+              .slowIf(isLarge(all));
+        };
+    return call.perform(Action.READ, Addresses.namespace(namespace, collection))
+        .run(
+            () ->
+                queries.poll(
+                    call, options, WatchPoint.subtree(path), inNamespace(namespace, query)));
+  }
+
+  /** Long-polls one object. */
+  <T> Uni<Versioned<T>> poll(
+      Call call, PrimitiveKey key, ReadOptions options, WatchPoint point, StateQuery<T> query) {
+    return call.perform(Action.READ, address(key))
+        .run(() -> queries.poll(call, options, point, inNamespace(key.namespace(), query)));
+  }
+
+  private static <T> StateQuery<T> inNamespace(String namespace, StateQuery<T> query) {
+    return state -> {
+      NamespaceChecks.requireExists(state, namespace);
+      return query.observe(state);
+    };
+  }
+
+  /** Verifies and renews the session, then runs the work. The result arrives on the event loop. */
+  <T> Uni<T> withSession(Participant participant, Supplier<CompletionStage<T>> work) {
+    return Workers.resumeHere(
+        Uni.createFrom()
+            .completionStage(() -> sessions.keepAlive(participant.session(), participant.secret()))
+            .chain(() -> Uni.createFrom().completionStage(work)));
+  }
+
+  Uni<State> linearizable() {
+    return Workers.resumeHere(Uni.createFrom().completionStage(store::linearizable));
+  }
+
+  /**
+   * Returns a state that meets the condition or, at the timeout, the latest one.
+   *
+   * @param points where a state must change before the condition can hold
+   */
+  Uni<State> awaitState(
+      Call call,
+      Duration timeout,
+      Predicate<State> condition,
+      Function<State, List<WatchPoint>> points) {
+    return new Wait<State>(queries, call) {
+      @Override
+      protected void await() {
+        State state = latest();
+        if (condition.test(state)) {
+          finish(state);
+        } else {
+          points.apply(state).forEach(point -> watch(point, state.revision()));
+        }
+      }
+
+      @Override
+      protected void changed(WatchPoint point, Changes changes) {
+        unwatchAll();
+        await();
+      }
+
+      @Override
+      protected State timedOut() {
+        return latest();
+      }
+    }.start(timeout);
+  }
+}

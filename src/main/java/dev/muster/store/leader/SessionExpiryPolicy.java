@@ -1,0 +1,38 @@
+package dev.muster.store.leader;
+
+import dev.muster.store.core.Session;
+
+/**
+ * Can postpone the expiry of a session that has missed its heartbeats. Methods are called under the
+ * lock of {@link SessionExpiry}, so they must not block or call back into it.
+ */
+public interface SessionExpiryPolicy {
+  /** Lets every session expire at its TTL. */
+  SessionExpiryPolicy NONE =
+      new SessionExpiryPolicy() {
+        @Override
+        public long extensionMillis(Session session, long sinceHeartbeatMillis) {
+          return 0;
+        }
+
+        @Override
+        public void onHeartbeat(long session) {}
+
+        @Override
+        public void onSessionEnded(long session) {}
+      };
+
+  /**
+   * Returns how much longer to keep a session whose TTL has elapsed, or 0 to expire it now. Called
+   * again when that time is over, and possibly earlier.
+   *
+   * @param sinceHeartbeatMillis the time since the last heartbeat, excluding time without a quorum
+   */
+  long extensionMillis(Session session, long sinceHeartbeatMillis);
+
+  /** Reports a session's first heartbeat in this term, or its first since an extension. */
+  void onHeartbeat(long session);
+
+  /** Reports that a session has ended. */
+  void onSessionEnded(long session);
+}

@@ -1,0 +1,51 @@
+package dev.muster.store.replicated;
+
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.State;
+
+/**
+ * The space above one size limit that keeps a full cluster correct and lets operators empty it. It
+ * is half of the limit, and at least {@link #BYTES_MIN}.
+ *
+ * <p>A limit can drop far below the data, when the budget is lowered or a member has a small heap.
+ * The reserve therefore starts at the size at which this node found the limit exceeded.
+ */
+public final class CapacityReserve {
+  public static final long BYTES_MIN = 1 << 20;
+
+  private static final long NONE = -1;
+
+  private long exceededLimitBytes = NONE;
+  private long startBytes;
+
+  /** Returns how large a write of this priority may make a tree that has the given size now. */
+  public long limitBytes(WritePriority priority, long limitBytes, long sizeBytes) {
+    if (priority == WritePriority.DATA) {
+      return limitBytes;
+    }
+    long start = start(limitBytes, sizeBytes);
+    long reserve = Math.max(BYTES_MIN, start / 2);
+    return start + (priority == WritePriority.RECOVERY ? reserve : reserve / 2);
+  }
+
+  private synchronized long start(long limitBytes, long sizeBytes) {
+    if (sizeBytes <= limitBytes) {
+      exceededLimitBytes = NONE;
+      return limitBytes;
+    }
+    startBytes = exceededLimitBytes == limitBytes ? Math.min(startBytes, sizeBytes) : sizeBytes;
+    exceededLimitBytes = limitBytes;
+    return startBytes;
+  }
+
+  /** Returns the command that gives a transaction its share of the data budget's reserve. */
+  public Command extendBudget(Command.Transact transaction, TransactionCost cost, State state) {
+    if (cost.priority() == WritePriority.DATA || !state.settings().has(Feature.BUDGET_RESERVE)) {
+      return transaction;
+    }
+    long budget = state.settings().dataBudgetBytes();
+    return new Command.UseReserve(
+        transaction, limitBytes(cost.priority(), budget, state.tree().root().subtreeBytes()));
+  }
+}

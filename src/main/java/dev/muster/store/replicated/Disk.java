@@ -1,8 +1,0 @@
-package dev.muster.store.replicated;
-
-/**
- * The size of a node's data disk.
- *
- * @param freeBytes the space available to this process
- */
-public record Disk(long bytes, long freeBytes) {}

@@ -1,0 +1,93 @@
+package dev.muster.store.replicated.peer;
+
+import dev.muster.store.replicated.DiskUsage;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's report of its own status.
+ *
+ * @param ready whether the node knows a leader and has caught up
+ * @param commitPosition the last log position that the node knows to be committed
+ * @param disk null if the node has no data disk
+ * @param digest null unless it was requested
+ * @param missingMasterKeys ids of keys that secrets need and the node cannot use; checked only with
+ *     the digest
+ */
+public record NodeReport(
+    String version,
+    long startedMillis,
+    boolean ready,
+    long commitPosition,
+    long appliedPosition,
+    long logBytes,
+    long snapshotBytes,
+    @Nullable DiskUsage disk,
+    @Nullable Digest digest,
+    List<String> missingMasterKeys) {
+
+  /**
+   * The hexadecimal SHA-256 of a state, which is equal on all nodes at the same log position.
+   *
+   * @param applied the state's log position
+   */
+  public record Digest(long applied, String sha256) {}
+
+  NodeReport with(Digest newDigest, List<String> missingKeys) {
+    return new NodeReport(
+        version,
+        startedMillis,
+        ready,
+        commitPosition,
+        appliedPosition,
+        logBytes,
+        snapshotBytes,
+        disk,
+        newDigest,
+        missingKeys);
+  }
+
+  void write(DataOutputStream out) throws IOException {
+    out.writeUTF(version);
+    out.writeLong(startedMillis);
+    out.writeBoolean(ready);
+    out.writeLong(commitPosition);
+    out.writeLong(appliedPosition);
+    out.writeLong(logBytes);
+    out.writeLong(snapshotBytes);
+    out.writeBoolean(disk != null);
+    if (disk != null) {
+      out.writeLong(disk.bytes());
+      out.writeLong(disk.freeBytes());
+    }
+    out.writeBoolean(digest != null);
+    if (digest != null) {
+      out.writeLong(digest.applied);
+      out.writeUTF(digest.sha256);
+    }
+    out.writeUTF(String.join(",", missingMasterKeys));
+  }
+
+  static NodeReport read(DataInputStream in) throws IOException {
+    return new NodeReport(
+        in.readUTF(),
+        in.readLong(),
+        in.readBoolean(),
+        in.readLong(),
+        in.readLong(),
+        in.readLong(),
+        in.readLong(),
+        in.readBoolean() ? new DiskUsage(in.readLong(), in.readLong()) : null,
+        in.readBoolean() ? new Digest(in.readLong(), in.readUTF()) : null,
+        readKeyIds(in));
+  }
+
+  /** Older nodes do not send this field. */
+  private static List<String> readKeyIds(DataInputStream in) throws IOException {
+    String ids = in.available() > 0 ? in.readUTF() : "";
+    return ids.isEmpty() ? List.of() : List.of(ids.split(","));
+  }
+}

@@ -1,0 +1,117 @@
+package dev.muster.store.replicated.write;
+
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs writes in a {@link RetryLoop}, one at a time for each path. Thread-safe and non-blocking.
+ */
+public final class OptimisticWriter {
+  /** Only writes from other nodes can cause a retry. */
+  public static final int ATTEMPTS_MAX = 64;
+
+  private final ReplicatedStore store;
+  private final WriteQueues queues;
+  private final OutageTracker outages;
+
+  /**
+   * Creates a writer.
+   *
+   * @param queues shared by all of this node's writers to the same paths
+   */
+  public OptimisticWriter(ReplicatedStore store, WriteQueues queues) {
+    this(store, queues, new OutageTracker(System::nanoTime));
+  }
+
+  OptimisticWriter(ReplicatedStore store, WriteQueues queues, OutageTracker outages) {
+    this.store = store;
+    this.queues = queues;
+    this.outages = outages;
+  }
+
+  /** Returns a copy that shares the queues but uses another store, such as a fenced one. */
+  public OptimisticWriter withStore(ReplicatedStore other) {
+    return new OptimisticWriter(other, queues, outages);
+  }
+
+  public ReplicatedStore store() {
+    return store;
+  }
+
+  /**
+   * Runs a write after those queued for the same path. Fails without submitting if the cluster was
+   * unavailable while it was queued.
+   *
+   * @param decide called at least once, on any thread; throws to reject the write
+   */
+  public <T> CompletableFuture<T> run(Path path, Function<State, WriteDecision<T>> decide) {
+    return run(path, Runnable::run, decide);
+  }
+
+  /** Like {@link #run(Path, Function)}, for a decision that may block and runs on the executor. */
+  public <T> CompletableFuture<T> run(
+      Path path, Executor executor, Function<State, WriteDecision<T>> decide) {
+    long queuedNanos = outages.now();
+    Supplier<CompletableFuture<T>> write =
+        () ->
+            RetryLoop.run(
+                ATTEMPTS_MAX,
+                () -> new ContentionException(ATTEMPTS_MAX),
+                () -> attempt(executor, decide));
+    return queues.run(path, () -> outages.runUnlessTimedOut(queuedNanos, write));
+  }
+
+  private <T> CompletableFuture<@Nullable T> attempt(
+      Executor executor, Function<State, WriteDecision<T>> decide) {
+    Function<State, CompletableFuture<WriteDecision<T>>> catching =
+        state ->
+            CompletableFuture.supplyAsync(
+                () -> {
+                  try {
+                    return decide.apply(state);
+                  } catch (RuntimeException error) {
+                    return new WriteDecision.Fail<>(error);
+                  }
+                },
+                executor);
+    return RetryLoop.decide(store, catching, WriteDecision.Submit.class::isInstance)
+        .thenCompose(
+            decision -> {
+              if (decision instanceof WriteDecision.Fail<T> fail) {
+                throw fail.error();
+              }
+              return decision instanceof WriteDecision.Submit<T> submit
+                  ? store.submit(submit.command()).thenApply(reply -> result(submit, reply))
+                  : CompletableFuture.completedFuture(
+                      ((WriteDecision.Return<T>) decision).result());
+            });
+  }
+
+  /** Returns null if a guard failed, so that the write is decided again. */
+  private static <T> @Nullable T result(WriteDecision.Submit<T> submit, Reply reply) {
+    if (reply instanceof Reply.Rejected rejected) {
+      return switch (rejected.reason()) {
+        case NODE_EXISTS,
+            NO_NODE,
+            NO_PARENT,
+            NOT_EMPTY,
+            REVISION_CONFLICT,
+            VERSION_CONFLICT,
+            SUBTREE_CHANGED,
+            NO_SESSION ->
+            null;
+        default -> throw new RejectedException(rejected);
+      };
+    }
+    return Objects.requireNonNull(submit.toResult().apply((Reply.Done) reply));
+  }
+}

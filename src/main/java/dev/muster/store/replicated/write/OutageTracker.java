@@ -1,0 +1,55 @@
+package dev.muster.store.replicated.write;
+
+import dev.muster.store.replicated.UnavailableException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fails the writes that were queued during a cluster timeout. Otherwise each would wait for a
+ * timeout of its own, one after another.
+ */
+final class OutageTracker {
+  private final LongSupplier nanos;
+  private volatile @Nullable Timeout last;
+
+  private record Timeout(long beganNanos, long endedNanos) {
+    /** Returns whether a write was queued for at least half of this timeout. */
+    boolean covers(long sinceNanos) {
+      return endedNanos - sinceNanos >= (endedNanos - beganNanos) / 2 && endedNanos > sinceNanos;
+    }
+  }
+
+  OutageTracker(LongSupplier nanos) {
+    this.nanos = nanos;
+  }
+
+  long now() {
+    return nanos.getAsLong();
+  }
+
+  /** Runs the work, unless it was queued through the latest timeout. */
+  <T> CompletableFuture<T> runUnlessTimedOut(long sinceNanos, Supplier<CompletableFuture<T>> work) {
+    Timeout timeout = last;
+    if (timeout != null && timeout.covers(sinceNanos)) {
+      return CompletableFuture.failedFuture(
+          new UnavailableException(
+              UnavailableException.Outcome.NOT_DONE,
+              "The request was not attempted because the cluster did not respond to the"
+                  + " requests queued before it."));
+    }
+    long beganNanos = now();
+    return work.get()
+        .whenComplete(
+            (value, failure) ->
+                last = isUnavailable(failure) ? new Timeout(beganNanos, now()) : null);
+  }
+
+  private static boolean isUnavailable(@Nullable Throwable failure) {
+    return failure instanceof UnavailableException
+        || (failure instanceof CompletionException
+            && failure.getCause() instanceof UnavailableException);
+  }
+}

@@ -1,0 +1,52 @@
+package dev.muster.store.replicated.write;
+
+import dev.muster.store.core.Node;
+import org.jspecify.annotations.Nullable;
+
+/** A condition on the target of a write. */
+public sealed interface Precondition {
+  record None() implements Precondition {}
+
+  record Absent() implements Precondition {}
+
+  record Present() implements Precondition {}
+
+  /** Requires that this revision last modified the target. 0 requires that it is absent. */
+  record Modified(long revision) implements Precondition {}
+
+  /** A failed condition, with the target's actual revision. */
+  record Violation(boolean alreadyExists, String detail, long actual) {}
+
+  /**
+   * Returns null if the condition holds for the node.
+   *
+   * @param subject names the node in the error message
+   */
+  default @Nullable Violation violation(String subject, @Nullable Node present) {
+    long actual = present == null ? 0 : present.stat().modifiedRevision();
+    if (this instanceof Absent && present != null) {
+      return new Violation(true, "Precondition failed: " + subject + " already exists.", actual);
+    }
+    if (this instanceof Present && present == null) {
+      return new Violation(
+          false,
+          "Precondition failed: " + subject + " does not exist, but If-Match: * requires it.",
+          0);
+    }
+    if (this instanceof Modified modified && modified.revision() != actual) {
+      return new Violation(
+          false,
+          present == null
+              ? "Precondition failed: " + subject + " does not exist."
+              : "Precondition failed: "
+                  + subject
+                  + " was last modified by revision "
+                  + actual
+                  + ", not "
+                  + modified.revision()
+                  + ". Read it again and retry.",
+          actual);
+    }
+    return null;
+  }
+}

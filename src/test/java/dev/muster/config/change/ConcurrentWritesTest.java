@@ -1,0 +1,306 @@
+package dev.muster.config.change;
+
+import static dev.muster.format.parse.Documents.NO_LINE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.InterleavingStore;
+import dev.muster.config.WriteResult;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.MetadataChange;
+import dev.muster.config.item.Publication;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.schema.Schemas;
+import dev.muster.error.ErrorCode;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs a concurrent write between the planning of a write and its submission. Each test fails
+ * without the guard that it covers.
+ */
+class ConcurrentWritesTest {
+  private static final Precondition NONE = new Precondition.None();
+  private static final String PORT =
+      "{\"properties\":{\"port\":{\"type\":\"integer\",\"maximum\":65535}}}";
+
+  private final LocalStore store = new LocalStore();
+  private final Deque<Runnable> concurrentWrites = new ArrayDeque<>();
+  private final ReplicatedStore interleaving = InterleavingStore.wrap(store, concurrentWrites);
+
+  private final ItemWriter configs = new ItemWriter(store);
+  private final ItemWriter racingConfigs = new ItemWriter(interleaving);
+  private final Namespaces namespaces = new Namespaces(store);
+  private final SchemaWriter schemas = new SchemaWriter(store);
+
+  @BeforeEach
+  void createNamespace() {
+    namespaces.put("n", "", NONE).join();
+  }
+
+  /** Kafka, for example, stores its topic settings under {@code /config/topics}. */
+  @ParameterizedTest
+  @ValueSource(strings = {"/config/topics", "/services/topics"})
+  void rejectsNamespaceWhosePathBelongsToZooKeeperClient(String path) {
+    Change taken = new Change.Ensure(Path.of(path), NodeLifetime.persistent());
+    concurrentWrites.add(
+        () -> store.submit(new Command.Transact(List.of(), List.of(taken))).join());
+    WriteResult rejected = new Namespaces(interleaving).put("topics", "", NONE).join();
+    assertTrue(
+        rejected.toString().contains(path + " belongs to a ZooKeeper client"), rejected::toString);
+  }
+
+  /** Curator leaves such a node when it queries services before the namespace exists. */
+  @Test
+  void emptyContainerDoesNotBlockNamespaceCreation() {
+    Path services = NamespaceNodes.services("prod");
+    Change container = new Change.Ensure(services, NodeLifetime.container());
+    concurrentWrites.add(
+        () -> store.submit(new Command.Transact(List.of(), List.of(container))).join());
+    WriteResult created = new Namespaces(interleaving).put("prod", "", NONE).join();
+    Node node = store.local().tree().find(services);
+    assertEquals(
+        NodeLifetime.persistent(), node == null ? null : node.stat().lifetime(), created::toString);
+  }
+
+  private void startRollout(String content) {
+    Audience audience = new Audience(5, Selector.all(), new TreeSet<>(), List.of());
+    Content first = new Content("text/plain", Bytes.utf8(content));
+    RolloutPlan plan = RolloutPlan.of(audience, RolloutSteps.NONE, 0);
+    WriteResult started =
+        new RolloutWriter(store).put("n", "x", first, plan, 0, Publication.ANONYMOUS, NONE).join();
+    assertInstanceOf(WriteResult.Written.class, started);
+  }
+
+  @Test
+  void concurrentRolloutBlocksPublishAndDelete() {
+    put(configs, "x", "1");
+    for (int i = 0; i < 2; i++) {
+      concurrentWrites.add(() -> startRollout("2"));
+      WriteResult rejected =
+          i == 0
+              ? put(racingConfigs, "x", "3")
+              : racingConfigs.delete("n", "x", Publication.ANONYMOUS, NONE).join();
+      assertEquals(
+          ErrorCode.ROLLOUT_UNDER_WAY,
+          assertInstanceOf(WriteResult.Rejected.class, rejected).code());
+      new RolloutWriter(store).abort("n", "x", NONE).join();
+    }
+  }
+
+  /** A promotion must not publish a canary that was replaced a moment ago. */
+  @Test
+  void promotionFailsIfCanaryWasReplaced() {
+    put(configs, "x", "1");
+    startRollout("2");
+    concurrentWrites.add(() -> startRollout("3"));
+    WriteResult rejected =
+        new RolloutWriter(interleaving).promote("n", "x", Publication.ANONYMOUS, NONE).join();
+    assertEquals(ErrorCode.REVISION_CONFLICT, errorCode(rejected));
+    assertEquals(Bytes.utf8("1"), item("x").data());
+    new RolloutWriter(interleaving).promote("n", "x", Publication.ANONYMOUS, NONE).join();
+    assertEquals(Bytes.utf8("3"), item("x").data());
+    assertNull(Rollouts.find(store.local(), "n", "x"));
+  }
+
+  @AfterEach
+  void close() {
+    assertEquals(0, concurrentWrites.size(), "every concurrent write ran");
+    store.close();
+  }
+
+  private static WriteResult put(
+      ItemWriter writer, String item, String content, MetadataChange metadata) {
+    return writer
+        .put(
+            "n",
+            item,
+            Content.of(Content.TYPE_DEFAULT, item, Bytes.utf8(content)),
+            metadata,
+            Publication.ANONYMOUS,
+            NONE)
+        .join();
+  }
+
+  private static WriteResult put(ItemWriter writer, String item, String content) {
+    return put(writer, item, content, MetadataChange.NONE);
+  }
+
+  private static WriteResult patch(ItemWriter writer, String item, String patch) {
+    byte[] json = patch.getBytes(StandardCharsets.UTF_8);
+    return writer.patch("n", item, json, NO_LINE, Publication.ANONYMOUS, NONE).join();
+  }
+
+  private static void setLabel(ItemWriter writer, String item, String label) {
+    ItemMetadata metadata = new ItemMetadata("", "", new TreeMap<>(Map.of("l", label)));
+    WriteResult result =
+        writer.setMetadata("n", item, metadata, Publication.ANONYMOUS, NONE).join();
+    assertInstanceOf(WriteResult.Written.class, result);
+  }
+
+  private static WriteResult putSchema(SchemaWriter writer, String target, Schemas.Scope scope) {
+    return writer.put("n", target, scope, Bytes.utf8(PORT), false, NONE).join();
+  }
+
+  private static ErrorCode errorCode(WriteResult result) {
+    return assertInstanceOf(WriteResult.Rejected.class, result).code();
+  }
+
+  private Node item(String item) {
+    return Configs.find(store.local(), "n", item);
+  }
+
+  @Test
+  void patchPreservesConcurrentPatch() {
+    put(configs, "x.yaml", "a: 1\n");
+    concurrentWrites.add(() -> patch(configs, "x.yaml", "{\"b\":2}"));
+    patch(racingConfigs, "x.yaml", "{\"c\":3}");
+    assertEquals("a: 1\nb: 2\nc: 3\n", item("x.yaml").data().utf8());
+  }
+
+  @Test
+  void propertyEditPreservesConcurrentEdit() {
+    put(configs, "x.properties", "a=1\n");
+    concurrentWrites.add(() -> setProperty(configs, "b", "2"));
+    setProperty(racingConfigs, "c", "3");
+    assertEquals("a=1\nb=2\nc=3\n", item("x.properties").data().utf8());
+  }
+
+  private static void setProperty(ItemWriter writer, String key, String value) {
+    WriteResult result =
+        writer
+            .setProperty("n", "x.properties", key, value, NO_LINE, Publication.ANONYMOUS, NONE)
+            .join();
+    assertInstanceOf(WriteResult.Written.class, result);
+  }
+
+  @Test
+  void putPreservesConcurrentLabelChange() {
+    put(configs, "x", "1");
+    concurrentWrites.add(() -> setLabel(configs, "x", "new"));
+    put(racingConfigs, "x", "2");
+    assertEquals("2", item("x").data().utf8());
+    assertEquals(Map.of("l", "new"), ItemMetadata.of(item("x").attributes()).labels());
+    Releases.Release newest = Releases.find(store.local(), "n", "x", 3);
+    assertEquals(Map.of("l", "new"), newest.metadata().labels(), "the release has the labels too");
+  }
+
+  @Test
+  void putDoesNotRestoreMetadataOfRecreatedItem() {
+    put(configs, "x", "1", MetadataChange.to(new ItemMetadata("ann", "", new TreeMap<>())));
+    concurrentWrites.add(
+        () -> {
+          configs.delete("n", "x", Publication.ANONYMOUS, NONE).join();
+          put(configs, "x", "2");
+        });
+    put(racingConfigs, "x", "3");
+    assertEquals("", ItemMetadata.of(item("x").attributes()).owner());
+  }
+
+  @Test
+  void metadataReleaseHasConcurrentlyPublishedContent() {
+    put(configs, "x", "1");
+    concurrentWrites.add(() -> put(configs, "x", "2"));
+    setLabel(racingConfigs, "x", "new");
+    assertEquals("2", item("x").data().utf8());
+    assertEquals("2", Releases.find(store.local(), "n", "x", 3).content().utf8());
+  }
+
+  /** Full replacements do not conflict, so the second one needs no retry. */
+  @Test
+  void concurrentPutsDoNotConflict() {
+    put(configs, "x", "1");
+    concurrentWrites.add(() -> put(configs, "x", "2"));
+    concurrentWrites.add(() -> {}); // A retry would consume this entry.
+    put(racingConfigs, "x", "3");
+    assertEquals(1, concurrentWrites.size());
+    concurrentWrites.clear();
+    assertEquals("3", item("x").data().utf8());
+  }
+
+  @Test
+  void putIsValidatedAgainstConcurrentlyAddedSchema() {
+    concurrentWrites.add(() -> putSchema(schemas, "a", Schemas.Scope.PREFIX));
+    WriteResult first = put(racingConfigs, "a/x.yaml", "port: 70000\n");
+    assertEquals(ErrorCode.SCHEMA_VIOLATION, errorCode(first));
+    concurrentWrites.add(
+        () ->
+            putSchema(
+                schemas,
+                "b/x.yaml",
+                Schemas.Scope.ITEM)); // This time the namespace already has a schema.
+    WriteResult second = put(racingConfigs, "b/x.yaml", "port: 70000\n");
+    assertEquals(ErrorCode.SCHEMA_VIOLATION, errorCode(second));
+    assertNull(item("a/x.yaml"));
+    assertNull(item("b/x.yaml"));
+  }
+
+  @Test
+  void schemaIsValidatedAgainstConcurrentlyPublishedItems() {
+    SchemaWriter racingSchemas = new SchemaWriter(interleaving);
+    concurrentWrites.add(() -> put(configs, "a/x.yaml", "port: 70000\n"));
+    WriteResult first = putSchema(racingSchemas, "a", Schemas.Scope.PREFIX);
+    assertEquals(ErrorCode.ITEMS_VIOLATE_SCHEMA, errorCode(first));
+    put(configs, "a/x.yaml", "port: 80\n");
+    concurrentWrites.add(() -> put(configs, "a/b.yaml", "port: 70000\n"));
+    WriteResult second = putSchema(racingSchemas, "a", Schemas.Scope.PREFIX);
+    assertEquals(ErrorCode.ITEMS_VIOLATE_SCHEMA, errorCode(second));
+    concurrentWrites.add(() -> put(configs, "c.yaml", "port: 70000\n"));
+    WriteResult third = putSchema(racingSchemas, "c.yaml", Schemas.Scope.ITEM);
+    assertEquals(ErrorCode.ITEMS_VIOLATE_SCHEMA, errorCode(third));
+    put(configs, "d.yaml", "port: 80\n");
+    concurrentWrites.add(() -> put(configs, "d.yaml", "port: 70000\n"));
+    WriteResult fourth = putSchema(racingSchemas, "d.yaml", Schemas.Scope.ITEM);
+    assertEquals(ErrorCode.ITEMS_VIOLATE_SCHEMA, errorCode(fourth));
+  }
+
+  @Test
+  void namespaceDeletionRemovesConcurrentWrites() {
+    concurrentWrites.add(() -> put(configs, "x", "1"));
+    concurrentWrites.add(() -> putSchema(schemas, "y", Schemas.Scope.ITEM));
+    WriteResult result = new Namespaces(interleaving).delete("n", true, NONE).join();
+    assertInstanceOf(WriteResult.Deleted.class, result);
+    assertNull(store.local().tree().find(Releases.path("n")));
+    assertNull(store.local().tree().find(Schemas.path("n")));
+  }
+
+  @Test
+  void acceptsRejectedContentAfterSchemaIsDeleted() {
+    putSchema(schemas, "x.yaml", Schemas.Scope.ITEM);
+    assertEquals(ErrorCode.SCHEMA_VIOLATION, errorCode(put(configs, "x.yaml", "port: 70000\n")));
+    schemas.delete("n", "x.yaml", NONE).join();
+    put(configs, "x.yaml", "port: 70000\n");
+    assertNotNull(item("x.yaml"));
+  }
+}

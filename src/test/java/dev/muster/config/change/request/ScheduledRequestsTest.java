@@ -1,0 +1,212 @@
+package dev.muster.config.change.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.audit.AuditEntry;
+import dev.muster.audit.AuditEvents;
+import dev.muster.audit.AuditOutbox;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.request.ChangeRequests.Actor;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
+import dev.muster.config.item.Publication;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.write.Precondition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ScheduledRequestsTest {
+  private static final Precondition NONE = new Precondition.None();
+  private static final Publication ANN = new Publication("ann", "");
+  private static final Actor ACTOR = new Actor("ann", any -> {});
+  private static final long HOUR = 3_600_000;
+
+  private final long start = System.currentTimeMillis();
+  private long elapsed;
+  private long jumped;
+  private final LocalStore store = new LocalStore(this::clock, Runnable::run);
+  private final ChangeRequests requests = new ChangeRequests(store);
+  private final ItemWriter configs = new ItemWriter(store);
+
+  private final List<AuditEntry> auditLog = new ArrayList<>();
+  private final AuditOutbox outbox =
+      new AuditOutbox(
+          store,
+          attempts -> {
+            auditLog.addAll(attempts);
+            return CompletableFuture.completedFuture(null);
+          });
+
+  private long clock() {
+    return start + elapsed + jumped;
+  }
+
+  private ScheduledRequests startLeader() {
+    ScheduledRequests leader =
+        new ScheduledRequests(store, new Secrets(MasterKeys.NONE), this::clock, () -> elapsed);
+    LeaderTerm leaderTerm = new LeaderTerm(claimLeadership());
+    leader.begin(leaderTerm);
+    outbox.begin(leaderTerm);
+    return leader;
+  }
+
+  /** Starts a new leader term and returns the audit events that it flushes from the outbox. */
+  private List<AuditEntry> flushAuditEvents() {
+    startLeader();
+    outbox.tick(0);
+    return auditLog;
+  }
+
+  private long claimLeadership() {
+    Command claim =
+        new Command.Transact(
+            List.of(),
+            List.of(
+                new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
+                new Change.Put(LeaderTerm.PATH, Bytes.utf8("n"), Change.attributes(Map.of()))));
+    return ((Reply.Done) store.submit(claim).join()).revision();
+  }
+
+  @BeforeEach
+  void createNamespace() {
+    new Namespaces(store).put("n", "", NONE).join();
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private long schedule(String item, long atMillis) {
+    var proposal =
+        new ChangeRequests.Proposal(
+            item, new Content("text/plain", Bytes.utf8("1")), MetadataChange.NONE, null, null);
+    WriteResult created = requests.create("n", List.of(proposal), "ann", ANN).join();
+    long number =
+        assertInstanceOf(WriteResult.RequestUpdated.class, created, created::toString).number();
+    WriteResult scheduled = requests.schedule("n", number, atMillis, ACTOR).join();
+    assertInstanceOf(WriteResult.RequestUpdated.class, scheduled, scheduled::toString);
+    return number;
+  }
+
+  private ChangeRequest find(long number) {
+    ChangeRequest request = ChangeRequest.find(store.local(), "n", number);
+    assertNotNull(request);
+    return request;
+  }
+
+  private int releases(String item) {
+    return Releases.page(store.local(), "n", item, Long.MAX_VALUE, 9).entries().size();
+  }
+
+  /** Ticks until the condition holds, because contents are validated on worker threads. */
+  private void tickUntil(ScheduledRequests leader, java.util.function.BooleanSupplier condition) {
+    org.junit.jupiter.api.Assertions.assertTimeoutPreemptively(
+        Duration.ofSeconds(30),
+        () -> {
+          while (!condition.getAsBoolean()) {
+            leader.tick(elapsed);
+            Thread.sleep(1);
+          }
+        });
+  }
+
+  @Test
+  void publishesOnceAtScheduledTime() {
+    ScheduledRequests leader = startLeader();
+    long number = schedule("x", start + HOUR);
+    elapsed = HOUR - 1;
+    leader.tick(elapsed);
+    assertEquals("scheduled", find(number).state());
+    elapsed = HOUR;
+    // A new leader takes over, and the old one has not noticed yet.
+    ScheduledRequests next = startLeader();
+    leader.tick(elapsed);
+    tickUntil(next, () -> find(number).state().equals("published"));
+    leader.tick(elapsed + 2 * ScheduledRequests.RETRY_MILLIS);
+    next.tick(elapsed + 2 * ScheduledRequests.RETRY_MILLIS);
+    assertEquals(1, releases("x"));
+    var events = AuditEvents.newest(store.local(), "", 9);
+    assertEquals(1, events.size());
+    assertEquals("change-request.publish", events.get(0).operation().action());
+    assertEquals(1, flushAuditEvents().size());
+    assertEquals(events.get(0).revision(), auditLog.get(0).revision());
+  }
+
+  @Test
+  void recordsFailureAndDoesNotRetry() {
+    ScheduledRequests leader = startLeader();
+    long number = schedule("x", start + HOUR);
+    configs.put("n", "x", "text/plain", Bytes.utf8("other"), ANN, NONE).join();
+    elapsed = HOUR;
+    tickUntil(leader, () -> !find(number).scheduleFailure().isEmpty());
+    assertTrue(
+        find(number).scheduleFailure().contains("has changed since"),
+        find(number).scheduleFailure());
+    assertEquals("open", find(number).state());
+    long revision = store.local().revision();
+    elapsed += HOUR;
+    leader.tick(elapsed);
+    assertEquals(revision, store.local().revision());
+    assertEquals(1, releases("x"));
+    assertEquals(1, flushAuditEvents().size());
+    assertEquals(dev.muster.audit.AuditOutcome.FAILED, auditLog.get(0).outcome());
+  }
+
+  @Test
+  void retriesAfterUnknownOutcome() {
+    ScheduledRequests leader = startLeader();
+    long number = schedule("x", start + HOUR);
+    elapsed = HOUR;
+    store.stall();
+    tickUntil(leader, () -> store.stalledCount() > 0);
+    store.failStalled(UnavailableException.Outcome.UNKNOWN);
+    elapsed += ScheduledRequests.RETRY_MILLIS;
+    tickUntil(leader, () -> store.stalledCount() > 0);
+    store.resume(); // Both attempts reach the log.
+    tickUntil(leader, () -> find(number).state().equals("published"));
+    assertEquals(1, releases("x"));
+  }
+
+  @Test
+  void ignoresForwardClockJumpUntilItPersists() {
+    ScheduledRequests leader = startLeader();
+    long number = schedule("x", start + HOUR);
+    jumped = 2 * HOUR;
+    for (int i = 0; i < 50; i++) {
+      elapsed += 1_000;
+      leader.tick(elapsed);
+    }
+    assertEquals("scheduled", find(number).state());
+    jumped = 0;
+    elapsed += 1_000;
+    leader.tick(elapsed);
+    jumped = 2 * HOUR;
+    leader.tick(elapsed);
+    assertEquals("scheduled", find(number).state());
+    elapsed += StableClock.JUMP_DELAY_MILLIS;
+    tickUntil(leader, () -> find(number).state().equals("published"));
+  }
+}

@@ -1,0 +1,167 @@
+package dev.muster.discovery.registration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import dev.muster.discovery.health.CriticalReaper;
+import dev.muster.discovery.health.HealthReports;
+import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.discovery.protection.LeaseFixture;
+import dev.muster.store.core.Node;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.session.Sessions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AgentOptionsTest extends LeaseFixture {
+  private static final InstanceKey KEY = new InstanceKey("default", SERVICE, "i1");
+  private static final long REMOVE_AFTER_MILLIS = 90_000;
+  private static final Registration LEASED =
+      new Registration(
+          Instance.of("127.0.0.2", 80),
+          List.of(),
+          new Presence.Lease(TTL, 600_000L),
+          new AgentOptions(
+              "127.0.0.3", Health.CRITICAL, Map.of(InstanceStatus.HEARTBEAT, REMOVE_AFTER_MILLIS)));
+
+  private final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
+  private final InstanceRegistry registry =
+      new InstanceRegistry(
+          store,
+          new Sessions(store, heartbeats),
+          heartbeats,
+          AddressPolicy.THIS_MACHINE,
+          () -> clock);
+
+  @Test
+  void storesTheRegistrationAndIgnoresARepetition() {
+    put(LEASED);
+    Node first = node(1);
+    clock += 1_000;
+    registry
+        .upsert(
+            KEY,
+            stored -> {
+              assertEquals(LEASED, stored);
+              return stored;
+            })
+        .join();
+    assertSame(first, node(1));
+  }
+
+  @Test
+  void keepsHealthAndDrainWhenTheLeaseIsReplaced() {
+    put(LEASED);
+    assertEquals(Health.CRITICAL, health(1));
+    report(Health.WARNING);
+    new InstanceDrains(store, statusWriter, () -> clock).begin(KEY).join();
+    put(LEASED.with(new Presence.Lease(2 * TTL)));
+    assertEquals(Health.WARNING, health(1));
+    assertEquals(clock, InstanceStatus.of(node(1)).drainingSinceMillis());
+  }
+
+  @Test
+  void staysCriticalAfterExpiryUntilAHeartbeat() {
+    put(LEASED);
+    report(Health.PASSING);
+    electLeader();
+    advance(3 * TTL);
+    put(LEASED);
+    assertEquals(Health.CRITICAL, health(1));
+    report(Health.PASSING);
+    assertEquals(Health.PASSING, health(1));
+  }
+
+  @Test
+  void doesNotLoseAConcurrentUpdate() {
+    put(LEASED);
+    registry
+        .upsert(
+            KEY,
+            stored -> {
+              if (stored.instance().weight() == 1) {
+                put(withHigherWeight(stored));
+              }
+              return withHigherWeight(stored);
+            })
+        .join();
+    assertEquals(3, StoredInstance.decode(node(1).data()).weight());
+  }
+
+  @Test
+  void isInMaintenanceWhileEitherHostIs() {
+    HostMaintenance hosts = new HostMaintenance(store, statusWriter, Runnable::run);
+    hosts.begin("127.0.0.3", "agent").join();
+    put(LEASED);
+    assertEquals("agent", InstanceStatus.of(node(1)).maintenance());
+    hosts.begin("127.0.0.2", "advertised").join();
+    hosts.end("127.0.0.2").join();
+    assertEquals("agent", InstanceStatus.of(node(1)).maintenance());
+    hosts.end("127.0.0.3").join();
+    assertNull(InstanceStatus.of(node(1)).maintenance());
+  }
+
+  @Test
+  void isRemovedOnlyAfterStayingCriticalForTheWholeDelay() {
+    put(LEASED);
+    CriticalReaper reaper = reaper();
+    clock += REMOVE_AFTER_MILLIS;
+    report(Health.PASSING);
+    report(Health.CRITICAL);
+    clock += REMOVE_AFTER_MILLIS - 1;
+    reaper.tick(CriticalReaper.SETTLE_MILLIS);
+    assertNotNull(node(1));
+    clock++;
+    reaper.tick(CriticalReaper.SETTLE_MILLIS + CriticalReaper.SCAN_INTERVAL_MILLIS);
+    assertNull(node(1));
+  }
+
+  @Test
+  void isNotRemovedByANewOrDeposedLeader() {
+    put(LEASED);
+    clock += REMOVE_AFTER_MILLIS;
+    CriticalReaper deposed = reaper();
+    CriticalReaper current = reaper();
+    deposed.tick(CriticalReaper.SETTLE_MILLIS);
+    current.tick(CriticalReaper.SETTLE_MILLIS - 1);
+    assertNotNull(node(1));
+    current.tick(CriticalReaper.SETTLE_MILLIS);
+    assertNull(node(1));
+  }
+
+  private CriticalReaper reaper() {
+    electLeader();
+    var reaper = new CriticalReaper(store, () -> clock);
+    reaper.begin(
+        new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().modifiedRevision()));
+    return reaper;
+  }
+
+  private static Registration withHigherWeight(Registration stored) {
+    return new Registration(
+        stored.instance().withWeight(stored.instance().weight() + 1),
+        List.of(),
+        stored.presence(),
+        stored.agent());
+  }
+
+  private void put(Registration registration) {
+    registry.upsert(KEY, stored -> registration).join();
+  }
+
+  private void report(Health health) {
+    new HealthReports(store, statusWriter, () -> clock)
+        .record(KEY, new HealthReports.HealthReport(health, ""))
+        .join();
+  }
+}

@@ -1,0 +1,111 @@
+package dev.muster.discovery.registration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.discovery.InterleavedStore;
+import dev.muster.discovery.health.InstanceStatusWriter;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.LocalStore;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.pcollections.TreePMap;
+
+/** Interrupted and concurrent changes of a host's maintenance. */
+class HostMaintenanceTest {
+  private static final Path CART = InstanceKey.servicePath("default", "cart");
+  private static final String HOST = "10.0.0.1";
+
+  private final LocalStore log = new LocalStore(() -> 1_000, Runnable::run);
+  private final InterleavedStore store = new InterleavedStore(log);
+  private final HostMaintenance hosts =
+      new HostMaintenance(store, new InstanceStatusWriter(store, () -> 1_000), Runnable::run);
+  private final HostMaintenance otherNode =
+      new HostMaintenance(log, new InstanceStatusWriter(log, () -> 1_000), Runnable::run);
+
+  @BeforeEach
+  void register() {
+    write(
+        new Change.Ensure(Path.of("/muster"), NodeLifetime.persistent()),
+        new Change.Ensure(InstanceKey.SERVICES, NodeLifetime.persistent()),
+        new Change.Ensure(CART.parent(), NodeLifetime.persistent()),
+        new Change.Ensure(CART, NodeLifetime.container()));
+    for (int i = 0; i < 1_200; i++) {
+      write(
+          new Change.Create(
+              CART.child("i" + i),
+              Bytes.utf8("{\"address\":\"" + HOST + "\",\"port\":1}"),
+              TreePMap.empty(),
+              NodeLifetime.persistent(),
+              false));
+    }
+  }
+
+  @AfterEach
+  void close() {
+    log.close();
+  }
+
+  private void write(Change... changes) {
+    assertInstanceOf(
+        Reply.Done.class,
+        log.submitFromOtherNode(new Command.Transact(List.of(), List.of(changes))));
+  }
+
+  private long drainedCount() {
+    return InstanceKey.instances(log.local().tree().find(CART)).values().stream()
+        .filter(InstanceStatus::isDrained)
+        .count();
+  }
+
+  @Test
+  void updatesMoreInstancesThanOneBatch() {
+    assertEquals(1_200, hosts.begin(HOST, "disk").join().instances());
+    assertEquals(1_200, drainedCount());
+    assertEquals(1_200, hosts.end(HOST).join().instances());
+    assertEquals(0, drainedCount());
+  }
+
+  @Test
+  void repeatingInterruptedEndUpdatesRemainingInstances() {
+    hosts.begin(HOST, "disk").join();
+    write(
+        new Change.Delete(
+            HostMaintenance.ALL.child(HOST))); // As if the server died before updating instances.
+    assertEquals(1_200, hosts.end(HOST).join().instances());
+    assertEquals(0, drainedCount());
+    CompletionException unknown =
+        assertThrows(CompletionException.class, () -> hosts.end(HOST).join());
+    assertTrue(unknown.getCause() instanceof MusterException);
+  }
+
+  @Test
+  void beginDuringEndWins() {
+    hosts.begin(HOST, "disk").join();
+    store.beforeNextCommand(() -> {}); // the deletion of the host's record
+    store.beforeNextCommand(() -> otherNode.begin(HOST, "disk again").join());
+    hosts.end(HOST).join();
+    assertEquals(1_200, drainedCount());
+  }
+
+  @Test
+  void endDuringBeginWins() {
+    store.beforeNextCommand(() -> {}); // the write of the host's record
+    store.beforeNextCommand(() -> otherNode.end(HOST).join());
+    hosts.begin(HOST, "disk").join();
+    assertEquals(0, drainedCount());
+  }
+}

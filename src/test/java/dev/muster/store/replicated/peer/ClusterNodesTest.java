@@ -1,0 +1,119 @@
+package dev.muster.store.replicated.peer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.store.core.Command;
+import dev.muster.store.replicated.DiskUsage;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.peer.ClusterNodes.ClusterReport;
+import dev.muster.store.replicated.peer.ClusterNodes.ProcessInfo;
+import dev.muster.store.replicated.peer.NodeReport.Digest;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Two nodes with separate stores. The first is the leader and collects the reports. */
+@Timeout(60)
+class ClusterNodesTest {
+  private final LocalStore store = new LocalStore();
+  private final LocalStore behind = new LocalStore();
+  private final MemoryPeers peers = new MemoryPeers("local");
+  private final MemoryPeers otherPeers = peers.join("n2");
+  private ClusterNodes nodes;
+
+  @BeforeEach
+  void start() {
+    nodes = node(store, peers, "2.0");
+    node(behind, otherPeers, "1.9");
+    write(store, 3);
+    write(behind, 1);
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+    behind.close();
+  }
+
+  private static ClusterNodes node(LocalStore nodeStore, MemoryPeers peers, String version) {
+    ClusterNodes node =
+        new ClusterNodes(
+            nodeStore,
+            peers,
+            new ProcessInfo(version, 7),
+            () ->
+                CompletableFuture.completedFuture(new Digest(nodeStore.local().applied(), version)),
+            () -> CompletableFuture.completedFuture(List.of("a", "b")),
+            Runnable::run);
+    node.listen();
+    return node;
+  }
+
+  private static void write(LocalStore store, int times) {
+    for (int i = 0; i < times; i++) {
+      store.submit(new Command.SetDataBudget(1L << (30 + i))).join();
+    }
+  }
+
+  private ClusterReport collect(boolean withDigest) throws Exception {
+    return nodes.collect(withDigest).get(50, TimeUnit.SECONDS);
+  }
+
+  private static NodeReport reportOf(ClusterReport reports, String node) {
+    NodeReport report = reports.byNode().get(node);
+    assertTrue(report != null, node);
+    return report;
+  }
+
+  @Test
+  void missingKeysAreReportedExceptByOlderNodes() throws Exception {
+    assertEquals(List.of("a", "b"), reportOf(collect(true), "n2").missingMasterKeys());
+    NodeReport report = reportOf(collect(false), "n2");
+    byte[] current = PeerCodec.write(1, report::write);
+    byte[] older = Arrays.copyOf(current, current.length - Short.BYTES);
+    assertEquals(report, PeerCodec.read(1, older, NodeReport::read));
+  }
+
+  @Test
+  void collectsReportFromEachNode() throws Exception {
+    ClusterReport reports = collect(false);
+    assertEquals(Set.of("local", "n2"), reports.byNode().keySet());
+    assertEquals(Set.of(), reports.unresponsive());
+    assertEquals(
+        new NodeReport("1.9", 7, true, 1, 1, 0, 0, new DiskUsage(1_000, 400), null, List.of()),
+        reportOf(reports, "n2"));
+    assertEquals(0, reports.lag(reportOf(reports, "local")));
+    assertEquals(2, reports.lag(reportOf(reports, "n2")));
+  }
+
+  @Test
+  void collectsDigestFromEachNode() throws Exception {
+    ClusterReport reports = collect(true);
+    assertEquals(new Digest(3, "2.0"), reportOf(reports, "local").digest());
+    assertEquals(new Digest(1, "1.9"), reportOf(reports, "n2").digest());
+  }
+
+  @Test
+  void listsUnresponsiveNodes() throws Exception {
+    peers.join("of-an-older-version");
+    otherPeers.hang(true);
+    ClusterReport reports = collect(false);
+    assertEquals(Set.of("local"), reports.byNode().keySet());
+    assertEquals(Set.of("n2", "of-an-older-version"), reports.unresponsive());
+  }
+
+  @Test
+  void lagIsUnknownWithoutLeader() throws Exception {
+    store.stall();
+    ClusterReport reports = collect(false);
+    assertNull(reports.lag(reportOf(reports, "n2")));
+  }
+}

@@ -1,0 +1,91 @@
+package dev.muster.store.replicated.write;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.UnavailableException.Outcome;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class OptimisticWriterTest {
+  private static final Path PATH = Path.of("/a");
+  private static final long TIME_OUT = 5_000;
+
+  private final LocalStore store = new LocalStore(System::currentTimeMillis, Runnable::run);
+  private long now;
+  private final OptimisticWriter writer =
+      new OptimisticWriter(store, new WriteQueues(), new OutageTracker(() -> now));
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private CompletableFuture<Integer> run(int result) {
+    return writer.run(PATH, state -> new WriteDecision.Return<>(result));
+  }
+
+  private static void assertUnavailable(Outcome outcome, CompletableFuture<?> future) {
+    assertEquals(
+        outcome,
+        assertInstanceOf(
+                UnavailableException.class,
+                assertThrows(CompletionException.class, future::join).getCause())
+            .outcome());
+  }
+
+  @Test
+  void failsWritesQueuedDuringTimeout() {
+    store.stall();
+    CompletableFuture<Integer> first = run(1);
+    now = 100;
+    CompletableFuture<Integer> second = run(2);
+    CompletableFuture<Integer> third = run(3);
+    now = TIME_OUT - 1;
+    CompletableFuture<Integer> late = run(4);
+
+    now = TIME_OUT;
+    store.failStalled(Outcome.UNKNOWN);
+
+    assertUnavailable(Outcome.UNKNOWN, first);
+    assertUnavailable(Outcome.NOT_DONE, second);
+    assertUnavailable(Outcome.NOT_DONE, third);
+    assertFalse(late.isDone(), "a recently queued write gets its own attempt");
+    store.resume();
+    assertEquals(4, late.join());
+    assertEquals(5, run(5).join());
+  }
+
+  @Test
+  void confirmsRejectionOnLinearizableState() {
+    store.holdBack();
+    store.submitFromOtherNode(
+        new Command.Transact(List.of(), List.of(Change.Create.persistent(PATH, Bytes.EMPTY))));
+
+    CompletableFuture<Boolean> future =
+        writer.run(
+            PATH,
+            state -> {
+              if (state.tree().find(PATH) == null) {
+                throw new IllegalStateException("the node does not exist");
+              }
+              return new WriteDecision.Return<>(true);
+            });
+
+    assertFalse(future.isDone());
+    store.catchUp();
+    assertTrue(future.join());
+  }
+}

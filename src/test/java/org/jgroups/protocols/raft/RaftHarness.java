@@ -1,0 +1,180 @@
+package org.jgroups.protocols.raft;
+
+import dev.muster.store.raft.RecordingStateMachine;
+import dev.muster.store.raft.log.DurableLog;
+import dev.muster.store.raft.log.LogOptions;
+import dev.muster.store.raft.membership.Configuration;
+import dev.muster.store.raft.spi.Halt;
+import dev.muster.store.raft.spi.RaftListener;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jgroups.Address;
+import org.jgroups.Event;
+import org.jgroups.Message;
+import org.jgroups.View;
+import org.jgroups.stack.Protocol;
+import org.jgroups.util.ExtendedUUID;
+import org.jgroups.util.Util;
+
+/**
+ * Runs one stock or guarded RAFT instance without threads or a network. Tests inject its messages
+ * and inspect the ones it sends.
+ */
+final class RaftHarness extends Protocol implements AutoCloseable {
+  private static final AtomicInteger LOGS = new AtomicInteger();
+
+  final RAFT raft;
+  final RecordingStateMachine machine = new RecordingStateMachine();
+  final List<Message> sent = new ArrayList<>();
+  final List<Halt.Reason> halts = new ArrayList<>();
+  final List<Throwable> causes = new ArrayList<>();
+
+  Supplier<Map<Address, String>> discovered = Map::of;
+
+  private RaftHarness(RAFT raft, Address address) {
+    this.raft = raft;
+    local_addr = address;
+    raft.setDownProtocol(this);
+    up_prot = raft;
+    raft.setAddress(address);
+    raft.synchronous(true);
+  }
+
+  static Address address(String member) {
+    return ExtendedUUID.randomUUID(member).put(RAFT.raft_id_key, Util.stringToBytes(member));
+  }
+
+  /** Returns a reproducible address for the member's process with this number. */
+  static Address address(String member, long process) {
+    return new ExtendedUUID(1, process).put(RAFT.raft_id_key, Util.stringToBytes(member));
+  }
+
+  /** Starts the stock protocol on an in-memory log with the given entries. */
+  static RaftHarness stock(Address address, String id, List<String> members, LogEntry... entries)
+      throws Exception {
+    RAFT raft = new RAFT();
+    RaftHarness node = new RaftHarness(raft, address);
+    raft.raftId(id).members(members).stateMachine(node.machine).maxLogCacheSize(0);
+    raft.maxLogSize(64 << 20);
+    InMemoryLog log = new InMemoryLog();
+    log.init("lab-" + LOGS.incrementAndGet(), Map.of());
+    raft.log(log);
+    if (entries.length > 0) {
+      log.append(1, LogEntries.create(entries));
+      log.currentTerm(entries[entries.length - 1].term());
+    }
+    raft.init();
+    raft.start();
+    return node;
+  }
+
+  static RaftHarness guarded(
+      Path directory, Address address, String id, Collection<String> members, LogEntry... entries)
+      throws Exception {
+    DurableLog log = log(directory);
+    if (entries.length > 0) {
+      log.append(1, LogEntries.create(entries));
+      log.currentTerm(entries[entries.length - 1].term());
+    }
+    return guarded(log, Abstention.inMemory(false), address, id, members, () -> 0L, (l, t) -> {});
+  }
+
+  static RaftHarness guarded(
+      DurableLog log,
+      Abstention abstention,
+      Address address,
+      String id,
+      Collection<String> members,
+      LongSupplier clock,
+      RaftListener listener)
+      throws Exception {
+    return guarded(
+        log,
+        abstention,
+        address,
+        id,
+        Configuration.initial(members, name -> name + ":1"),
+        stored -> {},
+        clock,
+        listener);
+  }
+
+  static RaftHarness guarded(
+      DurableLog log,
+      Abstention abstention,
+      Address address,
+      String id,
+      Configuration members,
+      Consumer<Configuration> store,
+      LongSupplier clock,
+      RaftListener listener)
+      throws Exception {
+    GuardedRaft raft = new GuardedRaft();
+    RaftHarness node = new RaftHarness(raft, address);
+    raft.machine(node.machine).clock(clock).tailBytes(64).listener(listener).abstention(abstention);
+    raft.halt(
+        (reason, message, cause) -> {
+          node.halts.add(reason);
+          node.causes.add(cause);
+        });
+    raft.configuration(members, store).raftId(id).log(log);
+    raft.maxLogSize(64 << 20);
+    raft.init();
+    raft.start();
+    return node;
+  }
+
+  static DurableLog log(Path directory) throws Exception {
+    return DurableLog.open(
+        directory,
+        LogOptions.defaults().withFsync(false).withSegmentBytes(4 << 10).withReserveBytes(0));
+  }
+
+  GuardedRaft guarded() {
+    return (GuardedRaft) raft;
+  }
+
+  void view(long id, Address... members) {
+    raft.handleView(new View(members[0], id, List.of(members)));
+  }
+
+  void receive(Address from, Message message) {
+    raft.up(message.setSrc(from).setDest(local_addr));
+  }
+
+  @Override
+  public Object down(Message message) {
+    message.setSrc(local_addr);
+    sent.add(message);
+    return null;
+  }
+
+  /** Supplies the addresses that discovery has found. */
+  @Override
+  public Object down(Event event) {
+    return event.getType() == Event.GET_LOGICAL_PHYSICAL_MAPPINGS ? discovered.get() : null;
+  }
+
+  /** Returns the signals of this type that were sent to the address. */
+  List<RaftSignal> signals(Address to, RaftSignal.SignalType type) {
+    return sent.stream()
+        .filter(message -> to.equals(message.dest()))
+        .map(message -> (Object) message.getHeader(raft.getId()))
+        .filter(header -> header instanceof RaftSignal signal && signal.type == type)
+        .map(RaftSignal.class::cast)
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    raft.stop();
+    raft.destroy();
+  }
+}
