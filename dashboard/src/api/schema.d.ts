@@ -1931,76 +1931,123 @@ export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
         AccessDecision: {
+            /** @description Whether the caller has the permission */
             allowed: boolean;
+            /** @description The reason for the decision */
             why: string;
         };
         Addition: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The amount to add, which may be negative
+             */
             add: number;
         };
         AffectedApplication: {
+            /** @description The application's name */
             app: string;
+            /** @description The item whose definition takes effect; absent if the key is only referenced */
             item?: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The line of that definition; absent if there is none
+             */
             line?: number;
+            /** @description Why the configuration cannot be computed; absent if it can */
             problem?: string;
+            /** @description The profile; absent for clients that request none */
             profile?: string;
+            /** @description The keys whose values depend on the key, directly or indirectly */
             through: string[];
+            /** @description The key's effective value; absent if it is not defined */
             value?: string;
         };
         AllRequestsPage: {
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The change requests on this page, each with its namespace */
             requests: components["schemas"]["NamespacedRequest"][];
         };
         AllRolloutsPage: {
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The rollouts on this page, each with its namespace */
             rollouts: components["schemas"]["NamespacedRollout"][];
         };
         AllServicesPage: {
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The services on this page, with their instance counts */
             services: components["schemas"]["NamespacedService"][];
             /**
              * Format: int64
-             * @description The total count before filtering
+             * @description The number of services before filtering
              */
             total: number;
         };
         Application: {
+            /** @description The names of the application's own items */
             items: string[];
+            /** @description The application's name, inferred from item names */
             name: string;
+            /** @description The profiles that its items or the namespace's defaults mention */
             profiles: string[];
         };
         ApplicationList: {
+            /** @description The applications that have items of their own */
             applications: components["schemas"]["Application"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the list, which is also its ETag
+             */
             revision: number;
+            /** @description Whether the search stopped at a limit, so that results may be missing */
             truncated: boolean;
         };
         Approval: {
+            /** @description When the approval was given (RFC 3339) */
             at: string;
+            /** @description The reviewer's identity; `said:NAME` if the node has no authentication */
             by: string;
         };
         AuditEvent: {
+            /** @description The action, for example `lock.force-release` */
             action: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the event happened, in Unix milliseconds
+             */
             atMillis: number;
+            /** @description The author of the action; may be empty */
             author: string;
+            /** @description Details that depend on the action, such as a token's `roles` */
             facts: {
                 [key: string]: string;
             };
+            /** @description The caller's address */
             from: string;
+            /** @description The event's unique id */
             id: string;
+            /** @description The reason given by the caller; may be empty */
             message: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that made the change and recorded the event
+             */
             revision: number;
+            /** @description The target resource, relative to `/api/v1/` */
             subject: string;
         };
         AuditEventPage: {
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The replicated events on this page: forced operations and access changes */
             records: components["schemas"]["AuditEvent"][];
         };
         AuditPage: {
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The records on this page, newest first; a page before the last may be empty */
             records: components["schemas"]["AuditRecord"][];
             /** @description Nodes that did not respond, whose records are missing */
             silentNodes: string[];
@@ -2008,17 +2055,22 @@ export interface components {
         AuditRecord: {
             /** @description The action, for example `config.put` */
             action: string;
+            /** @description When the node wrote the record (RFC 3339) */
             at: string;
             /** @description The author given by the caller (not verified) */
             author?: string;
             /** @description The error code */
             code?: string;
+            /** @description Details that depend on the action, such as a token's `roles` */
             facts: {
                 [key: string]: string;
             };
             /** @description The caller's address */
             from?: string;
-            /** @enum {string} */
+            /**
+             * @description How the caller authenticated; absent if it did not
+             * @enum {string}
+             */
             kind?: "token" | "user" | "certificate" | "single-sign-on" | "sasl";
             /** @description The reason given by the caller */
             message?: string;
@@ -2029,7 +2081,10 @@ export interface components {
              * @description The sequence number on that node, starting at 1
              */
             number: number;
-            /** @enum {string} */
+            /**
+             * @description The result: `refused` means not authenticated or not permitted, and `unknown` that the request timed out and may have committed
+             * @enum {string}
+             */
             outcome: "done" | "refused" | "failed" | "unknown";
             /** @description The SHA-256 hash of the previous record's line */
             previous: string;
@@ -2044,248 +2099,474 @@ export interface components {
             who?: string;
         };
         BarrierEntered: {
+            /** @description Always true */
             entered: boolean;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of sessions in that round or, while this session waits, the number waiting
+             */
             members: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of sessions that must enter to open a round
+             */
             needed: number;
+            /** @description Whether the session is in an open round and may proceed */
             open: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that opened the session's round; absent while it waits
+             */
             round?: number;
+            /** @description The id of the member's session */
             session: string;
         };
         BarrierLeft: {
+            /** @description Always true */
             left: boolean;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of sessions that have not yet left the round
+             */
             remaining: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that opened the session's round, to pass as `round` when waiting again; absent if it left before one opened
+             */
             round?: number;
+            /** @description The id of the member's session */
             session: string;
         };
         BarrierMember: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the session entered, in Unix milliseconds
+             */
             enteredMillis: number;
+            /** @description Whether the session is in the open round, rather than waiting for the next */
             inside: boolean;
+            /** @description The id of the member's session */
             session: string;
         };
         BarrierPage: {
+            /** @description The raised barriers on this page */
             barriers: components["schemas"]["BarrierStatus"][];
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
         BarrierStatus: {
+            /** @description The barrier's name */
             name: string;
+            /** @description Whether the barrier blocks clients */
             raised: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that raised the barrier; 0 if it is not raised
+             */
             revision: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the barrier was raised, in Unix milliseconds; absent if it is not raised
+             */
             sinceMillis?: number;
         };
         BasicStat: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of writes to the attributes or ACL since the node was created
+             */
             attributesVersion: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of direct children ever created, which is the next sequential suffix
+             */
             childrenCreated: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When a direct child was last created or deleted, in Unix milliseconds; initially `createdMillis`
+             */
             childrenMillis: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last created or deleted a direct child; initially `createdRevision`
+             */
             childrenRevision: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the node was created, in Unix milliseconds
+             */
             createdMillis: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that created the node, which can serve as a fencing token
+             */
             createdRevision: number;
-            /** @enum {string} */
+            /**
+             * @description The node's lifetime: until deleted (`persistent`), its session ends (`ephemeral`), it is idle (`ttl`) or its last child is gone (`container`)
+             * @enum {string}
+             */
             kind: "persistent" | "ephemeral" | "ttl" | "container";
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the data or attributes were last set, in Unix milliseconds
+             */
             modifiedMillis: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last set the node's data or attributes
+             */
             modifiedRevision: number;
+            /** @description The id of the owning session; only for an ephemeral node */
             session?: string;
+            /** @description The seconds that the node may stay unchanged and childless before it is deleted; only for a TTL node */
             ttlSeconds?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of data writes since the node was created
+             */
             version: number;
         };
         BulkBody: {
+            /** @description The instances to deregister */
             deregister?: components["schemas"]["BulkDeregister"][];
+            /** @description The instances to register or update; a request holds up to 500 entries in total */
             register?: components["schemas"]["BulkRegister"][];
+            /** @description The leases to renew */
             renew?: components["schemas"]["BulkRenew"][];
         };
         BulkDeregister: {
+            /** @description The instance's id, which is unique within its service */
             id: string;
+            /** @description The service's name */
             service: string;
         };
         BulkRegister: {
+            /** @description The instance's id, which is unique within its service */
             id: string;
+            /** @description The registration, as in a request for a single instance */
             instance: components["schemas"]["InstanceBody"];
+            /** @description The service's name */
             service: string;
         };
         BulkRenew: {
+            /** @description The instance's id, which is unique within its service */
             id: string;
+            /** @description The reason for the status; the first 200 bytes are stored */
             output?: string;
+            /** @description The service's name */
             service: string;
-            /** @enum {string} */
+            /**
+             * @description The health that the instance reports for itself
+             * @enum {string}
+             */
             status?: "pass" | "warn" | "fail";
         };
         BulkResult: {
+            /** @description The entry's list: `register`, `renew` or `deregister` */
             action: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The seconds for which flap damping still ignores a reported recovery; absent if it does not
+             */
             heldBackSeconds?: number;
+            /** @description The entry's instance id; absent if the entry has none */
             id?: string;
+            /** @description The error, with the fields of `Problem`; absent on success */
             problem?: {
                 [key: string]: unknown;
             };
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of a successful registration or deregistration
+             */
             revision?: number;
+            /** @description The entry's service name; absent if the entry has none */
             service?: string;
+            /** @description The id of the instance's lease or session, after a successful registration or renewal */
             session?: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The HTTP status that a single request would have had
+             */
             status: number;
         };
         BulkResults: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of entries that failed; the response status is 200 regardless
+             */
             failed: number;
+            /** @description The result of each entry */
             results: components["schemas"]["BulkResult"][];
         };
         CallerInfo: {
+            /** @description The grants of all the caller's roles */
             grants: components["schemas"]["GrantInfo"][];
+            /** @description How the caller authenticated: `token`, `user`, `certificate`, `single-sign-on` or `sasl`; `anyone` without authentication */
             kind: string;
+            /** @description This node's authentication mode: `tokens` (required), `this-machine` (off, loopback only) or `everybody` (off) */
             lets: string;
+            /** @description The caller's name */
             name: string;
+            /** @description The names of the caller's roles */
             roles: string[];
         };
         Candidate: {
+            /** @description The note sent with the claim; absent if there is none */
             note?: string;
+            /** @description The session's `owner`; may be empty */
             owner: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The position in the queue, starting at 1
+             */
             position: number;
+            /** @description What the candidate will publish to observers once it leads */
             proclamation: components["schemas"]["Proclamation"];
+            /** @description The id of the session that made the claim */
             session: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the session joined the queue, in Unix milliseconds
+             */
             sinceMillis: number;
+            /** @description The names of all locks that the claim acquires atomically; absent unless it is for several locks */
             together?: string[];
+            /** @description The ids of the sessions that block the claim; behind the first position, that of the preceding waiter */
             waitsFor: string[];
         };
         CandidateStatus: {
+            /** @description Whether the candidate is the leader */
             leads: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The position in the queue, starting at 1; absent once the claim is granted
+             */
             position?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that this status reflects
+             */
             revision: number;
+            /** @description The id of the session that made the claim */
             session: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The leader's fencing token; absent while the candidate waits
+             */
             term?: number;
         };
         ChangedItem: {
+            /** @description The content, if the poll requested it and it is valid UTF-8 */
             content?: string;
+            /** @description The content in base64, instead of `content`, if it is not valid UTF-8 */
             contentBase64?: string;
+            /** @description The content's media type; absent if the item does not exist */
             contentType?: string;
+            /** @description True if the item does not exist; otherwise absent */
             deleted?: boolean;
+            /** @description The item's hierarchical name, such as `checkout/application.yaml` */
             name: string;
+            /** @description The namespace's name */
             namespace: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision to send for this item in the next poll; 0 if the item does not exist
+             */
             revision: number;
+            /** @description True for a rollout's canary content; otherwise absent */
             rollout?: boolean;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The content's size in bytes; absent if the item does not exist
+             */
             size?: number;
         };
         ChangedMember: {
+            /** @description The member that the change applied to */
             name: string;
         };
         ChangeRequestBody: {
+            /** @description The changes to publish together, to at most 32 items */
             changes: components["schemas"]["ProposedChange"][];
         };
         /** @description See docs/health-checks.md */
         Check: components["schemas"]["HttpCheck"] | components["schemas"]["TcpCheck"] | components["schemas"]["GrpcCheck"];
         CheckedJournal: {
+            /** @description What is wrong with the log; absent if it is intact */
             fault?: string;
-            /** Format: int64 */
-            first: number;
-            intact: boolean;
-            /** Format: int64 */
-            last: number;
-            node: string;
+            /**
+             * Format: int64
+             * @description The number of the oldest record; 0 if the log is empty
+             */
+            first?: number;
+            /** @description Whether the node's audit log passed verification */
+            intact?: boolean;
+            /**
+             * Format: int64
+             * @description The number of the newest record
+             */
+            last?: number;
+            /** @description The node's name */
+            node?: string;
         };
         CheckedJournals: {
-            nodes: components["schemas"]["CheckedJournal"][];
-            silentNodes: string[];
+            /** @description The result for each node that responded */
+            nodes?: components["schemas"]["CheckedJournal"][];
+            /** @description The nodes that did not respond, whose data is missing from the result */
+            silentNodes?: string[];
         };
         /** @description TLS settings. An HTTP check accepts them only with the https scheme */
         CheckTls: {
-            /** @description PEM */
+            /** @description The trusted certificates in PEM format; the JVM's trust store by default */
             ca?: string;
+            /** @description The name for SNI and verification; the instance's address by default */
             serverName?: string;
+            /** @description Verifies the certificate chain and the host name; true by default */
             verify?: boolean;
         };
         ClaimsReleased: {
+            /** @description The requested names on which the session had no claim, or none with the given `token` */
             notHeld: string[];
+            /** @description The names of the locks, election or semaphore that the session released or stopped waiting for */
             released: string[];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the release
+             */
             revision: number;
+            /** @description The id of the session that made the claim */
             session: string;
         };
         ClientList: {
+            /** @description The clients, furthest behind first, up to `limit` */
             clients: components["schemas"]["ClientStatus"][];
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of requests that are not tracked because a node's subscriber registry was full
+             */
             notKept: number;
+            /** @description The nodes that did not respond, whose data is missing from the result */
             silentNodes: string[];
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of matching clients, including those beyond `limit`
+             */
             total: number;
         };
         ClientReport: {
+            /** @description Whether the client has neither the published revision nor the canary */
             behind: boolean;
+            /** @description The client's name, as in its `Muster-Client` header */
             client: string;
+            /** @description The client's previous deliveries, newest first */
             earlier: components["schemas"]["DeliveryStatus"][];
+            /** @description Why the client could not apply the revision; absent unless it failed */
             failure?: string;
+            /** @description When the client last received the revision (RFC 3339) */
             reported: string;
+            /** @description The delivery status: `received`, `applied` or `failed` */
             result: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The item's revision that the client received
+             */
             revision: number;
         };
         ClientStatus: {
+            /** @description The client's network address */
             address: string;
+            /** @description The client's `User-Agent` header */
             agent: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of subscriptions in which the client has an older revision
+             */
             behind: number;
+            /** @description The name in the client's `Muster-Client` header; absent if it sends none */
             client?: string;
+            /** @description Whether the client has a waiting request or an open stream now */
             connected: boolean;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of items, prefixes and services that the client watches
+             */
             follows: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The seconds since a request of the client last arrived or ended
+             */
             heardSecondsAgo: number;
+            /** @description How the client watches: `poll` or `stream` */
             kind: string;
+            /** @description The node that the client last contacted */
             node: string;
+            /** @description A sample of the client's subscriptions */
             some: components["schemas"]["ClientSubscription"][];
         };
         ClientSubscription: {
+            /** @description Whether the client has an older revision */
             behind: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The current revision of the item, prefix or service
+             */
             current: number;
+            /** @description The watched item; absent for a prefix or a service */
             item?: string;
+            /** @description The namespace's name */
             namespace: string;
+            /** @description The watched prefix of item names; absent for an item or a service */
             prefix?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that the client has
+             */
             revision: number;
+            /** @description The watched service; absent for an item or a prefix */
             service?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the revision that the client lacks was written, in Unix milliseconds; only for an item on which it is behind
+             */
             sinceMillis?: number;
         };
         ClusterDigest: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The Raft log position at which the digest was computed
+             */
             applied: number;
+            /** @description The hash chain over the applied commands, which is equal on nodes at the same `applied` position */
             chain: string;
+            /** @description The name of the node that responded */
             node: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The store revision at that position
+             */
             revision: number;
+            /** @description The SHA-256 hash of the node's state, which is equal on nodes at the same `applied` position */
             sha256: string;
         };
         ClusterMember: {
             /** @description The cluster port; absent on a single node */
             address?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of the leader's log entries that the member lacks; reported only by the leader
+             */
             lag?: number;
+            /** @description Whether the member is the leader */
             leader: boolean;
+            /** @description The node's name */
             name: string;
+            /** @description Whether the responding node can reach the member */
             reachable: boolean;
-            /** @enum {string} */
+            /**
+             * @description A `voter` counts towards the quorum, a `learner` does once promoted, and a `replica` never does
+             * @enum {string}
+             */
             role: "voter" | "learner" | "replica";
         };
         ClusterMemberBody: {
@@ -2295,37 +2576,71 @@ export interface components {
             replica?: boolean;
         };
         ClusterMemberList: {
+            /** @description The cluster's members, as the responding node sees them */
             members: components["schemas"]["ClusterMember"][];
         };
         ClusterNode: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The last Raft log position that the node has applied
+             */
             appliedPosition: number;
+            /** @description The hash of the node's state; only with `digest=true` */
             digest?: components["schemas"]["NodeDigest"];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The size of the node's data disk in bytes; absent if it has none
+             */
             diskBytes?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The free space on the node's data disk in bytes; absent if it has none
+             */
             diskFreeBytes?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of committed log entries that the node has not applied; absent if the leader did not respond
+             */
             lag?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The size of the node's Raft log in bytes
+             */
             logBytes: number;
+            /** @description The ids of master keys that secrets need and the node cannot use; checked only with `digest=true` */
             missingMasterKeys?: string[];
+            /** @description The node's name */
             name: string;
+            /** @description Whether the node knows a leader and has caught up */
             ready: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The size of the node's snapshot in bytes
+             */
             snapshotBytes: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the node's process started, in Unix milliseconds
+             */
             startedMillis: number;
+            /** @description The Muster version that the node runs */
             version: string;
         };
         ClusterNodeList: {
+            /** @description The status of each node that responded */
             nodes: components["schemas"]["ClusterNode"][];
+            /** @description The nodes that did not respond, whose data is missing from the result */
             silentNodes: string[];
         };
         ClusterSettingsInfo: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The configured limit on the size of the data tree, in bytes
+             */
             dataBudgetBytes: number;
+            /** @description The features that the cluster has enabled because all members support them */
             features: string[];
+            /** @description The rate limits that each node enforces */
             requestsPerSecond: components["schemas"]["RequestsPerSecond"];
             /**
              * Format: int64
@@ -2334,13 +2649,25 @@ export interface components {
             revision: number;
         };
         ClusterStatus: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The last Raft log position that the node has applied
+             */
             appliedPosition: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The last Raft log position that this node knows to be committed
+             */
             commitPosition: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The configured limit on the size of the data tree, in bytes
+             */
             dataBudgetBytes: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The size of the data tree in bytes
+             */
             dataBytes: number;
             /**
              * Format: int64
@@ -2349,45 +2676,70 @@ export interface components {
             dataCapacityBytes: number;
             /**
              * Format: int64
-             * @description The size of this node's data disk
+             * @description The size of the node's data disk in bytes; absent if it has none
              */
             diskBytes?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The free space on the node's data disk in bytes; absent if it has none
+             */
             diskFreeBytes?: number;
             /**
              * Format: int64
              * @description The number of reachable members that can fail without losing quorum
              */
             failuresTolerated: number;
-            /** @description Null if no leader is known */
+            /** @description The leader's name; null if no leader is known */
             leader: string | null;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The size of the node's Raft log in bytes
+             */
             logBytes: number;
+            /** @description The cluster's members, as the responding node sees them */
             members: components["schemas"]["ClusterMember"][];
+            /** @description The name of the node that responded */
             node: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of nodes in the data tree, not of cluster members
+             */
             nodes: number;
             /**
              * Format: int64
              * @description The number of members required for a quorum
              */
             quorum: number;
+            /** @description Whether the node knows a leader and has caught up */
             ready: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The store revision that this node has reached
+             */
             revision: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of open sessions
+             */
             sessions: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The size of the node's snapshot in bytes
+             */
             snapshotBytes: number;
             /**
              * Format: int64
-             * @description The start time of this node's process
+             * @description When the node's process started, in Unix milliseconds
              */
             startedMillis: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The current Raft term
+             */
             term: number;
             /** @description The members that are down or too old to enable a pending feature; absent if none is pending */
             upgradeWaitsFor?: string[];
+            /** @description The Muster version that the node runs */
             version: string;
         };
         /** @description id, address, port, weight, zone */
@@ -2399,1755 +2751,3311 @@ export interface components {
             components["schemas"]["OptionalZone"]
         ];
         CompactInstances: {
+            /** @description The matching instances, each as an array of id, address, port, weight and zone */
             endpoints: components["schemas"]["CompactInstance"][];
+            /** @description The service's name */
             service: string;
         };
         ComponentHealth: {
+            /** @description The component's current health */
             health: components["schemas"]["Health"];
+            /** @description The probe's output or the reported reason at that change */
             output: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the component's health last changed, in Unix milliseconds
+             */
             sinceMillis: number;
         };
         Configuration: {
+            /** @description The profiles that apply, with defaults added and groups expanded */
             activeProfiles: string[];
+            /** @description The application's name */
             app: string;
+            /** @description The properties that a preview changes; only with `diff=true` */
             changes?: components["schemas"]["EffectiveChange"][];
+            /** @description The items and documents that look like layers but do not apply */
             ignored: components["schemas"]["Ignored"][];
+            /** @description The client labels used to select variants */
             labels: {
                 [key: string]: string;
             };
+            /** @description The merged items and documents, lowest precedence first */
             layers: components["schemas"]["EffectiveLayer"][];
+            /** @description The namespace's name */
             namespace: string;
+            /** @description Why a preview could not be compared with the current configuration; absent if it could */
             problemBefore?: string;
+            /** @description The profiles that the client requested */
             profiles: string[];
+            /** @description The merged properties, sorted by key */
             properties: components["schemas"]["EffectiveProperty"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The newest change that the configuration depends on, which is also its ETag
+             */
             revision: number;
+            /** @description The references to missing keys that have no default, which stay as written */
             unresolved: components["schemas"]["Unresolved"][];
         };
         ConfirmationBody: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision up to which the client has applied the stream's events
+             */
             revision: number;
         };
         Confirmed: {
+            /** @description The client's name, as in its `Muster-Client` header */
             client: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that was confirmed
+             */
             confirmed: number;
         };
         CounterBody: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The new value, a signed 64-bit integer
+             */
             value: number;
         };
         CounterChanged: {
+            /** @description The counter's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The value before the change
+             */
             previous: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The counter's revision after the change
+             */
             revision: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The value after the change
+             */
             value: number;
         };
         CounterDeleted: {
+            /** @description The counter's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision after the counter was reset
+             */
             revision: number;
         };
         CounterPage: {
+            /** @description The counters on this page */
             counters: components["schemas"]["CounterValue"][];
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
         CounterValue: {
+            /** @description The counter's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the counter; 0 if it is not set
+             */
             revision: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The current value; 0 if the counter is not set
+             */
             value: number;
         };
         Deleted: {
+            /** @description The name of the deleted resource */
             name: string;
+            /** @description Always `deleted` */
             result: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the deletion
+             */
             revision: number;
+            /** @description The effective configurations that fail after an item's deletion; absent if there are none */
             warnings?: string[];
         };
         DeliveryStatus: {
+            /** @description Why the client could not apply the revision; absent unless it failed */
             failure?: string;
+            /** @description When the client last received the revision (RFC 3339) */
             reported: string;
+            /** @description The delivery status: `received`, `applied` or `failed` */
             result: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The item's revision that the client received
+             */
             revision: number;
         };
         Diff: {
+            /** @description The release on the old side; absent if that side is empty */
             from?: components["schemas"]["ReleaseSummary"];
+            /** @description The properties that differ, regardless of order and format; absent unless both sides can be read as properties */
             keys?: components["schemas"]["PropertyDiff"][];
+            /** @description The item's hierarchical name, such as `checkout/application.yaml` */
             name: string;
+            /** @description The namespace's name */
             namespace: string;
+            /** @description The syntax and schema errors in the request body; absent when releases are compared */
             problems?: components["schemas"]["ValidationError"][];
+            /** @description The rows of a side-by-side diff; only with `rows=true` and text content */
             rows?: components["schemas"]["DiffRow"][];
+            /** @description Whether both sides are identical */
             same: boolean;
+            /** @description The release on the new side; absent if that side is the request body or empty */
             to?: components["schemas"]["ReleaseSummary"];
+            /** @description The differences as a unified diff; absent for binary content */
             unified?: string;
         };
         DiffRow: {
+            /** @description How the sides compare: `equal`, `added`, `removed` or `changed` */
             kind: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The line number on the new side, starting at 1; absent for a removed line
+             */
             newLine?: number;
+            /** @description The new line without its line ending; absent for a removed line */
             newText?: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The line number on the old side, starting at 1; absent for an added line
+             */
             oldLine?: number;
+            /** @description The old line without its line ending; absent for an added line */
             oldText?: string;
         };
         DiffValue: {
+            /** @description The value's type, such as `string`, `integer`, `decimal`, `boolean` or `null` */
             kind: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The line that defines the property, starting at 1; 0 if unknown
+             */
             line: number;
+            /** @description The value as text; empty for null and for empty collections */
             value: string;
         };
         DoubleBarrierDetail: {
+            /** @description The sessions in the open round and those waiting for the next */
             members: components["schemas"]["BarrierMember"][];
+            /** @description The barrier's name */
             name: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of sessions that must enter to open a round
+             */
             needed: number;
+            /** @description Whether a round is in progress */
             open: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that opened the current round; absent if none is open
+             */
             round?: number;
         };
         DoubleBarrierPage: {
+            /** @description The double barriers on this page that are in use */
             doubleBarriers: components["schemas"]["DoubleBarrierSummary"][];
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
         DoubleBarrierSummary: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of sessions in the open round or waiting for the next
+             */
             members: number;
+            /** @description The barrier's name */
             name: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of sessions that must enter to open a round
+             */
             needed: number;
+            /** @description Whether a round is in progress */
             open: boolean;
         };
         DrainStatus: {
+            /** @description Whether every subscriber has confirmed a list without the instance; absent unless draining */
             drained?: boolean;
+            /** @description Whether the instance is being drained */
             draining: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the drain began, in Unix milliseconds; absent unless draining
+             */
             drainingSinceMillis?: number;
+            /** @description The instance's id, which is unique within its service */
             id: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of requests that are not tracked because a node's subscriber registry was full
+             */
             notKept?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the instance
+             */
             revision: number;
+            /** @description The nodes that did not respond, or started too recently to know their subscribers; absent unless draining */
             silentNodes?: string[];
+            /** @description The subscribers that have not confirmed, up to 256 per node; absent unless draining */
             unconfirmed?: components["schemas"]["Subscriber"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of subscribers that have not confirmed; absent unless draining
+             */
             unconfirmedTotal?: number;
         };
         EffectiveChange: {
+            /** @description The property after the change; absent if it was removed */
             after?: components["schemas"]["EffectiveProperty"];
+            /** @description The property before the change; absent if it was added */
             before?: components["schemas"]["EffectiveProperty"];
+            /** @description The property's dotted key, such as `db.url` or `hosts[0]` */
             key: string;
+            /** @description How the property differs: `added`, `removed` or `changed` */
             kind: string;
         };
         EffectiveLayer: {
+            /** @description The item's media type */
             contentType: string;
+            /** @description The item's name */
             item: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the item's content; 0 for unpublished content in a preview
+             */
             revision: number;
+            /** @description True for a rollout's canary content; otherwise absent */
             rollout?: boolean;
+            /** @description True if the item is a secret; otherwise absent */
             secret?: boolean;
+            /** @description Why the layer applies, such as `defaults`, `application` or `profile prod` */
             why: string;
         };
         EffectiveProperty: {
+            /** @description The item whose definition takes effect */
             item: string;
+            /** @description The property's dotted key, such as `db.url` or `hosts[0]` */
             key: string;
+            /** @description The value's type, such as `string`, `integer`, `decimal`, `boolean` or `null` */
             kind: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The line that defines the property, starting at 1; 0 if unknown
+             */
             line: number;
+            /** @description The definitions in lower layers that this one overrides, nearest first */
             overrides: components["schemas"]["Overridden"][];
+            /** @description The value as written; absent if it equals `value` */
             raw?: string;
+            /** @description The keys that were looked up to resolve the value, in order */
             references: string[];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description That item's revision; 0 for unpublished content in a preview
+             */
             revision: number;
+            /** @description True if any part of the value comes from a secret; otherwise absent */
             secret?: boolean;
+            /** @description The value as text, with references resolved unless `resolve=false` */
             value: string;
+            /** @description The key as written, for example with a `%prod.` prefix; absent if it equals `key` */
             writtenKey?: string;
         };
         Election: {
+            /** @description The first 100 waiting candidates, in queue order, without the leader */
             candidates: components["schemas"]["Candidate"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of waiting candidates, including those not listed
+             */
             candidatesTotal: number;
+            /** @description The claims of ended sessions that still block others until their lock delay has passed */
             keptBack: components["schemas"]["LockDelay"][];
+            /** @description The current leader; absent if there is none */
             leader?: components["schemas"]["Leader"];
+            /** @description The seconds for which a claim still blocks others after its session ends without releasing it */
             lockDelaySeconds: number;
+            /** @description The election's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the latest change to its claims or settings; 0 if it has neither
+             */
             revision: number;
         };
         ElectionPage: {
+            /** @description The elections on this page that are in use or configured */
             elections: components["schemas"]["SyncSummary"][];
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of entries on all pages
+             */
             total: number;
         };
         EnterBody: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The size of a round including the caller, 1 to 1,000; all participants must send the same value
+             */
             members: number;
         };
         FlatConfiguration: {
             [key: string]: string;
         };
         Freeze: {
+            /** @description The start of the freeze (RFC 3339) */
             from: string;
+            /** @description Why items cannot change */
             reason: string;
+            /** @description The end of the freeze (RFC 3339), exclusive */
             until: string;
         };
         GrantInfo: {
+            /** @description The API path, without `/api/v1`, that the grant covers with everything below it; a segment ending in `*` matches by prefix */
             on: string;
+            /** @description The permissions: `read`, `reveal`, `write`, `publish`, `approve`, `register`, `lock` or `admin` */
             verbs: string[];
         };
         GroupDetail: {
+            /** @description The members on this page */
             members: components["schemas"]["GroupMember"][];
+            /** @description The group's name */
             name: string;
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of members on all pages
+             */
             total: number;
         };
         GroupMember: {
             /** @description Any JSON, returned as it was sent */
             data: unknown;
+            /** @description The member's id, which is unique within the group */
             id: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the member joined, in Unix milliseconds
+             */
             joinedMillis: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision at which the member joined, which orders members by age
+             */
             joinedRevision: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the member
+             */
             revision: number;
+            /** @description The id of the member's session; the member leaves when it ends */
             session: string;
         };
         GroupPage: {
+            /** @description The groups on this page */
             groups: components["schemas"]["GroupSummary"][];
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
         GroupSummary: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of members
+             */
             members: number;
+            /** @description The group's name */
             name: string;
         };
         GrpcCheck: {
+            /** @description Another host to probe, which requires a port number; the instance's address by default */
             address?: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of consecutive better results that improve the health; 1 by default
+             */
             healthyThreshold?: number;
+            /** @description The check's id, which is unique within the instance */
             id: string;
+            /** @description The health before the first result; `critical` by default */
             initial?: components["schemas"]["Health"];
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The seconds between probes, with 10% jitter; 10 by default
+             */
             intervalSeconds?: number;
-            /** @description A port number, or the name of one of the instance's ports */
+            /** @description A port number, or the name of one of the instance's ports; the instance's default port if omitted */
             port?: components["schemas"]["PortNumber"] | string;
+            /** @description Confirms a failure from another node before the check turns critical; false by default */
             secondOpinion?: boolean;
+            /** @description The service name to send to `grpc.health.v1.Health/Check`; the whole server by default */
             service?: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The milliseconds allowed for DNS, connecting, TLS and the response; by default 3,000, capped at the interval
+             */
             timeoutMillis?: number;
+            /** @description The TLS options; without them, the probe uses plaintext HTTP/2 */
             tls?: components["schemas"]["CheckTls"];
             /**
-             * @description discriminator enum property added by openapi-typescript
+             * @description The kind of probe (enum property replaced by openapi-typescript)
              * @enum {string}
              */
             type: "grpc";
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of consecutive worse results that degrade the health; 3 by default
+             */
             unhealthyThreshold?: number;
         };
         /** @enum {string} */
         Health: "passing" | "warning" | "critical";
         HealthChange: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the health changed, in Unix milliseconds
+             */
             atMillis: number;
+            /** @description The component that caused the change */
             component: string;
+            /** @description The instance's overall health after the change */
             health: components["schemas"]["Health"];
+            /** @description That component's output */
             reason: string;
         };
         Heartbeat: {
+            /** @description The reason for the status; the first 200 bytes are stored */
             output?: string;
-            /** @enum {string} */
+            /**
+             * @description The health that the instance reports for itself
+             * @enum {string}
+             */
             status: "pass" | "warn" | "fail";
         };
         HistoryBody: {
             /**
              * Format: int32
-             * @description Null means unlimited
+             * @description The days to retain a superseded release, 1 to 3,650; null, the default, means no limit
              */
             days?: number | null;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The days to retain a deleted item's history, 1 to 3,650; 30 by default
+             */
             deletedDays?: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of releases retained per item, 1 to 1,000; 100 by default
+             */
             releasesMax?: number;
         };
         HistoryPage: {
+            /** @description The latest release of each item on this page */
             items: components["schemas"]["HistorySummary"][];
+            /** @description The namespace's name */
             namespace: string;
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the list, which is also its ETag
+             */
             revision: number;
         };
         HistoryRetention: {
             /**
              * Format: int32
-             * @description Null means unlimited
+             * @description The days to retain a superseded release, 1 to 3,650; null, the default, means no limit
              */
             days: number | null;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The days to retain a deleted item's history, 1 to 3,650; 30 by default
+             */
             deletedDays: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of releases retained per item, 1 to 1,000; 100 by default
+             */
             releasesMax: number;
         };
         HistorySummary: {
+            /** @description The kind of change: `published`, `described` (metadata only), `rolled-back` or `deleted` */
             action: string;
+            /** @description When the release was created (RFC 3339) */
             at: string;
+            /** @description The release's author; may be empty */
             author: string;
+            /** @description Whether the item is currently deleted */
             deleted: boolean;
+            /** @description The reason given by the author; may be empty */
             message: string;
+            /** @description The item's hierarchical name, such as `checkout/application.yaml` */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The release's number in the item's history, starting at 1
+             */
             release: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The latest release that has content, to pass as `rollback`; absent if there is none
+             */
             restorable?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that created the release
+             */
             revision: number;
         };
         Host: {
+            /** @description The host's IP address or name, in canonical form */
             address: string;
+            /** @description Why the host is in maintenance, which its instances show as `maintenance` */
             reason: string;
+            /** @description When the maintenance began (RFC 3339) */
             since: string;
         };
         HostPage: {
+            /** @description The hosts in maintenance on this page */
             hosts: components["schemas"]["Host"][];
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
         HttpCheck: {
+            /** @description Another host to probe, which requires a port number; the instance's address by default */
             address?: string;
+            /** @description The request body, up to 4 KiB */
             body?: string;
+            /** @description Text that the first 64 KiB of the response body must contain */
             bodyContains?: string;
-            /** @description For example `200-299,304` */
+            /** @description The status codes and ranges that pass, such as `200-299,304`; `200-299` by default */
             expectedStatus?: string;
             /** @description Follows redirects that keep the scheme, host and port */
             followRedirects?: boolean;
+            /** @description The request headers; `host` overrides the address, and connection headers are rejected */
             headers?: {
                 [key: string]: string;
             };
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of consecutive better results that improve the health; 1 by default
+             */
             healthyThreshold?: number;
+            /** @description The check's id, which is unique within the instance */
             id: string;
+            /** @description The health before the first result; `critical` by default */
             initial?: components["schemas"]["Health"];
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The seconds between probes, with 10% jitter; 10 by default
+             */
             intervalSeconds?: number;
-            /** @enum {string} */
+            /**
+             * @description The request method; `GET` by default
+             * @enum {string}
+             */
             method?: "GET" | "HEAD" | "OPTIONS" | "POST" | "PUT" | "PATCH" | "DELETE";
+            /** @description The request path, which may include a query; `/` by default */
             path?: string;
-            /** @description A port number, or the name of one of the instance's ports */
+            /** @description A port number, or the name of one of the instance's ports; the instance's default port if omitted */
             port?: components["schemas"]["PortNumber"] | string;
-            /** @enum {string} */
+            /**
+             * @description The URL scheme; `http` by default
+             * @enum {string}
+             */
             scheme?: "http" | "https";
+            /** @description Confirms a failure from another node before the check turns critical; false by default */
             secondOpinion?: boolean;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The milliseconds allowed for DNS, connecting, TLS and the response; by default 3,000, capped at the interval
+             */
             timeoutMillis?: number;
+            /** @description The TLS options, which require the `https` scheme */
             tls?: components["schemas"]["CheckTls"];
             /**
-             * @description discriminator enum property added by openapi-typescript
+             * @description The kind of probe (enum property replaced by openapi-typescript)
              * @enum {string}
              */
             type: "http";
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of consecutive worse results that degrade the health; 3 by default
+             */
             unhealthyThreshold?: number;
         };
         Ignored: {
+            /** @description The item's name */
             item: string;
+            /** @description True if it would apply with the namespace setting `appNamedLayers`; otherwise absent */
             optIn?: boolean;
+            /** @description Why the item or document does not apply */
             reason: string;
+            /** @description True for a secret that the caller may not reveal; otherwise absent */
             withheld?: boolean;
         };
         InstanceBody: {
+            /** @description The IP address or host name at which consumers reach the instance */
             address: string;
+            /** @description The health checks that the cluster runs against the instance, up to 8 */
             checks?: components["schemas"]["Check"][];
+            /** @description If false, the instance needs no heartbeats and stays until it is deregistered; true by default */
             ephemeral?: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The seconds from lease expiry to removal, 0 to 86,400; the TTL by default
+             */
             graceSeconds?: number;
+            /** @description Free-form text entries, which selectors can match */
             metadata?: {
                 [key: string]: string;
             };
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The default port; if omitted, the first of `ports`
+             */
             port?: number;
+            /** @description The instance's named ports, up to 16 */
             ports?: components["schemas"]["PortBody"][];
+            /** @description The group of nearby zones that the instance is in, if any */
             region?: string;
+            /** @description The id of a session to bind the instance to, instead of a lease of its own; needs `Muster-Session-Secret` */
             session?: string;
+            /** @description The instance's tags, an unordered set */
             tags?: components["schemas"]["InstanceTag"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The seconds without a heartbeat after which the instance is critical, 2 to 86,400; 15 by default
+             */
             ttlSeconds?: number;
+            /** @description The version of the instance's software, if any */
             version?: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The relative share of traffic, 0 (none) to 10,000; 1 by default
+             */
             weight?: number;
+            /** @description The instance's rack, data center or availability zone, if any */
             zone?: string;
         };
         InstanceDetail: {
+            /** @description The IP address or host name at which consumers reach the instance */
             address: string;
+            /** @description The instance's health checks; header values and bodies are `<redacted>` without the `register` permission */
             checks?: components["schemas"]["Check"][];
+            /** @description The health of each source (the lease, the heartbeat status and each check); one that has always passed may be missing */
             components: {
                 [key: string]: components["schemas"]["ComponentHealth"];
             };
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that first registered the instance
+             */
             createdRevision: number;
+            /** @description True if the instance is being drained and gets no traffic; otherwise absent */
             draining?: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the drain began, in Unix milliseconds; absent unless draining
+             */
             drainingSinceMillis?: number;
+            /** @description True if the health changes so often that recoveries are delayed; otherwise absent */
             flapping?: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The seconds from lease expiry to removal; absent if the registration set none, in which case the TTL applies
+             */
             graceSeconds?: number;
+            /** @description The worst health among the instance's lease, heartbeat status and checks */
             health: components["schemas"]["Health"];
+            /** @description The last 10 changes of the overall health, oldest first */
             history: components["schemas"]["HealthChange"][];
+            /** @description The instance's id, which is unique within its service */
             id: string;
+            /** @description True if mass-failure protection keeps the instance in traffic although its lease expired; otherwise absent */
             kept?: boolean;
-            /** @enum {string} */
+            /**
+             * @description Whether the protection is that of the `service` or the `zone`; absent unless `kept`
+             * @enum {string}
+             */
             keptBy?: "service" | "zone";
+            /** @description The reason why the instance's host is in maintenance; absent if it is not */
             maintenance?: string;
+            /** @description Free-form text entries, which selectors can match */
             metadata: {
                 [key: string]: string;
             };
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The default port; 0 if the instance has none
+             */
             port: number;
+            /** @description The instance's named ports, up to 16 */
             ports?: components["schemas"]["PortBody"][];
-            /** @description Reported by the least healthy component */
+            /** @description The output of the least healthy component when its health last changed; absent if the instance is passing */
             reason?: string;
+            /** @description The group of nearby zones that the instance is in, if any */
             region?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the instance
+             */
             revision: number;
+            /** @description The id of the instance's lease or shared session; absent if the instance is not ephemeral */
             session?: string;
+            /** @description The instance's tags, an unordered set */
             tags: string[];
+            /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
+            /** @description The version of the instance's software, if any */
             version?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The registered share of traffic, before the service's weight rules; 0 gets none
+             */
             weight: number;
+            /** @description The instance's rack, data center or availability zone, if any */
             zone?: string;
         };
         InstanceList: components["schemas"]["InstancePage"] | components["schemas"]["CompactInstances"];
         InstancePage: {
+            /** @description The matching instances on this page, sorted by id, or nearest first with `zone` or `region` */
             instances: components["schemas"]["ServiceInstance"][];
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The service's active mass-failure protection; absent if there is none */
             protected?: components["schemas"]["Protection"];
+            /** @description The service's name */
             service: string;
         };
         InstanceRegistered: {
+            /** @description The instance's id, which is unique within its service */
             id: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the instance
+             */
             revision: number;
+            /** @description The id of the instance's lease or shared session; absent if the instance is not ephemeral */
             session?: string;
+            /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
         };
         InstanceRemoved: {
+            /** @description The instance's id, which is unique within its service */
             id: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that removed the instance
+             */
             revision: number;
         };
         InstanceTag: string;
         Item: {
+            /** @description The content, if it is valid UTF-8; only with `content=true`, and never for a secret */
             content?: string;
+            /** @description The content in base64, instead of `content`, if it is not valid UTF-8 */
             contentBase64?: string;
+            /** @description The content's media type */
             contentType: string;
+            /** @description When the item was created (RFC 3339) */
             created: string;
+            /** @description The item's description; empty if it has none */
             description: string;
+            /** @description The item's labels, by name */
             labels: {
                 [key: string]: string;
             };
+            /** @description When the item was last modified (RFC 3339) */
             modified: string;
+            /** @description The item's hierarchical name, such as `checkout/application.yaml` */
             name: string;
+            /** @description The item's owner; empty if it has none */
             owner: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the item
+             */
             revision: number;
+            /** @description True for a rollout's canary content in a stream; otherwise absent */
             rollout?: boolean;
+            /** @description True if the item is a secret; otherwise absent */
             secret?: boolean;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The content's size in bytes
+             */
             size: number;
         };
         ItemAdded: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The queue item's id, which is the revision that added it
+             */
             id: number;
         };
         ItemChange: {
+            /** @description The new content; omit it when deleting */
             content?: string;
+            /** @description The content's media type; inferred from the name if omitted */
             contentType?: string;
+            /** @description Previews the item's deletion, instead of new `content` */
             delete?: boolean;
+            /** @description The name of the item to change */
             item: string;
         };
         ItemHolder: {
+            /** @description The id of the consumer's session */
             session: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the consumer took the item, in Unix milliseconds
+             */
             sinceMillis: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The token of this delivery, which acknowledges or requeues the item and increases with each delivery
+             */
             token: number;
         };
         ItemPage: {
+            /** @description The items on this page; a filtered page before the last may be empty */
             items: components["schemas"]["Item"][];
+            /** @description The namespace's name */
             namespace: string;
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the list, which is also its ETag
+             */
             revision: number;
         };
         ItemProperty: {
+            /** @description The property's dotted key, such as `db.url` or `hosts[0]` */
             key: string;
+            /** @description The value's type, such as `string`, `integer`, `decimal`, `boolean` or `null` */
             kind: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The line that defines the property, starting at 1; 0 if unknown
+             */
             line: number;
+            /** @description The item's hierarchical name, such as `checkout/application.yaml` */
             name: string;
+            /** @description The namespace's name */
             namespace: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the item
+             */
             revision: number;
+            /** @description The value as text; empty for null and for empty collections */
             value: string;
         };
         ItemReturned: {
+            /** @description Whether the item went back to the queue, instead of being acknowledged and removed */
             requeued: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that removed or requeued the item
+             */
             revision: number;
+            /** @description The id of the consumer's session */
             session: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The token of this delivery, which acknowledges or requeues the item and increases with each delivery
+             */
             token: number;
         };
         ItemTaken: {
+            /** @description The item that the session now holds */
             item: components["schemas"]["QueueItem"];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The token of this delivery, which acknowledges or requeues the item and increases with each delivery
+             */
             token: number;
         };
         ItemWritten: {
+            /** @description Whether a patch preserved comments and formatting; absent for other writes */
             inPlace?: boolean;
+            /** @description The item's hierarchical name, such as `checkout/application.yaml` */
             name: string;
+            /** @description The namespace's name */
             namespace: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of the release that the write created; absent if it created none
+             */
             release?: number;
+            /** @description What the write did: `created`, `replaced` or `unchanged` */
             result: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the item or rollout after the write
+             */
             revision: number;
+            /** @description Problems that did not prevent the write, such as an effective configuration that now fails; absent if there are none */
             warnings?: string[];
         };
         Key: {
+            /** @description The names of the items that define the key */
             items: string[];
+            /** @description The property's dotted key, such as `db.url` or `hosts[0]` */
             key: string;
         };
         Keys: {
+            /** @description The applications and profiles that define or reference the key; only with `key=` */
             affected?: components["schemas"]["AffectedApplication"][];
+            /** @description Each item and line that sets the key; only with `key=` */
             definitions?: components["schemas"]["Place"][];
+            /** @description The key that was searched for; absent when keys are listed */
             key?: string;
+            /** @description The keys on this page; absent with `key=` */
             keys?: components["schemas"]["Key"][];
+            /** @description The namespace's name */
             namespace: string;
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The properties that name the key in a reference; only with `key=` */
             references?: components["schemas"]["User"][];
+            /** @description Whether the search stopped at a limit, so that results may be missing */
             truncated: boolean;
         };
         Leader: {
+            /** @description The note sent with the claim; absent if there is none */
             note?: string;
+            /** @description The session's `owner`; may be empty */
             owner: string;
+            /** @description What the leader publishes to observers */
             proclamation: components["schemas"]["Proclamation"];
+            /** @description The id of the session that made the claim */
             session: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the claim was granted, in Unix milliseconds
+             */
             sinceMillis: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The leader's fencing token, which increases with each new leader
+             */
             term: number;
         };
         LeaseRenewed: {
             /**
              * Format: int64
-             * @description How long flap damping still delays a reported recovery
+             * @description The seconds for which flap damping still ignores a reported recovery; absent if it does not
              */
             heldBackSeconds?: number;
+            /** @description The instance's id, which is unique within its service */
             id: string;
+            /** @description The id of the instance's lease */
             session: string;
+            /** @description The seconds within which the next heartbeat must arrive */
             ttlSeconds: number;
         };
         Listener: {
+            /** @description The client's network address */
             address: string;
+            /** @description Whether the client has an older revision; a polling client is behind until its next poll confirms the new one */
             behind: boolean;
+            /** @description The name in the client's `Muster-Client` header; absent if it sends none */
             client?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that the client has confirmed it has; absent if it has confirmed none
+             */
             confirmed?: number;
+            /** @description Whether the client has a waiting request or an open stream now */
             connected: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The seconds since a request of the client last arrived or ended
+             */
             heardSecondsAgo: number;
+            /** @description How the client watches: `poll` or `stream` */
             kind: string;
+            /** @description The node that the client last contacted */
             node: string;
+            /** @description The prefix through which the client watches the item; absent if it watches the item by name */
             prefix?: string;
+            /** @description Distinguishes the client's subscriptions to the same resource, for example by their filters */
             query: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The newest revision sent to the client; absent if none was sent
+             */
             told?: number;
+            /** @description The client's `User-Agent` header */
             userAgent: string;
         };
         ListenerList: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of listeners that have an older revision
+             */
             behind: number;
+            /** @description The item's name */
             item: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of requests that are not tracked because a node's subscriber registry was full
+             */
             notKept: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The item's current revision; 0 if it does not exist
+             */
             revision: number;
+            /** @description The nodes that did not respond, whose data is missing from the result */
             silentNodes: string[];
+            /** @description The clients that watch the item, furthest behind first, up to `limit` */
             subscribers: components["schemas"]["Listener"][];
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of subscribers, including those beyond `limit`
+             */
             total: number;
         };
         Lock: {
+            /** @description Whether at least one session holds it */
             held: boolean;
+            /** @description The first 100 holders */
             holders: components["schemas"]["LockHolder"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of holders, including those not listed
+             */
             holdersTotal: number;
+            /** @description The claims of ended sessions that still block others until their lock delay has passed */
             keptBack: components["schemas"]["LockDelay"][];
+            /** @description The seconds for which a claim still blocks others after its session ends without releasing it */
             lockDelaySeconds: number;
+            /** @description The lock's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the latest change to its claims or settings; 0 if it has neither
+             */
             revision: number;
+            /** @description The first 100 waiters, in queue order */
             waiters: components["schemas"]["LockWaiter"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of waiters, including those not listed
+             */
             waitersTotal: number;
         };
         LockClaim: {
-            /** @enum {string} */
+            /**
+             * @description Requests a shared (`read`) or exclusive (`write`) lock; `write` by default
+             * @enum {string}
+             */
             mode?: "read" | "write";
+            /** @description The mode by lock name, which overrides `mode` when several locks are acquired together */
             modes?: {
                 [key: string]: string;
             };
+            /** @description A description of the claim for observers, up to 256 bytes */
             note?: string;
         };
         LockClaimStatus: {
+            /** @description Whether the claim is granted; false while it waits */
             held: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The position in the queue, starting at 1; absent once the claim is granted
+             */
             position?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that this status reflects
+             */
             revision: number;
+            /** @description The id of the session that made the claim */
             session: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The fencing token, for `Muster-Fence` and for the release; absent while the claim waits
+             */
             token?: number;
+            /** @description The fencing token of each lock, by name; absent while the claim waits */
             tokens?: {
                 [key: string]: number;
             };
         };
         LockDelay: {
+            /** @description The full length of the delay in seconds, not the time remaining */
             lockDelaySeconds: number;
+            /** @description The id of the session that ended without releasing its claim */
             session: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The fencing token that the session held
+             */
             token: number;
         };
         LockHolder: {
-            /** @enum {string} */
+            /**
+             * @description Whether the claim is shared (`read`) or exclusive (`write`)
+             * @enum {string}
+             */
             mode: "read" | "write";
+            /** @description The note sent with the claim; absent if there is none */
             note?: string;
+            /** @description The session's `owner`; may be empty */
             owner: string;
+            /** @description The id of the session that made the claim */
             session: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the claim was granted, in Unix milliseconds
+             */
             sinceMillis: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The fencing token, which increases with each acquisition
+             */
             token: number;
         };
         LockPage: {
+            /** @description The locks on this page that are in use or configured */
             locks: components["schemas"]["SyncSummary"][];
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of entries on all pages
+             */
             total: number;
         };
         LockSettings: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The seconds for which a claim still blocks others after its session ends without releasing it, up to 600; 0 if omitted
+             */
             lockDelaySeconds?: number;
         };
         LockWaiter: {
-            /** @enum {string} */
+            /**
+             * @description Whether the claim is shared (`read`) or exclusive (`write`)
+             * @enum {string}
+             */
             mode: "read" | "write";
+            /** @description The note sent with the claim; absent if there is none */
             note?: string;
+            /** @description The session's `owner`; may be empty */
             owner: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The position in the queue, starting at 1
+             */
             position: number;
+            /** @description The id of the session that made the claim */
             session: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the session joined the queue, in Unix milliseconds
+             */
             sinceMillis: number;
+            /** @description The names of all locks that the claim acquires atomically; absent unless it is for several locks */
             together?: string[];
+            /** @description The ids of the sessions that block the claim; behind the first position, that of the preceding waiter */
             waitsFor: string[];
         };
         Maintenance: {
+            /** @description Why the host is in maintenance, which its instances show as `maintenance` */
             reason: string;
         };
         MaintenanceChanged: {
+            /** @description The host's IP address or name, in canonical form */
             address: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of affected instances
+             */
             instances: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description A revision at which all affected instances are updated
+             */
             revision: number;
         };
         MemberBody: {
             /** @description Any JSON, at most 32768 bytes */
             data?: unknown;
+            /** @description The id of the member's session; the member leaves when it ends */
             session: string;
         };
         MemberJoined: {
+            /** @description The member's id, which is unique within the group */
             id: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the member
+             */
             revision: number;
+            /** @description The id of the member's session; the member leaves when it ends */
             session: string;
         };
         MemberLeft: {
+            /** @description The member's id, which is unique within the group */
             id: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that removed the member
+             */
             revision: number;
         };
         Metadata: {
+            /** @description The item's description; empty if it has none */
             description: string;
+            /** @description The item's labels, by name */
             labels: {
                 [key: string]: string;
             };
+            /** @description The item's hierarchical name, such as `checkout/application.yaml` */
             name: string;
+            /** @description The namespace's name */
             namespace: string;
+            /** @description The item's owner; empty if it has none */
             owner: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the item
+             */
             revision: number;
+            /** @description True if the item is a secret; otherwise absent */
             secret?: boolean;
         };
         MetadataBody: {
+            /** @description The item's description; cleared if omitted */
             description?: string;
+            /** @description All labels of the item, by name; cleared if omitted */
             labels?: {
                 [key: string]: string;
             };
+            /** @description The item's owner; cleared if omitted */
             owner?: string;
         };
         Namespace: {
+            /** @description Whether effective configurations include files named after the application, and those of profiles that the client did not request itself */
             appNamedLayers: boolean;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of approvals that a change request needs; above 0, items change only through change requests
+             */
             approvals: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The bytes that count towards `bytesMax`; only with `counts=true`
+             */
             bytes?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The quota in bytes for items, releases and schemas; instances do not count
+             */
             bytesMax: number;
+            /** @description When the namespace was created (RFC 3339) */
             created: string;
+            /** @description A free-text description of the namespace */
             description: string;
+            /** @description The periods during which items cannot change */
             freezes: components["schemas"]["Freeze"][];
+            /** @description How many releases of each item are retained, and for how long */
             history: components["schemas"]["HistoryRetention"];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The quota of service instances
+             */
             instancesMax: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of configuration items; only with `counts=true`
+             */
             items?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The quota of configuration items
+             */
             itemsMax: number;
+            /** @description When the settings last changed (RFC 3339) */
             modified: string;
+            /** @description The namespace's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the namespace's settings
+             */
             revision: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of services; only with `counts=true`
+             */
             services?: number;
         };
         NamespaceBody: {
+            /** @description Whether effective configurations include files named after the application, and those of profiles that the client did not request itself */
             appNamedLayers?: boolean;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of approvals that a change request needs; above 0, items change only through change requests
+             */
             approvals?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The quota in bytes for items, releases and schemas; instances do not count
+             */
             bytesMax?: number;
+            /** @description A free-text description of the namespace */
             description?: string;
+            /** @description The periods during which items cannot change; replaces the whole list */
             freezes?: components["schemas"]["Freeze"][];
+            /** @description How many releases of each item are retained, and for how long */
             history?: components["schemas"]["HistoryBody"];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The quota of service instances
+             */
             instancesMax?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The quota of configuration items
+             */
             itemsMax?: number;
         };
         NamespacedRequest: {
+            /** @description The namespace's name */
             namespace: string;
+            /** @description The change request, without its contents */
             request: components["schemas"]["RequestSummary"];
         };
         NamespacedRollout: {
+            /** @description The namespace's name */
             namespace: string;
+            /** @description The rollout, without its content */
             rollout: components["schemas"]["RolloutSummary"];
         };
         NamespacedService: {
+            /** @description A free-text description of the service, if set */
             description?: string;
             /**
              * Format: int64
              * @description The number of instances that are drained or in maintenance
              */
             drained?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of registered instances
+             */
             instances: number;
             /**
              * Format: int64
              * @description The number of instances that pass only because of mass-failure protection
              */
             kept?: number;
+            /** @description The service's name */
             name: string;
+            /** @description The namespace's name */
             namespace: string;
+            /** @description The team or person responsible for the service, if set */
             owner?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of instances that should get traffic
+             */
             passing: number;
+            /** @description The service's active mass-failure protection; absent if there is none */
             protected?: components["schemas"]["Protection"];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the latest change to the service or its instances
+             */
             revision: number;
         };
         NamespacePage: {
+            /** @description The namespaces on this page */
             namespaces: components["schemas"]["Namespace"][];
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the list, which is also its ETag
+             */
             revision: number;
         };
         NamespaceWritten: {
+            /** @description The namespace's name */
             name: string;
+            /** @description What the write did: `created`, `replaced` or `unchanged` */
             result: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the namespace's settings
+             */
             revision: number;
         };
         NewToken: {
+            /** @description The token's name, to which its writes are attributed */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that created the token
+             */
             revision: number;
+            /** @description The bearer token, which only this response contains */
             token: string;
         };
         NodeChildren: {
+            /** @description The direct children on this page, sorted by name */
             children: components["schemas"]["NodeSummary"][];
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The node's absolute path */
             path: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of direct children on all pages
+             */
             total: number;
         };
         NodeDeleted: {
+            /** @description The node's absolute path */
             path: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the deletion
+             */
             revision: number;
         };
         NodeDigest: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The Raft log position at which the digest was computed
+             */
             applied: number;
+            /** @description The SHA-256 hash of the node's state, which is equal on nodes at the same `applied` position */
             sha256: string;
         };
         NodeStat: {
+            /** @description The node's attributes, such as `content-type` */
             attributes: {
                 [key: string]: string;
             };
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of writes to the attributes or ACL since the node was created
+             */
             attributesVersion: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The size of the node's data in bytes
+             */
             bytes: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of direct children
+             */
             children: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of direct children ever created, which is the next sequential suffix
+             */
             childrenCreated: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When a direct child was last created or deleted, in Unix milliseconds; initially `createdMillis`
+             */
             childrenMillis: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last created or deleted a direct child; initially `createdRevision`
+             */
             childrenRevision: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the node was created, in Unix milliseconds
+             */
             createdMillis: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that created the node, which can serve as a fencing token
+             */
             createdRevision: number;
-            /** @enum {string} */
+            /**
+             * @description The node's lifetime: until deleted (`persistent`), its session ends (`ephemeral`), it is idle (`ttl`) or its last child is gone (`container`)
+             * @enum {string}
+             */
             kind: "persistent" | "ephemeral" | "ttl" | "container";
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the data or attributes were last set, in Unix milliseconds
+             */
             modifiedMillis: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last set the node's data or attributes
+             */
             modifiedRevision: number;
+            /** @description The node's absolute path */
             path: string;
+            /** @description The id of the owning session; only for an ephemeral node */
             session?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the latest change at or below the node, including deletions
+             */
             subtreeRevision: number;
+            /** @description The seconds that the node may stay unchanged and childless before it is deleted; only for a TTL node */
             ttlSeconds?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of data writes since the node was created
+             */
             version: number;
         };
         NodeSummary: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The size of the node's data in bytes
+             */
             bytes: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of direct children
+             */
             children: number;
-            /** @enum {string} */
+            /**
+             * @description The node's lifetime: until deleted (`persistent`), its session ends (`ephemeral`), it is idle (`ttl`) or its last child is gone (`container`)
+             * @enum {string}
+             */
             kind: "persistent" | "ephemeral" | "ttl" | "container";
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last set the node's data or attributes
+             */
             modifiedRevision: number;
+            /** @description The last segment of the node's path */
             name: string;
+            /** @description The id of the owning session; only for an ephemeral node */
             session?: string;
+            /** @description The seconds that the node may stay unchanged and childless before it is deleted; only for a TTL node */
             ttlSeconds?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of data writes since the node was created
+             */
             version: number;
         };
         NodeWritten: {
+            /** @description The node's absolute path, including the suffix of a sequential node */
             path: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The node's revision after the write
+             */
             revision: number;
+            /** @description The node's metadata after the write */
             stat: components["schemas"]["BasicStat"];
         };
         OptionalZone: string | null;
         Overridden: {
+            /** @description The item that defines the property */
             item: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The line that defines the property, starting at 1; 0 if unknown
+             */
             line: number;
+            /** @description True if that item is a secret; otherwise absent */
             secret?: boolean;
+            /** @description The value as written in that item */
             value: string;
         };
         PasswordBody: {
+            /** @description The current password */
             old: string;
+            /** @description The new password, 12 to 128 characters */
             password: string;
         };
         PermitHolder: {
+            /** @description The note sent with the claim; absent if there is none */
             note?: string;
+            /** @description The session's `owner`; may be empty */
             owner: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of permits claimed
+             */
             permits: number;
+            /** @description The id of the session that made the claim */
             session: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the claim was granted, in Unix milliseconds
+             */
             sinceMillis: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The fencing token, which increases with each acquisition
+             */
             token: number;
         };
         PermitStatus: {
+            /** @description Whether the claim is granted; false while it waits */
             held: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The position in the queue, starting at 1; absent once the claim is granted
+             */
             position?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that this status reflects
+             */
             revision: number;
+            /** @description The id of the session that made the claim */
             session: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The fencing token, for `Muster-Fence` and for the release; absent while the claim waits
+             */
             token?: number;
         };
         PermitWaiter: {
+            /** @description The note sent with the claim; absent if there is none */
             note?: string;
+            /** @description The session's `owner`; may be empty */
             owner: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of permits claimed
+             */
             permits: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The position in the queue, starting at 1
+             */
             position: number;
+            /** @description The id of the session that made the claim */
             session: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the session joined the queue, in Unix milliseconds
+             */
             sinceMillis: number;
+            /** @description The names of all locks that the claim acquires atomically; absent unless it is for several locks */
             together?: string[];
+            /** @description The ids of the sessions that block the claim; behind the first position, that of the preceding waiter */
             waitsFor: string[];
         };
         Place: {
+            /** @description The item that defines the property */
             item: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The line that defines the property, starting at 1; 0 if unknown
+             */
             line: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified that item
+             */
             revision: number;
+            /** @description The value as written in that item */
             value: string;
         };
         PlannedRollout: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of client failures tolerated before the rollout halts; 0 if omitted
+             */
             failures?: number;
+            /** @description The service whose canary instances must stay healthy */
             service?: string;
+            /** @description The percentages of clients with the time at each, such as `5:10m,25:1h,100`; must end with 100 */
             steps: string;
+            /** @description A label selector that limits the canary clients */
             where?: string;
         };
         PollBody: {
+            /** @description Includes the content of changed items; false by default */
             content?: boolean;
+            /** @description The items to watch, up to 3,000 from any namespaces */
             items: components["schemas"]["PolledItem"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The `revision` of the previous response, so that a lagging node returns no older state
+             */
             revision?: number;
         };
         PolledItem: {
+            /** @description The item's hierarchical name, such as `checkout/application.yaml` */
             name: string;
+            /** @description The namespace's name */
             namespace: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The item's revision that the client has; 0 or omitted if it has none
+             */
             revision?: number;
         };
         PollResult: {
+            /** @description The items that differ from the client's revisions, oldest change first; empty if the wait timed out */
             changed: components["schemas"]["ChangedItem"][];
+            /** @description Whether changes were left out because the response reached 4 MiB; if so, poll again at once */
             more: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The store revision that the response reflects; send it as `revision` in the next poll
+             */
             revision: number;
         };
         Pong: {
+            /** @description Always true */
             pong: boolean;
         };
         PortBody: {
+            /** @description The port's name, 1 to 15 characters of `a-z`, `0-9` and `-` */
             name: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The port number
+             */
             port: number;
+            /** @description The protocol that the port serves, such as `grpc` */
             protocol?: string;
         };
         /** Format: int32 */
         PortNumber: number;
         PreviewBody: {
+            /** @description Previews this value of the namespace setting; the current value if omitted */
             appNamedLayers?: boolean;
+            /** @description The unpublished changes to preview, up to 60 */
             changes?: components["schemas"]["ItemChange"][];
         };
         /** @description RFC 9457; `code` is stable, see docs/errors.md */
         Problem: {
-            /** @enum {string} */
+            /**
+             * @description The stable error code, for programs to match on
+             * @enum {string}
+             */
             code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
+            /** @description An explanation of this occurrence; the wording may change */
             detail: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The HTTP status code
+             */
             status: number;
+            /** @description A short summary of the error code; the wording may change */
             title: string;
+            /** @description The problem type, which is always `about:blank` */
             type?: string;
         };
         Proclaimed: {
+            /** @description The election's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision after the proclamation was written
+             */
             revision: number;
         };
         Proclamation: {
+            /** @description The address at which observers can reach the leader */
             address?: string;
-            /** @description Any JSON */
+            /** @description Any JSON for observers; the whole proclamation is limited to 32 KiB */
             data?: unknown;
         };
         PrometheusTarget: {
+            /** @description The instance's properties as `__meta_muster_*` labels, for relabeling */
             labels: {
                 [key: string]: string;
             };
+            /** @description The instance's `host:port`, with the requested port, else the one named `metrics`, else the default port */
             targets: string[];
         };
         PropertyChange: {
+            /** @description Deletes the property */
             delete?: boolean;
+            /** @description The property's dotted key */
             key: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description A line of the document to edit, in a multi-document file
+             */
             line?: number;
+            /** @description The new value; omit it when deleting */
             value?: string;
         };
         PropertyDiff: {
+            /** @description The property after the change; absent if it was removed */
             after?: components["schemas"]["DiffValue"];
+            /** @description The property before the change; absent if it was added */
             before?: components["schemas"]["DiffValue"];
+            /** @description How the property differs: `added`, `removed` or `changed` */
             change: string;
+            /** @description The property's dotted key, such as `db.url` or `hosts[0]` */
             key: string;
         };
         ProposedChange: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The item's revision that the change is based on; the current one if omitted
+             */
             base?: number;
+            /** @description The new text; send exactly one of `content`, `contentBase64`, `property` and `delete` */
             content?: string;
+            /** @description The new content in base64, for binary items */
             contentBase64?: string;
+            /** @description The content's media type; inferred from the name if omitted */
             contentType?: string;
+            /** @description Deletes the item */
             delete?: boolean;
+            /** @description The item's new description; keeps its value if omitted */
             description?: string;
+            /** @description The name of the item to change */
             item: string;
+            /** @description Replaces all labels of the item; they are kept if omitted */
             labels?: {
                 [key: string]: string;
             };
+            /** @description The item's new owner; keeps its value if omitted */
             owner?: string;
+            /** @description Edits one property of an existing item and preserves the rest of its text */
             property?: components["schemas"]["PropertyChange"];
+            /** @description The rollout that publishing starts; without it, all clients get the change at once */
             rollout?: components["schemas"]["PlannedRollout"];
+            /** @description Makes the item a secret; an existing secret stays one */
             secret?: boolean;
         };
         Protection: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of serving instances whose leases expired
+             */
             lost: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of instances that were serving before
+             */
             of: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the protection began, in Unix milliseconds
+             */
             sinceMillis: number;
-            /** Format: double */
+            /**
+             * Format: double
+             * @description The fraction of expired instances above which the protection began
+             */
             threshold: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the protection ends at the latest, in Unix milliseconds
+             */
             untilMillis: number;
         };
         QueueDetail: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of items that consumers have taken and not yet acknowledged
+             */
             held: number;
+            /** @description The items on this page, oldest first, without their content */
             items: components["schemas"]["QueueItemSummary"][];
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of items, including those that consumers hold
+             */
             length: number;
+            /** @description The queue's name */
             name: string;
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
         QueueItem: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the item was enqueued, in Unix milliseconds
+             */
             addedMillis: number;
+            /** @description The content, if it is valid UTF-8 */
             content?: string;
+            /** @description The content in base64, instead of `content`, if it is not valid UTF-8 */
             contentBase64?: string;
+            /** @description The media type that the item was enqueued with */
             contentType: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The queue item's id, which is the revision that added it
+             */
             id: number;
         };
         QueueItemSummary: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the item was enqueued, in Unix milliseconds
+             */
             addedMillis: number;
+            /** @description The media type that the item was enqueued with */
             contentType: string;
+            /** @description The consumer that has taken the item; absent if the item is free */
             holder?: components["schemas"]["ItemHolder"];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The queue item's id, which is the revision that added it
+             */
             id: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The content's size in bytes
+             */
             size: number;
         };
         QueuePage: {
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The queues on this page */
             queues: components["schemas"]["QueueSummary"][];
         };
         QueueSummary: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of items that consumers have taken and not yet acknowledged
+             */
             held: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of items, including those that consumers hold
+             */
             length: number;
+            /** @description The queue's name */
             name: string;
         };
         RecentChange: {
+            /** @description The kind of change: `published`, `described` (metadata only), `rolled-back` or `deleted` */
             action: string;
+            /** @description When the release was created (RFC 3339) */
             at: string;
+            /** @description The release's author; may be empty */
             author: string;
+            /** @description The media type of the release's content */
             contentType: string;
+            /** @description The reason given by the author; may be empty */
             message: string;
+            /** @description The item's hierarchical name, such as `checkout/application.yaml` */
             name: string;
+            /** @description The namespace's name */
             namespace: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of the release that a rollback restored; absent for other actions
+             */
             origin?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The release's number in the item's history, starting at 1
+             */
             release: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that created the release
+             */
             revision: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The size of the release's content in bytes
+             */
             size: number;
         };
         RecentChangePage: {
+            /** @description The releases on this page, newest first; a page before the last may be empty */
             changes: components["schemas"]["RecentChange"][];
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
         ReleasePage: {
+            /** @description The item's hierarchical name, such as `checkout/application.yaml` */
             name: string;
+            /** @description The namespace's name */
             namespace: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The `before` parameter for the next page; absent on the last page
+             */
             next?: number;
+            /** @description The releases on this page, newest first */
             releases: components["schemas"]["ReleaseSummary"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the list, which is also its ETag
+             */
             revision: number;
         };
         ReleaseSummary: {
+            /** @description The kind of change: `published`, `described` (metadata only), `rolled-back` or `deleted` */
             action: string;
+            /** @description When the release was created (RFC 3339) */
             at: string;
+            /** @description The release's author; may be empty */
             author: string;
+            /** @description The media type of the release's content */
             contentType: string;
+            /** @description The item's description in this release; empty if it had none */
             description: string;
+            /** @description The item's labels in this release, by name */
             labels: {
                 [key: string]: string;
             };
+            /** @description The reason given by the author; may be empty */
             message: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of the release that a rollback restored; absent for other actions
+             */
             origin?: number;
+            /** @description The item's owner in this release; empty if it had none */
             owner: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The release's number in the item's history, starting at 1
+             */
             release: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that created the release
+             */
             revision: number;
+            /** @description True if the release is a secret; otherwise absent */
             secret?: boolean;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The size of the release's content in bytes
+             */
             size: number;
         };
         ReportPage: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of clients that have neither the published revision nor the canary
+             */
             behind: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of clients with a delivery record, on all pages
+             */
             clients: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The item's published revision; 0 if the item does not exist
+             */
             current: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of clients whose latest delivery failed
+             */
             failed: number;
+            /** @description The item's name */
             name: string;
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The canary's revision, even if the rollout is halted; absent without a rollout
+             */
             ofRollout?: number;
+            /** @description The latest delivery of each client on this page */
             reports: components["schemas"]["ClientReport"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the list, which is also its ETag
+             */
             revision: number;
+            /** @description The client counts for each recent revision */
             revisions: components["schemas"]["RevisionCounts"][];
         };
         ReportRecorded: {
+            /** @description The client's name, as in its `Muster-Client` header */
             client: string;
+            /** @description The item's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The item's revision that the client reported on
+             */
             revision: number;
         };
         RequestComment: {
+            /** @description The action that the comment came with: `comment`, `approve`, `unapprove` or `reject` */
             action: string;
+            /** @description When the comment was made (RFC 3339) */
             at: string;
+            /** @description The commenter's identity; `said:NAME` if the node has no authentication */
             by: string;
+            /** @description The comment's text */
             message: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The version of the request that the comment refers to
+             */
             version: number;
         };
         RequestDetail: {
+            /** @description The error code that publishing the request now would return; absent if nothing blocks it */
             blocked?: string;
+            /** @description The proposed state of each item */
             changes: components["schemas"]["RequestedItem"][];
+            /** @description The comments on all versions of the request */
             comments: components["schemas"]["RequestComment"][];
+            /** @description The namespace's name */
             namespace: string;
+            /** @description The change request, without its contents */
             request: components["schemas"]["RequestSummary"];
+            /** @description The effective configurations that would fail after publication */
             warnings: string[];
+            /** @description The message of the error in `blocked` */
             why?: string;
         };
         RequestedItem: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The item's revision that the change is based on; 0 for a new item
+             */
             base: number;
+            /** @description The proposed text; absent for a deletion, for secret or binary content, and after the request is closed */
             content?: string;
+            /** @description The proposed content in base64, instead of `content`, if it is not valid UTF-8 */
             contentBase64?: string;
+            /** @description The proposed media type; absent for a deletion and after the request is closed */
             contentType?: string;
+            /** @description Whether the change deletes the item */
             delete: boolean;
+            /** @description The proposed description; absent for a deletion and after the request is closed */
             description?: string;
+            /** @description The names of the metadata fields that differ from the current item */
             differs: string[];
+            /** @description The name of the item to change */
             item: string;
+            /** @description The proposed labels; absent for a deletion and after the request is closed */
             labels?: {
                 [key: string]: string;
             };
+            /** @description Whether the item has changed since `base`, so that the open request needs a rebase */
             moved: boolean;
+            /** @description The proposed owner; absent for a deletion and after the request is closed */
             owner?: string;
+            /** @description Why the item cannot be published now; absent if it can */
             problem?: string;
+            /** @description The syntax and schema errors in the proposed content */
             problems: components["schemas"]["ValidationError"][];
+            /** @description The rollout that publishing starts; without it, all clients get the change at once */
             rollout?: components["schemas"]["PlannedRollout"];
+            /** @description Whether the content is hidden because it or the item is a secret */
             secret: boolean;
+            /** @description The unified diff against the current item; absent for secret or binary content and after the request is closed */
             unified?: string;
         };
         RequestPage: {
+            /** @description The namespace's name */
             namespace: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The `before` parameter for the next page; absent on the last page
+             */
             next?: number;
+            /** @description The change requests on this page, newest first */
             requests: components["schemas"]["RequestSummary"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the list, which is also its ETag
+             */
             revision: number;
         };
         RequestsPerSecond: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The reads per second allowed for one token, or one address without authentication; 10,000 by default
+             */
             identityReads?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The writes per second allowed for one token, or one address without authentication; 1,000 by default
+             */
             identityWrites?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The reads per second allowed in one namespace, across callers; 20,000 by default
+             */
             namespaceReads?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The writes per second allowed in one namespace, across callers; 2,000 by default
+             */
             namespaceWrites?: number;
         };
         RequestSummary: {
+            /** @description The approvals of the current version */
             approvals: components["schemas"]["Approval"][];
+            /** @description The scheduled publication time (RFC 3339); absent if there is none */
             at?: string;
+            /** @description The request's author; may be empty */
             author: string;
+            /** @description When the request was created (RFC 3339) */
             created: string;
+            /** @description The names of the items that the request changes */
             items: string[];
+            /** @description The identities that created or edited the request, which cannot review it */
             makers: string[];
+            /** @description The reason given by the author; may be empty */
             message: string;
+            /** @description Why the scheduled publication failed; absent unless it did */
             missed?: string;
+            /** @description When the request was last modified (RFC 3339) */
             modified: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The change request's number in its namespace
+             */
             number: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the latest change to the request
+             */
             revision: number;
+            /** @description One of `open`, `scheduled`, `published`, `rejected` and `withdrawn` */
             state: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The version to pass when approving or rejecting; an edit or a rebase increases it
+             */
             version: number;
         };
         RequestWritten: {
+            /** @description The namespace's name */
             namespace: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The change request's number in its namespace
+             */
             number: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the latest change to the request
+             */
             revision: number;
         };
         RevisionCounts: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of clients that reported applying it
+             */
             applied: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of clients that reported a failure
+             */
             failed: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of clients that received it, including those counted in `applied` and `failed`
+             */
             received: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description A revision of the item
+             */
             revision: number;
         };
         RoleBody: {
+            /** @description A free-text description of the role */
             description?: string;
+            /** @description The permissions that the role gives */
             grants?: components["schemas"]["RoleGrant"][];
+            /** @description The external identities that have the role, such as `dns:payment.shop` or `group:shop-devs`; tokens and users list their own roles */
             holders?: string[];
         };
         RoleGrant: {
+            /** @description The API path, without `/api/v1`, that the grant covers with everything below it; a segment ending in `*` matches by prefix */
             on?: string;
+            /** @description The permissions: `read`, `reveal`, `write`, `publish`, `approve`, `register`, `lock` or `admin` */
             verbs?: string[];
         };
         RoleInfo: {
+            /** @description Whether the role is built in and cannot be changed */
             builtIn: boolean;
+            /** @description A free-text description of the role */
             description: string;
+            /** @description The permissions that the role gives */
             grants: components["schemas"]["GrantInfo"][];
+            /** @description The external identities that have the role, such as `dns:payment.shop` or `group:shop-devs`; tokens and users list their own roles */
             holders: string[];
+            /** @description The role's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the role; 0 for a built-in role
+             */
             revision: number;
         };
         RoleList: {
+            /** @description All roles, including the built-in ones */
             roles: components["schemas"]["RoleInfo"][];
         };
         RolloutDetail: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of clients that reported applying the canary content
+             */
             applied: number;
+            /** @description The canary content, if it is valid UTF-8; absent for a secret that the caller may not reveal */
             content?: string;
+            /** @description The canary content in base64, instead of `content`, if it is not valid UTF-8 */
             contentBase64?: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of clients that reported a failure with the canary content
+             */
             failed: number;
+            /** @description Whether the rollout targets the tested client; absent if no client was tested */
             given?: boolean;
+            /** @description The namespace's name */
             namespace: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the rollout, for `If-Match`
+             */
             revision: number;
+            /** @description The rollout, without its content */
             rollout: components["schemas"]["RolloutSummary"];
+            /** @description Why the tested client is targeted or not; absent if no client was tested */
             why?: string;
         };
         RolloutPage: {
+            /** @description The namespace's name */
             namespace: string;
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the list, which is also its ETag
+             */
             revision: number;
+            /** @description The rollouts on this page */
             rollouts: components["schemas"]["RolloutSummary"][];
         };
         RolloutSummary: {
+            /** @description The source addresses and CIDR ranges that are targeted regardless of `percent` */
             addresses: string[];
+            /** @description The rollout's author; may be empty */
             author: string;
+            /** @description When the rollout started (RFC 3339) */
             begun: string;
+            /** @description The names of clients that are targeted regardless of `percent` */
             clients: string[];
+            /** @description The canary content's media type */
             contentType: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of client failures tolerated before the rollout halts
+             */
             failures: number;
+            /** @description The reason given by the author; may be empty */
             message: string;
+            /** @description When the rollout was last modified (RFC 3339) */
             modified: string;
+            /** @description The item's name */
             name: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The percentage of the next automatic step; absent if none is pending
+             */
             next?: number;
+            /** @description When the next automatic step is due (RFC 3339); absent if none is pending */
             nextAt?: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The percentage of matching clients that get the canary content, 0 to 100
+             */
             percent: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the canary content, as targeted clients receive it
+             */
             revision: number;
+            /** @description The service whose canary instances must stay healthy; absent if there is no health gate */
             service?: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The canary content's size in bytes
+             */
             size: number;
+            /** @description One of `running`, `paused` and `halted`; a halted rollout serves the published content to all clients */
             state: string;
+            /** @description The automatic steps, such as `5:10m,25:1h,100`; absent if there are none */
             steps?: string;
+            /** @description The label selector that limits the clients `percent` applies to; empty if there is none */
             where: string;
+            /** @description Why the rollout is paused or halted; absent if there is no reason */
             why?: string;
         };
         SchemaPage: {
+            /** @description The namespace's name */
             namespace: string;
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the list, which is also its ETag
+             */
             revision: number;
+            /** @description The schemas on this page, without their content */
             schemas: components["schemas"]["SchemaSummary"][];
         };
         SchemaSummary: {
+            /** @description When the schema was created (RFC 3339) */
             created: string;
+            /** @description When the schema was last modified (RFC 3339) */
             modified: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the schema
+             */
             revision: number;
+            /** @description Whether the schema covers the named item (`item`) or all items in that folder (`prefix`) */
             scope: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The schema's size in bytes
+             */
             size: number;
+            /** @description The item or folder that the schema validates */
             target: string;
         };
         SchemaWritten: {
+            /** @description The namespace's name */
             namespace: string;
+            /** @description What the write did: `created`, `replaced` or `unchanged` */
             result: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the schema
+             */
             revision: number;
+            /** @description Whether the schema covers the named item (`item`) or all items in that folder (`prefix`) */
             scope: string;
+            /** @description The item or folder that the schema validates */
             target: string;
         };
         Semaphore: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of permits that are available
+             */
             free: number;
+            /** @description Whether at least one session holds it */
             held: boolean;
+            /** @description The first 100 holders */
             holders: components["schemas"]["PermitHolder"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of holders, including those not listed
+             */
             holdersTotal: number;
+            /** @description The claims of ended sessions that still block others until their lock delay has passed */
             keptBack: components["schemas"]["LockDelay"][];
+            /** @description The seconds for which a claim still blocks others after its session ends without releasing it */
             lockDelaySeconds: number;
+            /** @description The semaphore's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The total number of permits
+             */
             permits: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the latest change to its claims or settings; 0 if it has neither
+             */
             revision: number;
+            /** @description The first 100 waiters, in queue order */
             waiters: components["schemas"]["PermitWaiter"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of waiters, including those not listed
+             */
             waitersTotal: number;
         };
         SemaphoreClaim: {
+            /** @description A description of the claim for observers, up to 256 bytes */
             note?: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of permits to acquire; 1 by default
+             */
             permits?: number;
         };
         SemaphorePage: {
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The semaphores on this page */
             semaphores: components["schemas"]["SemaphoreSummary"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of entries on all pages
+             */
             total: number;
         };
         SemaphoreSettings: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The seconds for which a claim still blocks others after its session ends without releasing it, up to 600; 0 if omitted
+             */
             lockDelaySeconds?: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The total number of permits, up to 1,000,000
+             */
             permits: number;
         };
         SemaphoreSummary: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of permits that are available
+             */
             free: number;
+            /** @description Whether at least one session holds it */
             held: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of sessions that hold it
+             */
             holders: number;
+            /** @description The semaphore's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The total number of permits
+             */
             permits: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the latest change to its claims or settings; 0 if it has neither
+             */
             revision: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of sessions in the queue
+             */
             waiters: number;
         };
         Service: {
+            /** @description A free-text description of the service, if set */
             description: string;
+            /** @description Free-form text entries about the service */
             metadata: {
                 [key: string]: string;
             };
+            /** @description The service's name */
             name: string;
+            /** @description The team or person responsible for the service, if set */
             owner: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The maximum duration of a mass-failure protection, in seconds
+             */
             protectionMaxSeconds: number;
-            /** Format: double */
+            /**
+             * Format: double
+             * @description Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 0.5 by default, and 1 disables it
+             */
             protectionThreshold: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the settings; 0 if they are the defaults
+             */
             revision: number;
+            /** @description Up to 16 rules, of which the first that matches overrides an instance's registered weight */
             weights: components["schemas"]["Weight"][];
         };
         ServiceBody: {
+            /** @description A free-text description of the service, if set */
             description?: string;
+            /** @description Free-form text entries about the service */
             metadata?: {
                 [key: string]: string;
             };
+            /** @description The team or person responsible for the service, if set */
             owner?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The maximum duration of a mass-failure protection, in seconds
+             */
             protectionMaxSeconds?: number;
-            /** Format: double */
+            /**
+             * Format: double
+             * @description Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 0.5 by default, and 1 disables it
+             */
             protectionThreshold?: number;
+            /** @description Up to 16 rules, of which the first that matches overrides an instance's registered weight */
             weights?: components["schemas"]["Weight"][];
         };
         ServiceInstance: {
+            /** @description The IP address or host name at which consumers reach the instance */
             address: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that first registered the instance
+             */
             createdRevision: number;
+            /** @description True if the instance is being drained and gets no traffic; otherwise absent */
             draining?: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the drain began, in Unix milliseconds; absent unless draining
+             */
             drainingSinceMillis?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The seconds from lease expiry to removal; absent if the registration set none, in which case the TTL applies
+             */
             graceSeconds?: number;
+            /** @description The worst health among the instance's lease, heartbeat status and checks */
             health: components["schemas"]["Health"];
+            /** @description The instance's id, which is unique within its service */
             id: string;
+            /** @description True if mass-failure protection keeps the instance in traffic although its lease expired; otherwise absent */
             kept?: boolean;
-            /** @enum {string} */
+            /**
+             * @description Whether the protection is that of the `service` or the `zone`; absent unless `kept`
+             * @enum {string}
+             */
             keptBy?: "service" | "zone";
+            /** @description The reason why the instance's host is in maintenance; absent if it is not */
             maintenance?: string;
+            /** @description Free-form text entries, which selectors can match */
             metadata: {
                 [key: string]: string;
             };
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The default port; 0 if the instance has none
+             */
             port: number;
+            /** @description The instance's named ports, up to 16 */
             ports?: components["schemas"]["PortBody"][];
-            /** @description Reported by the least healthy component */
+            /** @description The output of the least healthy component when its health last changed; absent if the instance is passing */
             reason?: string;
+            /** @description The group of nearby zones that the instance is in, if any */
             region?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the instance
+             */
             revision: number;
+            /** @description The id of the instance's lease or shared session; absent if the instance is not ephemeral */
             session?: string;
+            /** @description The instance's tags, an unordered set */
             tags: string[];
+            /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
+            /** @description The version of the instance's software, if any */
             version?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The relative share of traffic, after the service's weight rules; 0 gets none
+             */
             weight: number;
+            /** @description The instance's rack, data center or availability zone, if any */
             zone?: string;
         };
         ServicePage: {
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The services on this page, with their instance counts */
             services: components["schemas"]["ServiceSummary"][];
             /**
              * Format: int64
-             * @description The total count before filtering
+             * @description The number of services before filtering
              */
             total: number;
         };
         ServiceProtectionEnded: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description A revision at which the protection has ended
+             */
             revision: number;
+            /** @description The service's name */
             service: string;
         };
         ServiceReset: {
+            /** @description The service's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that reset the settings
+             */
             revision: number;
         };
         ServiceSummary: {
+            /** @description A free-text description of the service, if set */
             description?: string;
             /**
              * Format: int64
              * @description The number of instances that are drained or in maintenance
              */
             drained?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of registered instances
+             */
             instances: number;
             /**
              * Format: int64
              * @description The number of instances that pass only because of mass-failure protection
              */
             kept?: number;
+            /** @description The service's name */
             name: string;
+            /** @description The team or person responsible for the service, if set */
             owner?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of instances that should get traffic
+             */
             passing: number;
+            /** @description The service's active mass-failure protection; absent if there is none */
             protected?: components["schemas"]["Protection"];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the latest change to the service or its instances
+             */
             revision: number;
         };
         SessionBody: {
+            /** @description A free-text name for the client, up to 256 bytes, shown with the session's claims */
             owner?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The seconds without a heartbeat after which the session expires, 2 to 86,400; 15 by default
+             */
             ttlSeconds?: number;
         };
         SessionClosed: {
+            /** @description The session's id */
             id: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that closed the session and deleted its nodes
+             */
             revision: number;
         };
         SessionDetail: {
+            /** @description The session's id */
             id: string;
             /**
              * Format: int64
-             * @description Reported only by the leader
+             * @description The milliseconds until the session expires without a heartbeat; reported only by the leader
              */
             millisLeft?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of ephemeral tree nodes that the session owns
+             */
             nodes: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the session was created, in Unix milliseconds
+             */
             openedMillis: number;
+            /** @description The name that the client gave when it created the session; may be empty */
             owner: string;
+            /** @description The paths of the first 100 ephemeral nodes that the session owns */
             paths: string[];
+            /** @description The seconds without a heartbeat after which the session expires */
             ttlSeconds: number;
         };
         SessionOpened: {
-            id: string;
-            /** Format: int64 */
-            revision: number;
-            secret: string;
-            ttlSeconds: number;
-        };
-        SessionPage: {
-            next?: string;
-            sessions: components["schemas"]["SessionSummary"][];
-            /** Format: int64 */
-            total: number;
-        };
-        SessionRenewed: {
-            id: string;
-            ttlSeconds: number;
-        };
-        SessionSummary: {
+            /** @description The session's id */
             id: string;
             /**
              * Format: int64
-             * @description Reported only by the leader
+             * @description The revision that created the session
+             */
+            revision: number;
+            /** @description The value for the `Muster-Session-Secret` header, which only this response contains */
+            secret: string;
+            /** @description The seconds without a heartbeat after which the session expires */
+            ttlSeconds: number;
+        };
+        SessionPage: {
+            /** @description The `cursor` for the next page; absent on the last page */
+            next?: string;
+            /** @description The sessions on this page, sorted by id */
+            sessions: components["schemas"]["SessionSummary"][];
+            /**
+             * Format: int64
+             * @description The number of sessions on all pages
+             */
+            total: number;
+        };
+        SessionRenewed: {
+            /** @description The session's id */
+            id: string;
+            /** @description The seconds without a heartbeat after which the session expires */
+            ttlSeconds: number;
+        };
+        SessionSummary: {
+            /** @description The session's id */
+            id: string;
+            /**
+             * Format: int64
+             * @description The milliseconds until the session expires without a heartbeat; reported only by the leader
              */
             millisLeft?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of ephemeral tree nodes that the session owns
+             */
             nodes: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description When the session was created, in Unix milliseconds
+             */
             openedMillis: number;
+            /** @description The name that the client gave when it created the session; may be empty */
             owner: string;
+            /** @description The seconds without a heartbeat after which the session expires */
             ttlSeconds: number;
         };
         SettingsBody: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The limit on the size of the data tree, in bytes; keeps its value if omitted
+             */
             dataBudgetBytes?: number;
+            /** @description The rate limits that each node enforces; omitted limits keep their values */
             requestsPerSecond?: components["schemas"]["RequestsPerSecond"];
         };
         SignIn: {
+            /** @description The user's name */
             name?: string;
+            /** @description The user's password */
             password?: string;
+            /** @description An API token, instead of `name` and `password` */
             token?: string;
         };
         SkippedFile: {
+            /** @description The file's path in the archive */
             file: string;
+            /** @description Why the file was ignored */
             why: string;
         };
         Subscriber: {
+            /** @description The client's network address */
             address: string;
+            /** @description The name in the client's `Muster-Client` header; absent if it sends none */
             client?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that the client has confirmed it has; absent if it has confirmed none
+             */
             confirmed?: number;
+            /** @description Whether the client has a waiting request or an open stream now */
             connected: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The seconds since a request of the client last arrived or ended
+             */
             heardSecondsAgo: number;
-            /** @enum {string} */
+            /**
+             * @description How the client watches: `poll` or `stream`
+             * @enum {string}
+             */
             kind: "poll" | "stream";
+            /** @description The node that the client last contacted */
             node: string;
+            /** @description Distinguishes the client's subscriptions to the same resource, for example by their filters */
             query: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The newest revision sent to the client; absent if none was sent
+             */
             told?: number;
+            /** @description The client's `User-Agent` header */
             userAgent: string;
         };
         SubscriberList: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of requests that are not tracked because a node's subscriber registry was full
+             */
             notKept: number;
+            /** @description The service's name */
             service: string;
+            /** @description The nodes that did not respond, whose data is missing from the result */
             silentNodes: string[];
+            /** @description The clients that watch the service, furthest behind first, up to `limit` */
             subscribers: components["schemas"]["Subscriber"][];
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of subscribers, including those beyond `limit`
+             */
             total: number;
         };
         SyncConfigured: {
+            /** @description The seconds for which a claim still blocks others after its session ends without releasing it */
             lockDelaySeconds: number;
+            /** @description The name of the lock, election or semaphore */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The total number of permits; only for a semaphore
+             */
             permits?: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision after the settings were written
+             */
             revision: number;
         };
         SyncDeleted: {
+            /** @description The name of the lock, election or semaphore */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision after the settings were deleted
+             */
             revision: number;
         };
         SyncSummary: {
+            /** @description Whether at least one session holds it */
             held: boolean;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of sessions that hold it
+             */
             holders: number;
+            /** @description The name of the lock or election */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision of the latest change to its claims or settings; 0 if it has neither
+             */
             revision: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The number of sessions in the queue
+             */
             waiters: number;
         };
         TcpCheck: {
+            /** @description Another host to probe, which requires a port number; the instance's address by default */
             address?: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of consecutive better results that improve the health; 1 by default
+             */
             healthyThreshold?: number;
+            /** @description The check's id, which is unique within the instance */
             id: string;
+            /** @description The health before the first result; `critical` by default */
             initial?: components["schemas"]["Health"];
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The seconds between probes, with 10% jitter; 10 by default
+             */
             intervalSeconds?: number;
-            /** @description A port number, or the name of one of the instance's ports */
+            /** @description A port number, or the name of one of the instance's ports; the instance's default port if omitted */
             port?: components["schemas"]["PortNumber"] | string;
+            /** @description Confirms a failure from another node before the check turns critical; false by default */
             secondOpinion?: boolean;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The milliseconds allowed for DNS, connecting, TLS and the response; by default 3,000, capped at the interval
+             */
             timeoutMillis?: number;
             /**
-             * @description discriminator enum property added by openapi-typescript
+             * @description The kind of probe (enum property replaced by openapi-typescript)
              * @enum {string}
              */
             type: "tcp";
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of consecutive worse results that degrade the health; 3 by default
+             */
             unhealthyThreshold?: number;
         };
         TokenBody: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The token's lifetime in seconds; without it, the token never expires
+             */
             expiresInSeconds?: number;
+            /** @description The token's name, to which its writes are attributed */
             name: string;
+            /** @description The names of the token's roles */
             roles: string[];
         };
         TokenInfo: {
+            /** @description When the token was created (RFC 3339) */
             created: string;
+            /** @description The creator's name; empty if the creator was not authenticated */
             createdBy: string;
+            /** @description When the token expires (RFC 3339); absent if it never does */
             expires?: string;
+            /** @description When the token was last used (RFC 3339), accurate to an hour; absent if no use is recorded */
             lastUsed?: string;
+            /** @description The token's name, to which its writes are attributed */
             name: string;
+            /** @description The names of the token's roles */
             roles: string[];
         };
         TokenPage: {
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The tokens on this page, without their secrets */
             tokens: components["schemas"]["TokenInfo"][];
         };
         Transfer: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of items created, or that a dry run would create
+             */
             created: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of items deleted, or that a dry run would delete
+             */
             deleted: number;
+            /** @description Whether this is only a preview and nothing was written */
             dryRun: boolean;
+            /** @description The destination namespace */
             namespace: string;
+            /** @description A description of the source of the items */
             origin: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of items replaced, or that a dry run would replace
+             */
             replaced: number;
+            /** @description The files that were ignored */
             skipped: components["schemas"]["SkippedFile"][];
+            /** @description The action for each item */
             steps: components["schemas"]["TransferStep"][];
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of items that already match the source
+             */
             unchanged: number;
+            /** @description Problems that did not prevent the transfer but should be reviewed */
             warnings: string[];
         };
         TransferStep: {
+            /** @description The planned action: `create`, `replace`, `delete` or `unchanged` */
             action: string;
+            /** @description The item's hierarchical name, such as `checkout/application.yaml` */
             name: string;
+            /** @description Why the item was not written; absent if there was no error */
             problem?: string;
+            /** @description The outcome of the action; absent in a dry run and for an unchanged item */
             result?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that wrote the item; absent if it was not written
+             */
             revision?: number;
+            /** @description True if the item is stored as a secret; otherwise absent */
             secret?: boolean;
+            /** @description The change as a unified diff; only with `diff=true`, and never for a secret */
             unified?: string;
         };
         Unresolved: {
+            /** @description The item that defines the property */
             item: string;
+            /** @description The key of the property that contains the reference */
             key: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The line that defines the property, starting at 1; 0 if unknown
+             */
             line: number;
+            /** @description The reference that could not be resolved */
             reference: string;
         };
         User: {
+            /** @description The item that defines the property */
             item: string;
+            /** @description The key of the property that contains the reference */
             key: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The line that defines the property, starting at 1; 0 if unknown
+             */
             line: number;
+            /** @description The value as written in that item */
             value: string;
         };
         UserBody: {
+            /** @description Blocks sign-in; keeps its value if omitted */
             disabled?: boolean;
+            /** @description Generates a new password and returns it in the response */
             drawPassword?: boolean;
+            /** @description The new password, 12 to 128 characters; if omitted, an existing user keeps theirs and a new user gets a generated one */
             password?: string;
+            /** @description The complete list of the user's roles */
             roles: string[];
         };
         UserInfo: {
+            /** @description When the user was created (RFC 3339) */
             created: string;
+            /** @description The creator's name; empty if the creator was not authenticated */
             createdBy: string;
+            /** @description Whether sign-in is blocked */
             disabled: boolean;
+            /** @description When the user last signed in (RFC 3339); absent if never */
             lastSignIn?: string;
+            /** @description The user's name */
             name: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The revision that last modified the user, which includes signing in
+             */
             revision: number;
+            /** @description The names of the user's roles */
             roles: string[];
         };
         UserPage: {
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The users on this page */
             users: components["schemas"]["UserInfo"][];
         };
         ValidationError: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The column of the error in code points, starting at 1; absent if unknown
+             */
             column?: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The line of the error, starting at 1; absent if unknown
+             */
             line?: number;
+            /** @description What is wrong */
             message: string;
+            /** @description The JSON pointer to the value that violates the schema; absent for a syntax error */
             pointer?: string;
+            /** @description The target of the violated schema; absent for a syntax error */
             schema?: string;
         };
         WatchedItem: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of listeners that have an older revision
+             */
             behind: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of listeners; those of a prefix are counted only in the prefix's entry
+             */
             listeners: number;
+            /** @description The watched item or prefix */
             name: string;
+            /** @description True if `name` is a prefix; otherwise absent */
             prefix?: boolean;
         };
         WatchedItemPage: {
+            /** @description The watched items and prefixes on this page */
             items: components["schemas"]["WatchedItem"][];
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of requests that are not tracked because a node's subscriber registry was full
+             */
             notKept: number;
+            /** @description The nodes that did not respond, whose data is missing from the result */
             silentNodes: string[];
         };
         Weight: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The relative share of traffic for each matching instance; 0 gets none
+             */
             weight: number;
+            /** @description The selector for the instances that the rule applies to, such as `version=2.1` */
             where: string;
         };
         Weights: {
+            /** @description Up to 16 rules, of which the first that matches overrides an instance's registered weight */
             weights: components["schemas"]["Weight"][];
         };
         WrittenUser: {
+            /** @description The user's name */
             name: string;
+            /** @description The generated password, which only this response contains; absent if none was generated */
             password?: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The user's revision after the write
+             */
             revision: number;
         };
         Zone: {
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of instances in the zone, across all services and namespaces
+             */
             instances: number;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of expired instances that mass-failure protection keeps in traffic
+             */
             kept: number;
+            /** @description The zone's active mass-failure protection; absent if there is none */
             protected?: components["schemas"]["Protection"];
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description The number of instances that receive traffic
+             */
             serving: number;
+            /** @description The zone's name */
             zone: string;
         };
         ZonePage: {
+            /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+            /** @description The zones on this page */
             zones: components["schemas"]["Zone"][];
         };
         ZoneProtectionEnded: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description A revision at which the protection has ended
+             */
             revision: number;
+            /** @description The zone's name */
             zone: string;
         };
     };
@@ -4230,6 +6138,16 @@ export interface components {
                 [name: string]: unknown;
             };
             content: {
+                /**
+                 * @example {
+                 *       "type": "about:blank",
+                 *       "title": "Revision conflict",
+                 *       "status": 412,
+                 *       "code": "revision-conflict",
+                 *       "detail": "The current revision is 42",
+                 *       "actual": 42
+                 *     }
+                 */
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
@@ -4759,6 +6677,15 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "ci",
+                 *       "roles": [
+                 *         "reader"
+                 *       ],
+                 *       "expiresInSeconds": 7776000
+                 *     }
+                 */
                 "application/json": components["schemas"]["TokenBody"];
             };
         };
@@ -4771,6 +6698,13 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "name": "ci",
+                     *       "token": "muster_ci_EXAMPLE",
+                     *       "revision": 23
+                     *     }
+                     */
                     "application/json": components["schemas"]["NewToken"];
                 };
             };
@@ -5879,6 +7813,26 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "name": "shop",
+                     *       "description": "Web shop",
+                     *       "revision": 2,
+                     *       "created": "2026-01-31T14:00:00Z",
+                     *       "modified": "2026-01-31T14:00:00Z",
+                     *       "history": {
+                     *         "releasesMax": 50,
+                     *         "days": 90,
+                     *         "deletedDays": 30
+                     *       },
+                     *       "instancesMax": 5000,
+                     *       "itemsMax": 10000,
+                     *       "bytesMax": 104857600,
+                     *       "approvals": 0,
+                     *       "freezes": [],
+                     *       "appNamedLayers": true
+                     *     }
+                     */
                     "application/json": components["schemas"]["Namespace"];
                 };
             };
@@ -5908,6 +7862,15 @@ export interface operations {
         };
         requestBody?: {
             content: {
+                /**
+                 * @example {
+                 *       "description": "Web shop",
+                 *       "history": {
+                 *         "releasesMax": 50,
+                 *         "days": 90
+                 *       }
+                 *     }
+                 */
                 "application/json": components["schemas"]["NamespaceBody"];
             };
         };
@@ -5931,6 +7894,13 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "name": "shop",
+                     *       "revision": 2,
+                     *       "result": "created"
+                     *     }
+                     */
                     "application/json": components["schemas"]["NamespaceWritten"];
                 };
             };
@@ -6528,6 +8498,27 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "namespace": "shop",
+                     *       "items": [
+                     *         {
+                     *           "name": "checkout/application.yaml",
+                     *           "contentType": "application/yaml",
+                     *           "size": 13,
+                     *           "revision": 3,
+                     *           "created": "2026-01-31T14:05:00Z",
+                     *           "modified": "2026-01-31T14:05:00Z",
+                     *           "owner": "team-pay",
+                     *           "description": "",
+                     *           "labels": {
+                     *             "team": "pay"
+                     *           }
+                     *         }
+                     *       ],
+                     *       "revision": 3
+                     *     }
+                     */
                     "application/json": components["schemas"]["ItemPage"];
                     "text/event-stream": string;
                 };
@@ -6588,6 +8579,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /** @example payment: card */
                     "*/*": string;
                     "application/octet-stream": string;
                     "text/event-stream": string;
@@ -6638,8 +8630,10 @@ export interface operations {
         requestBody: {
             content: {
                 "application/octet-stream": string;
+                /** @example payment: card */
                 "application/yaml": string;
                 "text/plain": string;
+                /** @example payment=card */
                 "text/x-java-properties": string;
             };
         };
@@ -6652,6 +8646,15 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "namespace": "shop",
+                     *       "name": "checkout/application.yaml",
+                     *       "revision": 7,
+                     *       "release": 2,
+                     *       "result": "replaced"
+                     *     }
+                     */
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
@@ -6663,6 +8666,15 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "namespace": "shop",
+                     *       "name": "checkout/application.yaml",
+                     *       "revision": 3,
+                     *       "release": 1,
+                     *       "result": "created"
+                     *     }
+                     */
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
@@ -7464,8 +9476,57 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "namespace": "shop",
+                     *       "app": "checkout",
+                     *       "profiles": [
+                     *         "prod"
+                     *       ],
+                     *       "activeProfiles": [
+                     *         "prod"
+                     *       ],
+                     *       "labels": {},
+                     *       "revision": 6,
+                     *       "layers": [
+                     *         {
+                     *           "item": "application.yaml",
+                     *           "revision": 5,
+                     *           "contentType": "application/yaml",
+                     *           "why": "defaults"
+                     *         },
+                     *         {
+                     *           "item": "checkout-prod.yaml",
+                     *           "revision": 6,
+                     *           "contentType": "application/yaml",
+                     *           "why": "profile prod"
+                     *         }
+                     *       ],
+                     *       "ignored": [],
+                     *       "properties": [
+                     *         {
+                     *           "key": "db.host",
+                     *           "value": "prod-db",
+                     *           "kind": "string",
+                     *           "item": "checkout-prod.yaml",
+                     *           "revision": 6,
+                     *           "line": 1,
+                     *           "references": [],
+                     *           "overrides": [
+                     *             {
+                     *               "item": "application.yaml",
+                     *               "line": 1,
+                     *               "value": "db1"
+                     *             }
+                     *           ]
+                     *         }
+                     *       ],
+                     *       "unresolved": []
+                     *     }
+                     */
                     "application/json": components["schemas"]["Configuration"] | components["schemas"]["FlatConfiguration"];
                     "application/yaml": string;
+                    /** @example db.host=prod-db */
                     "text/x-java-properties": string;
                 };
             };
@@ -8874,6 +10935,12 @@ export interface operations {
         };
         requestBody?: {
             content: {
+                /**
+                 * @example {
+                 *       "mode": "write",
+                 *       "note": "nightly run"
+                 *     }
+                 */
                 "application/json": components["schemas"]["LockClaim"];
             };
         };
@@ -8886,6 +10953,17 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "session": "3fa90c17b6e2d845",
+                     *       "held": true,
+                     *       "token": 21,
+                     *       "tokens": {
+                     *         "orders": 21
+                     *       },
+                     *       "revision": 21
+                     *     }
+                     */
                     "application/json": components["schemas"]["LockClaimStatus"];
                 };
             };
@@ -8897,6 +10975,14 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "session": "3fa90c17b6e2d845",
+                     *       "held": false,
+                     *       "position": 1,
+                     *       "revision": 21
+                     *     }
+                     */
                     "application/json": components["schemas"]["LockClaimStatus"];
                 };
             };
@@ -8947,6 +11033,16 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "session": "3fa90c17b6e2d845",
+                     *       "released": [
+                     *         "orders"
+                     *       ],
+                     *       "notHeld": [],
+                     *       "revision": 22
+                     *     }
+                     */
                     "application/json": components["schemas"]["ClaimsReleased"];
                 };
             };
@@ -10667,6 +12763,30 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "service": "cart",
+                     *       "instances": [
+                     *         {
+                     *           "id": "cart-1",
+                     *           "revision": 12,
+                     *           "createdRevision": 12,
+                     *           "session": "7be1c04a9d52f368",
+                     *           "ttlSeconds": 15,
+                     *           "health": "passing",
+                     *           "address": "10.0.0.1",
+                     *           "port": 8080,
+                     *           "weight": 1,
+                     *           "zone": "eu-1a",
+                     *           "version": "2.1",
+                     *           "tags": [
+                     *             "new"
+                     *           ],
+                     *           "metadata": {}
+                     *         }
+                     *       ]
+                     *     }
+                     */
                     "application/json": components["schemas"]["InstanceList"];
                     "text/event-stream": string;
                 };
@@ -10742,6 +12862,18 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "address": "10.0.0.1",
+                 *       "port": 8080,
+                 *       "zone": "eu-1a",
+                 *       "version": "2.1",
+                 *       "tags": [
+                 *         "new"
+                 *       ],
+                 *       "ttlSeconds": 15
+                 *     }
+                 */
                 "application/json": components["schemas"]["InstanceBody"];
             };
         };
@@ -10765,6 +12897,14 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "cart-1",
+                     *       "revision": 12,
+                     *       "session": "7be1c04a9d52f368",
+                     *       "ttlSeconds": 15
+                     *     }
+                     */
                     "application/json": components["schemas"]["InstanceRegistered"];
                 };
             };
@@ -10806,6 +12946,12 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "cart-1",
+                     *       "revision": 19
+                     *     }
+                     */
                     "application/json": components["schemas"]["InstanceRemoved"];
                 };
             };
@@ -10983,6 +13129,12 @@ export interface operations {
         };
         requestBody?: {
             content: {
+                /**
+                 * @example {
+                 *       "status": "warn",
+                 *       "output": "queue is 80% full"
+                 *     }
+                 */
                 "application/json": components["schemas"]["Heartbeat"];
             };
         };
@@ -10995,6 +13147,13 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "cart-1",
+                     *       "session": "7be1c04a9d52f368",
+                     *       "ttlSeconds": 15
+                     *     }
+                     */
                     "application/json": components["schemas"]["LeaseRenewed"];
                 };
             };
@@ -11220,6 +13379,22 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "content": true,
+                 *       "items": [
+                 *         {
+                 *           "namespace": "shop",
+                 *           "name": "checkout/application.yaml",
+                 *           "revision": 3
+                 *         },
+                 *         {
+                 *           "namespace": "shop",
+                 *           "name": "shared/db.yaml"
+                 *         }
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["PollBody"];
             };
         };
@@ -11232,6 +13407,22 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "revision": 4,
+                     *       "changed": [
+                     *         {
+                     *           "namespace": "shop",
+                     *           "name": "shared/db.yaml",
+                     *           "revision": 4,
+                     *           "contentType": "application/yaml",
+                     *           "size": 9,
+                     *           "content": "url: db-1"
+                     *         }
+                     *       ],
+                     *       "more": false
+                     *     }
+                     */
                     "application/json": components["schemas"]["PollResult"];
                 };
             };
@@ -11443,6 +13634,12 @@ export interface operations {
         };
         requestBody?: {
             content: {
+                /**
+                 * @example {
+                 *       "ttlSeconds": 30,
+                 *       "owner": "billing-7"
+                 *     }
+                 */
                 "application/json": components["schemas"]["SessionBody"];
             };
         };
@@ -11455,6 +13652,14 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "3fa90c17b6e2d845",
+                     *       "secret": "EXAMPLE-SECRET",
+                     *       "ttlSeconds": 30,
+                     *       "revision": 20
+                     *     }
+                     */
                     "application/json": components["schemas"]["SessionOpened"];
                 };
             };
@@ -11531,6 +13736,12 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "3fa90c17b6e2d845",
+                     *       "ttlSeconds": 30
+                     *     }
+                     */
                     "application/json": components["schemas"]["SessionRenewed"];
                 };
             };

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.util.Objects;
 import java.util.Set;
 
 /** Writes small files atomically and durably. */
@@ -39,7 +40,7 @@ public final class AtomicFile {
   /** Renames a file or directory atomically and durably. */
   public static void rename(Path staged, Path file) throws IOException {
     Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    forceDirectory(file.toAbsolutePath().getParent());
+    forceDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
   }
 
   public static void forceDirectory(Path directory) throws IOException {
