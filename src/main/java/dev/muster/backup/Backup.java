@@ -98,8 +98,7 @@ public record Backup(String version, Instant createdAt, @Nullable Part part, Sta
     node.children()
         .forEach(
             (name, child) -> {
-              Node filtered =
-                  filter(Path.trusted((path.isRoot() ? "" : path) + "/" + name), child, selected);
+              Node filtered = filter(path.trustedChild(name), child, selected);
               if (filtered != null) {
                 children.put(name, filtered);
               }

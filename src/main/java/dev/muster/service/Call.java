@@ -43,8 +43,6 @@ public final class Call {
     this.credentials = caller::identity;
   }
 
-  // For adapters
-
   /**
    * Sets the caller's identity.
    *
@@ -115,8 +113,6 @@ public final class Call {
   public Duration waited() {
     return waited;
   }
-
-  // For services
 
   public Caller caller() {
     return caller;

@@ -21,16 +21,16 @@ public class Policy {
   private static final int NAMES_LISTED_MAX = 20;
 
   private final ReplicatedStore store;
-  private final Authorizer authority;
+  private final Authorizer authorizer;
   private final RateLimits rateLimits;
-  private final AuditLog journal;
+  private final AuditLog auditLog;
 
   public Policy(
-      ReplicatedStore store, Authorizer authority, RateLimits rateLimits, AuditLog journal) {
+      ReplicatedStore store, Authorizer authorizer, RateLimits rateLimits, AuditLog auditLog) {
     this.store = store;
-    this.authority = authority;
+    this.authorizer = authorizer;
     this.rateLimits = rateLimits;
-    this.journal = journal;
+    this.auditLog = auditLog;
   }
 
   boolean allows(Identity identity, Permission permission) {
@@ -39,8 +39,8 @@ public class Policy {
     }
     Verb verb = permission.verb();
     return verb == null
-        ? authority.hasAnyAccess(store.local(), identity, permission.resource())
-        : authority.isAllowed(store.local(), identity, verb, permission.resource());
+        ? authorizer.hasAnyAccess(store.local(), identity, permission.resource())
+        : authorizer.isAllowed(store.local(), identity, verb, permission.resource());
   }
 
   void require(Identity identity, Permission permission) {
@@ -72,19 +72,19 @@ public class Policy {
         : "Permission denied for '%s'. %s"
             .formatted(
                 identity.name(),
-                authority.explain(store.local(), identity, verb, resource).reason());
+                authorizer.explain(store.local(), identity, verb, resource).reason());
   }
 
   EffectivePermissions rights(Identity identity) {
-    return authority.permissions(store.local(), identity);
+    return authorizer.permissions(store.local(), identity);
   }
 
   void checkRateLimit(Caller caller, Action action, Address resource) {
     rateLimits.check(store.local(), caller, action, resource);
   }
 
-  AuditLog journal() {
-    return journal;
+  AuditLog auditLog() {
+    return auditLog;
   }
 
   ReplicatedStore store() {

@@ -27,7 +27,7 @@ import org.jboss.logging.Logger;
 public class RateLimits {
   private static final Logger LOG = Logger.getLogger("muster");
 
-  private final AuthenticationMode admittance;
+  private final AuthenticationMode authenticationMode;
   private final RateLimiter limiter;
   private final MeterRegistry metrics;
   private final Cache<Object, Boolean> recentlyLogged =
@@ -36,8 +36,9 @@ public class RateLimits {
           .expireAfterWrite(Duration.ofMillis(AccessLimits.RATE_LOG_INTERVAL_MILLIS))
           .build();
 
-  public RateLimits(AuthenticationMode admittance, RateLimiter limiter, MeterRegistry metrics) {
-    this.admittance = admittance;
+  public RateLimits(
+      AuthenticationMode authenticationMode, RateLimiter limiter, MeterRegistry metrics) {
+    this.authenticationMode = authenticationMode;
     this.limiter = limiter;
     this.metrics = metrics;
     for (RequestRate rate : RequestRate.values()) {
@@ -50,7 +51,8 @@ public class RateLimits {
     Identity identity = caller.identity();
     boolean anonymous = identity.kind() == Identity.Kind.ANYONE;
     // Loopback clients share one address, so a limit could not tell them apart.
-    if (!action.isRateLimited() || (anonymous && admittance == AuthenticationMode.THIS_MACHINE)) {
+    if (!action.isRateLimited()
+        || (anonymous && authenticationMode == AuthenticationMode.THIS_MACHINE)) {
       return;
     }
     boolean write = action.countsAsWrite();

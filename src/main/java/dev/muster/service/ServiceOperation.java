@@ -117,7 +117,7 @@ public final class ServiceOperation {
     return switch (error.code()) {
       case INTERNAL_ERROR, INCOMPLETE_TRANSFER -> AuditOutcome.UNKNOWN;
       case UNAVAILABLE ->
-          MusterException.NOT_DONE.equals(error.members().get(MusterException.OUTCOME))
+          MusterException.NOT_DONE.equals(error.member(MusterException.OUTCOME))
               ? AuditOutcome.FAILED
               : AuditOutcome.UNKNOWN;
       default ->
@@ -130,7 +130,7 @@ public final class ServiceOperation {
   private Uni<Void> audit(
       Action recorded, AuditOutcome outcome, @Nullable MusterException error, long revision) {
     Caller caller = call.caller();
-    if (audited.getAndSet(true) || !policy.journal().shouldRecord(outcome, caller.address())) {
+    if (audited.getAndSet(true) || !policy.auditLog().shouldRecord(outcome, caller.address())) {
       return Uni.createFrom().voidItem();
     }
     Map<String, String> details = new TreeMap<>(call.auditDetails());
@@ -151,8 +151,8 @@ public final class ServiceOperation {
             error == null ? null : error.code().text(),
             revision,
             details);
-    // Cancellation must not reach the journal's future.
+    // Cancellation must not reach the audit log's future.
     return Workers.resumeHere(
-        Uni.createFrom().completionStage(policy.journal().record(event).copy()));
+        Uni.createFrom().completionStage(policy.auditLog().record(event).copy()));
   }
 }

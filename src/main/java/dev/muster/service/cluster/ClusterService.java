@@ -57,11 +57,9 @@ public class ClusterService {
   public record ClusterStatus(
       String node,
       String version,
-      @Schema(description = "The start time of this node's process") long startedMillis,
+      long startedMillis,
       boolean ready,
-      @Schema(description = "Null if no leader is known", required = true, nullable = true)
-          @JsonInclude
-          @Nullable String leader,
+      @Schema(required = true, nullable = true) @JsonInclude @Nullable String leader,
       long term,
       long revision,
       long commitPosition,
@@ -74,7 +72,7 @@ public class ClusterService {
       long dataBudgetBytes,
       @Schema(description = "The data budget, limited by the smallest member's heap")
           long dataCapacityBytes,
-      @Schema(description = "The size of this node's data disk") @Nullable Long diskBytes,
+      @Nullable Long diskBytes,
       @Nullable Long diskFreeBytes,
       @Schema(description = "The number of members required for a quorum") long quorum,
       @Schema(description = "The number of reachable members that can fail without losing quorum")
@@ -100,11 +98,7 @@ public class ClusterService {
 
   public record NodeDigest(long applied, String sha256) {}
 
-  /**
-   * A node's own report.
-   *
-   * @param lag committed log entries that it has not applied, or null if the leader did not respond
-   */
+  /** A node's report of its own status. */
   public record ClusterNode(
       String name,
       String version,

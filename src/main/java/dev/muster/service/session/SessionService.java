@@ -64,7 +64,7 @@ public class SessionService {
       Number ttlSeconds,
       long openedMillis,
       long nodes,
-      @Schema(description = "Reported only by the leader") @Nullable Long millisLeft) {}
+      @Nullable Long millisLeft) {}
 
   @Schema(requiredProperties = {"id", "owner", "ttlSeconds", "openedMillis", "nodes", "paths"})
   public record SessionDetail(@JsonUnwrapped SessionSummary summary, List<String> paths) {}

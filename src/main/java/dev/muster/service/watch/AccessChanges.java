@@ -17,15 +17,15 @@ public class AccessChanges {
   private static final long CHECK_MILLIS = 1_000;
 
   private final ReplicatedStore store;
-  private final WaitingCalls watchers;
+  private final WaitingCalls waiting;
   private final Vertx vertx;
   private final long timer;
 
   private @Nullable Node lastSeen;
 
-  AccessChanges(ReplicatedStore store, WaitingCalls watchers, Vertx vertx) {
+  AccessChanges(ReplicatedStore store, WaitingCalls waiting, Vertx vertx) {
     this.store = store;
-    this.watchers = watchers;
+    this.waiting = waiting;
     this.vertx = vertx;
     this.timer = vertx.setPeriodic(CHECK_MILLIS, fired -> check());
   }
@@ -35,7 +35,7 @@ public class AccessChanges {
     Node before = lastSeen;
     lastSeen = access;
     if (!AccessNodes.grantSameAccess(before, access)) {
-      watchers.notifyAccessChanged();
+      waiting.notifyAccessChanged();
     }
   }
 

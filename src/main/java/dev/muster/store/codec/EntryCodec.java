@@ -38,20 +38,7 @@ public final class EntryCodec {
    * @throws UnreadableException if the entry is corrupt or was written by a newer version
    */
   public static Entry decode(long position, byte[] buffer, int offset, int length) {
-    return decode("entry " + position, buffer, offset, length);
-  }
-
-  /**
-   * Decodes an entry whose log position is unknown.
-   *
-   * @throws UnreadableException if the entry is corrupt or was written by a newer version
-   */
-  public static Entry decode(byte[] buffer, int offset, int length) {
-    return decode("an entry", buffer, offset, length);
-  }
-
-  private static Entry decode(String source, byte[] buffer, int offset, int length) {
-    Input in = new Input(source, "", buffer, offset, length);
+    Input in = new Input("entry " + position, "", buffer, offset, length);
     int format = in.octet();
     in.writtenBy(in.text());
     if (format != FORMAT) {

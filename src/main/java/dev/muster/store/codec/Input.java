@@ -47,9 +47,7 @@ final class Input {
   }
 
   int octet() {
-    if (position == limit) {
-      throw damaged("unexpected end of data");
-    }
+    requireBytes(1);
     return buffer[position++] & 0xFF;
   }
 

@@ -3,7 +3,6 @@ package dev.muster.store.codec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,10 +55,6 @@ final class OneOf<T> implements Wire<T> {
       throw in.unknown(kind, number);
     }
     return sealed.cast(row.wire().read(in));
-  }
-
-  Set<Class<?>> types() {
-    return Set.copyOf(byType.keySet());
   }
 
   /** Returns whether a number is still read but no longer written. */

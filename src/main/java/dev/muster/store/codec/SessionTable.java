@@ -50,15 +50,15 @@ final class SessionTable {
   }
 
   PSortedMap<Long, Session> toMap() {
-    SortedMapBuilder<Long, Session> run = SortedMapBuilder.start(ids.length);
+    SortedMapBuilder<Long, Session> builder = new SortedMapBuilder<>(ids.length);
     for (int index = 0; index < ids.length; index++) {
       Session session = sessions.get(index);
       PSortedSet<Path> owned = session.ephemerals();
       for (int path = last[index]; path != NONE; path = previous[path]) {
         owned = owned.plus(paths.get(path));
       }
-      run.add(ids[index], session.withEphemerals(owned));
+      builder.add(ids[index], session.withEphemerals(owned));
     }
-    return run.toMap();
+    return builder.toMap();
   }
 }

@@ -75,7 +75,7 @@ final class SnapshotReader {
 
   private PSortedMap<String, Proposer> proposers() throws IOException {
     long count = nextItem().varint();
-    SortedMapBuilder<String, Proposer> builder = newMapBuilder(count);
+    SortedMapBuilder<String, Proposer> builder = new SortedMapBuilder<>(capacity(count));
     for (long i = 0; i < count; i++) {
       SnapshotWire.NamedProposer named = SnapshotWire.PROPOSER.read(nextItem());
       add(builder, named.name(), named.proposer());
@@ -98,7 +98,7 @@ final class SnapshotReader {
         && !sessions.addEphemeral(owner.session(), path)) {
       throw in.damaged(path + " belongs to a session that does not exist");
     }
-    SortedMapBuilder<String, Node> children = newMapBuilder(leaf.children());
+    SortedMapBuilder<String, Node> children = new SortedMapBuilder<>(capacity(leaf.children()));
     if (path.depth() >= DEPTH_MAX) {
       throw in.damaged("the tree is deeper than " + DEPTH_MAX);
     }
@@ -115,10 +115,6 @@ final class SnapshotReader {
       in = blocks.next(writer);
     }
     return in;
-  }
-
-  private <K extends Comparable<K>, V> SortedMapBuilder<K, V> newMapBuilder(long count) {
-    return SortedMapBuilder.start(capacity(count));
   }
 
   private int capacity(long count) {

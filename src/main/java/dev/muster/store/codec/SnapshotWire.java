@@ -20,7 +20,6 @@ import dev.muster.store.core.Session;
 import dev.muster.store.core.Settings;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.pcollections.PSortedMap;
@@ -119,8 +118,6 @@ final class SnapshotWire {
 
   /** Sorts by the permanent numbers, so that reordering the enum does not change the encoding. */
   private static List<Feature> featuresByNumber(Settings settings) {
-    List<Feature> features = new ArrayList<>(settings.features());
-    features.sort(Comparator.comparingInt(Feature::number));
-    return features;
+    return settings.features().stream().sorted(Comparator.comparingInt(Feature::number)).toList();
   }
 }

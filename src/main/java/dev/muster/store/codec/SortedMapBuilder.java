@@ -21,12 +21,8 @@ final class SortedMapBuilder<K extends Comparable<K>, V> {
   private final List<Map.Entry<K, V>> entries;
   private @Nullable K last;
 
-  private SortedMapBuilder(int capacity) {
+  SortedMapBuilder(int capacity) {
     entries = new ArrayList<>(capacity);
-  }
-
-  static <K extends Comparable<K>, V> SortedMapBuilder<K, V> start(int capacity) {
-    return new SortedMapBuilder<>(capacity);
   }
 
   /**

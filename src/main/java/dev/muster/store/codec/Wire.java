@@ -4,10 +4,12 @@ import dev.muster.store.core.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * The binary encoding of a type, declared once for both directions. Every value takes at least one
@@ -22,8 +24,6 @@ interface Wire<T> {
    * @throws UnreadableException if the input is invalid
    */
   T read(Input in);
-
-  // Scalars
 
   /** A variable-length number, short if it is near zero. */
   Wire<Long> LONG = of(Output::zigzag, Input::zigzag);
@@ -64,8 +64,6 @@ interface Wire<T> {
         });
   }
 
-  // Collections
-
   static <T> Wire<List<T>> list(Wire<T> element) {
     return of(
         (out, values) -> {
@@ -92,7 +90,7 @@ interface Wire<T> {
 
   /** Encodes a map in key order, so that equal maps have equal encodings. */
   static <K extends Comparable<K>, V> Wire<PSortedMap<K, V>> sortedMap(Wire<K> key, Wire<V> value) {
-    PSortedMap<K, V> empty = SortedMapBuilder.<K, V>start(0).toMap();
+    PSortedMap<K, V> empty = TreePMap.empty();
     return of(
         (out, map) -> {
           out.varint(map.size());
@@ -108,7 +106,7 @@ interface Wire<T> {
           if (count == 0) {
             return empty; // Millions of nodes share this instance.
           }
-          SortedMapBuilder<K, V> builder = SortedMapBuilder.start(count);
+          SortedMapBuilder<K, V> builder = new SortedMapBuilder<>(count);
           for (int i = 0; i < count; i++) {
             if (!builder.add(key.read(in), value.read(in))) {
               throw in.damaged("the keys of a map are not in order");
@@ -117,8 +115,6 @@ interface Wire<T> {
           return builder.toMap();
         });
   }
-
-  // Sealed interfaces
 
   /** Encodes a sealed interface, with a numbered row for each type. */
   @SafeVarargs
@@ -136,7 +132,7 @@ interface Wire<T> {
     return of((out, same) -> {}, in -> value);
   }
 
-  // Records, as their fields in order
+  // The record overloads encode the given fields in order.
 
   static <R, A> Wire<R> record(Function<A, R> make, Field<R, A> a) {
     return of(a::write, in -> make.apply(a.read(in)));
@@ -219,27 +215,17 @@ interface Wire<T> {
     R apply(A a, B b, C c, D d, E e);
   }
 
-  // Custom encodings
-
-  static <T> Wire<T> of(Writer<T> writer, Reader<T> reader) {
+  static <T> Wire<T> of(BiConsumer<Output, T> writer, Function<Input, T> reader) {
     return new Wire<>() {
       @Override
       public void write(Output out, T value) {
-        writer.write(out, value);
+        writer.accept(out, value);
       }
 
       @Override
       public T read(Input in) {
-        return reader.read(in);
+        return reader.apply(in);
       }
     };
-  }
-
-  interface Writer<T> {
-    void write(Output out, T value);
-  }
-
-  interface Reader<T> {
-    T read(Input in);
   }
 }

@@ -71,8 +71,7 @@ public sealed interface Command {
   record OpenSession(long id, long ttlMillis, String owner, Bytes secret) implements Command {
     @Override
     public Reply applyTo(Draft draft) {
-      Reply.@Nullable Rejected rejected = draft.openSession(this);
-      return rejected == null ? draft.toReply() : rejected;
+      return draft.openSession(this);
     }
 
     /** Omits the secret. */
@@ -89,8 +88,7 @@ public sealed interface Command {
   record HoldSession(long id, long holder) implements Command {
     @Override
     public Reply applyTo(Draft draft) {
-      Reply.@Nullable Rejected rejected = draft.holdSession(id, holder);
-      return rejected == null ? draft.toReply() : rejected;
+      return draft.updateSession(id, session -> session.withHolder(holder));
     }
   }
 
@@ -98,8 +96,7 @@ public sealed interface Command {
   record SetTimeToLive(long id, long ttlMillis) implements Command {
     @Override
     public Reply applyTo(Draft draft) {
-      Reply.@Nullable Rejected rejected = draft.setTimeToLive(id, ttlMillis);
-      return rejected == null ? draft.toReply() : rejected;
+      return draft.updateSession(id, session -> session.withTtl(ttlMillis));
     }
   }
 

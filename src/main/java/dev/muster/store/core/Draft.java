@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -13,8 +14,8 @@ import org.pcollections.TreePMap;
 
 /**
  * The working copy of a state for one command, which either becomes the next state or is discarded.
- * Its methods implement the rules of the tree: each applies a change and returns null, or returns a
- * rejection. Not thread-safe.
+ * Its methods implement the rules of the tree: a method that can reject a change returns null once
+ * it has applied it, and one that runs a whole command returns the reply. Not thread-safe.
  *
  * <p>Snapshots and their digests contain the rejection messages, so rewording one needs a {@link
  * Feature}.
@@ -54,12 +55,6 @@ public final class Draft {
   public @Nullable Session session(long id) {
     return sessions.get(id);
   }
-
-  public Settings settings() {
-    return settings;
-  }
-
-  // Tree nodes
 
   Reply.@Nullable Rejected create(Change.Create create) {
     if (create.path().isRoot()) {
@@ -133,7 +128,7 @@ public final class Draft {
       Path path, @Nullable Bytes data, @Nullable PSortedMap<String, String> attributes) {
     Node node = find(path);
     if (node == null) {
-      return Reply.Rejected.of(RejectionReason.NO_NODE, path + " does not exist");
+      return Guard.noNode(path);
     }
     Stat stat = node.stat();
     if (data != null) {
@@ -147,13 +142,11 @@ public final class Draft {
             data == null ? node.data() : data,
             attributes == null ? node.attributes() : attributes,
             stat);
-    Reply.@Nullable Rejected rejected = checkBudget(changed.subtreeBytes() - node.subtreeBytes());
-    if (rejected != null) {
-      return rejected;
-    }
-    replace(path, changed, data == null ? Event.Type.ATTRIBUTES_CHANGED : Event.Type.DATA_CHANGED);
-    resultPaths.add(path);
-    return null;
+    return update(
+        path,
+        node,
+        changed,
+        data == null ? Event.Type.ATTRIBUTES_CHANGED : Event.Type.DATA_CHANGED);
   }
 
   Reply.@Nullable Rejected add(Path path, long delta) {
@@ -206,20 +199,23 @@ public final class Draft {
   Reply.@Nullable Rejected setAcl(Path path, Acl acl) {
     Node node = find(path);
     if (node == null) {
-      return Reply.Rejected.of(RejectionReason.NO_NODE, path + " does not exist");
+      return Guard.noNode(path);
     }
     PSortedMap<String, String> attributes =
         acl.equals(Acl.OPEN)
             ? node.attributes().minus(Acl.ATTRIBUTE)
             : node.attributes().plus(Acl.ATTRIBUTE, acl.toString());
     Node changed = node.withContent(node.data(), attributes, node.stat().aclSet(revision));
-    Reply.@Nullable Rejected rejected = checkBudget(changed.subtreeBytes() - node.subtreeBytes());
-    if (rejected != null) {
-      return rejected;
+    return update(path, node, changed, Event.Type.ATTRIBUTES_CHANGED);
+  }
+
+  private Reply.@Nullable Rejected update(Path path, Node before, Node after, Event.Type type) {
+    Reply.@Nullable Rejected rejected = checkBudget(after.subtreeBytes() - before.subtreeBytes());
+    if (rejected == null) {
+      replace(path, after, type);
+      resultPaths.add(path);
     }
-    replace(path, changed, Event.Type.ATTRIBUTES_CHANGED);
-    resultPaths.add(path);
-    return null;
+    return rejected;
   }
 
   Reply.@Nullable Rejected require(Guard guard, Path path) {
@@ -261,7 +257,7 @@ public final class Draft {
     }
     Node node = find(path);
     if (node == null) {
-      return Reply.Rejected.of(RejectionReason.NO_NODE, path + " does not exist");
+      return Guard.noNode(path);
     }
     remove(path, node);
     resultPaths.add(path);
@@ -273,10 +269,7 @@ public final class Draft {
     for (Map.Entry<String, Node> child : node.children().entrySet()) {
       remove(path.trustedChild(child.getKey()), child.getValue());
     }
-    Node last = find(path);
-    if (last == null) {
-      throw new IllegalStateException("lost " + path + " while deleting it");
-    }
+    Node last = Objects.requireNonNull(find(path));
     if (last.stat().lifetime() instanceof NodeLifetime.Ephemeral ephemeral) {
       Session owner = sessions.get(ephemeral.session());
       if (owner != null) {
@@ -292,7 +285,10 @@ public final class Draft {
     events.add(new Event(revision, type, path, node));
   }
 
-  /** Checks a single change. {@link Feature#BUDGET_RESERVE} replaces this by the check below. */
+  /**
+   * Checks a single change. {@link Feature#BUDGET_RESERVE} replaces this by {@link
+   * #checkNetGrowth}.
+   */
   private Reply.@Nullable Rejected checkBudget(long growthBytes) {
     long after = tree.root().subtreeBytes() + growthBytes;
     return settings.has(Feature.BUDGET_RESERVE)
@@ -329,9 +325,7 @@ public final class Draft {
         bytes);
   }
 
-  // Sessions
-
-  Reply.@Nullable Rejected openSession(Command.OpenSession open) {
+  Reply openSession(Command.OpenSession open) {
     if (sessions.containsKey(open.id())) {
       return Reply.Rejected.of(
           RejectionReason.SESSION_EXISTS, "session " + Long.toHexString(open.id()) + " exists");
@@ -342,24 +336,16 @@ public final class Draft {
           "the cluster holds " + sessions.size() + " sessions, as many as it may");
     }
     sessions = sessions.plus(open.id(), Session.opened(open, timeMillis));
-    return null;
+    return toReply();
   }
 
-  Reply.@Nullable Rejected holdSession(long id, long holder) {
-    return updateSession(id, session -> session.withHolder(holder));
-  }
-
-  Reply.@Nullable Rejected setTimeToLive(long id, long ttlMillis) {
-    return updateSession(id, session -> session.withTtl(ttlMillis));
-  }
-
-  private Reply.@Nullable Rejected updateSession(long id, UnaryOperator<Session> change) {
+  Reply updateSession(long id, UnaryOperator<Session> change) {
     Session session = sessions.get(id);
     if (session == null) {
       return Guard.noSession(id);
     }
     sessions = sessions.plus(id, change.apply(session));
-    return null;
+    return toReply();
   }
 
   void closeSession(long id) {
@@ -393,8 +379,6 @@ public final class Draft {
     sessions = sessions.plus(sessionId, session.withEphemeral(path));
     return null;
   }
-
-  // Cluster settings
 
   void enable(Feature feature) {
     if (!settings.has(feature)) {

@@ -216,7 +216,7 @@ public sealed interface Guard {
             reason, path + " " + description + " " + actual + ", not " + expected, actual);
   }
 
-  private static Reply.Rejected noNode(Path path) {
+  static Reply.Rejected noNode(Path path) {
     return Reply.Rejected.of(RejectionReason.NO_NODE, path + " does not exist");
   }
 

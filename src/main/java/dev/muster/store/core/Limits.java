@@ -112,8 +112,8 @@ public final class Limits {
       if (attributes != null) {
         bytes += checkAttributes(attributes);
       }
-      if (change instanceof Change.SetAcl protect) {
-        bytes += checkAttributes(TreePMap.singleton(Acl.ATTRIBUTE, protect.acl().toString()));
+      if (change instanceof Change.SetAcl setAcl) {
+        bytes += checkAttributes(TreePMap.singleton(Acl.ATTRIBUTE, setAcl.acl().toString()));
       } else if (change instanceof Change.Require require) {
         bytes += bytes(require.guard());
       }

@@ -52,7 +52,7 @@ public record Node(
   }
 
   /** Returns a node's size for the data budget. Its name counts toward its parent. */
-  static long ownBytes(Bytes data, Map<String, String> attributes) {
+  public static long ownBytes(Bytes data, Map<String, String> attributes) {
     long bytes = data.length();
     bytes += Limits.NODE_OVERHEAD_BYTES;
     for (Map.Entry<String, String> attribute : attributes.entrySet()) {

@@ -74,7 +74,7 @@ public final class Path implements Comparable<Path> {
 
   /** Returns the path of a child, and validates its name. */
   public Path child(String name) {
-    Path child = append(checkSegment(name));
+    Path child = trustedChild(checkSegment(name));
     checkLength(child.text);
     return checkDepth(child);
   }
@@ -84,18 +84,14 @@ public final class Path implements Comparable<Path> {
    * empty, because a number will be appended to it.
    */
   public Path sequentialPrefix(String name) {
-    return isRoot() && name.isEmpty() ? EMPTY_ROOT_PREFIX : append(name);
+    return isRoot() && name.isEmpty() ? EMPTY_ROOT_PREFIX : trustedChild(name);
   }
 
   /** Returns the path of a child whose name comes from the tree, without validating it. */
   public Path trustedChild(String name) {
-    return append(name);
-  }
-
-  private Path append(String segment) {
     String[] longer = segments.toArray(new String[depth() + 1]);
-    longer[depth()] = segment;
-    return new Path(isRoot() ? "/" + segment : text + "/" + segment, List.of(longer));
+    longer[depth()] = name;
+    return new Path(isRoot() ? "/" + name : text + "/" + name, List.of(longer));
   }
 
   /** Returns the path of a descendant, as in {@code resolve("a/b")}. */

@@ -25,11 +25,10 @@ public final class PlainText {
 
   /** Returns an error message that gives the invalid character and its position. */
   public static String describe(String text, int index) {
-    String hex = Integer.toHexString(0x10000 + text.charAt(index)).substring(1);
-    return "character U+"
-        + hex.toUpperCase(Locale.ROOT)
-        + " at position "
-        + index
-        + " is not allowed";
+    return String.format(
+        Locale.ROOT,
+        "character U+%04X at position %d is not allowed",
+        (int) text.charAt(index),
+        index);
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.store.core;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedSet;
 import org.pcollections.TreePSet;
@@ -40,7 +41,7 @@ public record Tree(Node root, PSortedSet<Path> expirable) {
   Tree with(Path path, @Nullable Node leaf, long revision, long timeMillis) {
     Node newRoot =
         path.isRoot()
-            ? requireNode(leaf, path)
+            ? Objects.requireNonNull(leaf)
             : rebuild(root, path, 0, leaf, revision, timeMillis);
     PSortedSet<Path> newExpirable = expirable;
     if (leaf == null) {
@@ -58,14 +59,7 @@ public record Tree(Node root, PSortedSet<Path> expirable) {
     Node after =
         depth == path.depth() - 1
             ? leaf
-            : rebuild(requireNode(before, path), path, depth + 1, leaf, revision, timeMillis);
+            : rebuild(Objects.requireNonNull(before), path, depth + 1, leaf, revision, timeMillis);
     return node.withChild(name, before, after, revision, timeMillis);
-  }
-
-  private static Node requireNode(@Nullable Node node, Path path) {
-    if (node == null) {
-      throw new IllegalStateException("A node is missing along the path " + path);
-    }
-    return node;
   }
 }

@@ -248,10 +248,10 @@ public final class SessionExpiry implements LeaderTask {
     nowMillis = termMillis;
     PSortedMap<Long, Session> sessions = store.local().sessions();
     scanSessions(sessions);
-    expireOverdue(sessions);
+    processDeadlines(extendedDeadlines, DEADLINES_PER_TICK_MAX, sessions);
+    processDeadlines(deadlines, OVERDUE_PER_TICK_MAX, sessions);
+    proposeQueued();
   }
-
-  // Tracking sessions
 
   private TrackedSession track(Session session, long lastHeartbeatMillis) {
     TrackedSession entry =
@@ -313,12 +313,6 @@ public final class SessionExpiry implements LeaderTask {
   private void discard(TrackedSession entry) {
     entry.discarded = true;
     policy.onSessionEnded(entry.id);
-  }
-
-  private void expireOverdue(PSortedMap<Long, Session> sessions) {
-    processDeadlines(extendedDeadlines, DEADLINES_PER_TICK_MAX, sessions);
-    processDeadlines(deadlines, OVERDUE_PER_TICK_MAX, sessions);
-    proposeQueued();
   }
 
   /** Processes the entries that are due, until {@code overdueMax} sessions were found overdue. */

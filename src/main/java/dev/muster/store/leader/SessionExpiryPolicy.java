@@ -8,19 +8,7 @@ import dev.muster.store.core.Session;
  */
 public interface SessionExpiryPolicy {
   /** Lets every session expire at its TTL. */
-  SessionExpiryPolicy NONE =
-      new SessionExpiryPolicy() {
-        @Override
-        public long extensionMillis(Session session, long sinceHeartbeatMillis) {
-          return 0;
-        }
-
-        @Override
-        public void onHeartbeat(long session) {}
-
-        @Override
-        public void onSessionEnded(long session) {}
-      };
+  SessionExpiryPolicy NONE = (session, sinceHeartbeatMillis) -> 0;
 
   /**
    * Returns how much longer to keep a session whose TTL has elapsed, or 0 to expire it now. Called
@@ -31,8 +19,8 @@ public interface SessionExpiryPolicy {
   long extensionMillis(Session session, long sinceHeartbeatMillis);
 
   /** Reports a session's first heartbeat in this term, or its first since an extension. */
-  void onHeartbeat(long session);
+  default void onHeartbeat(long session) {}
 
   /** Reports that a session has ended. */
-  void onSessionEnded(long session);
+  default void onSessionEnded(long session) {}
 }

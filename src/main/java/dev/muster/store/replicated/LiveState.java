@@ -8,12 +8,12 @@ import dev.muster.store.watch.EventLog;
 import dev.muster.store.watch.Scope;
 import dev.muster.store.watch.TrackedFuture;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -31,13 +31,7 @@ public final class LiveState implements AutoCloseable {
   public static final int WAITERS_MAX = 100_000;
 
   /** A waiter's sort key. The number distinguishes waiters for the same revision. */
-  private record WaiterKey(long revision, long number) implements Comparable<WaiterKey> {
-    @Override
-    public int compareTo(WaiterKey other) {
-      int byRevision = Long.compare(revision, other.revision);
-      return byRevision != 0 ? byRevision : Long.compare(number, other.number);
-    }
-  }
+  private record WaiterKey(long revision, long number) {}
 
   private final EventLog log;
   private final Executor executor;
@@ -45,7 +39,8 @@ public final class LiveState implements AutoCloseable {
   private volatile @Nullable RuntimeException closed;
 
   private final ConcurrentSkipListMap<WaiterKey, RevisionWaiter> waiters =
-      new ConcurrentSkipListMap<>();
+      new ConcurrentSkipListMap<>(
+          Comparator.comparingLong(WaiterKey::revision).thenComparingLong(WaiterKey::number));
   private final AtomicLong waiterNumbers = new AtomicLong();
   private final AtomicInteger waiting = new AtomicInteger();
 
@@ -56,7 +51,7 @@ public final class LiveState implements AutoCloseable {
    */
   public LiveState(EventLog log, Executor executor) {
     this.log = log;
-    this.executor = executor;
+    this.executor = EventLog.callerRunsIfRejected(executor);
   }
 
   // Called by the thread that applies the log
@@ -93,7 +88,7 @@ public final class LiveState implements AutoCloseable {
       ready.add(first.getValue());
     }
     if (!ready.isEmpty()) {
-      run(() -> ready.forEach(waiter -> waiter.complete(reached)));
+      executor.execute(() -> ready.forEach(waiter -> waiter.complete(reached)));
     }
   }
 
@@ -157,15 +152,7 @@ public final class LiveState implements AutoCloseable {
     closed = reason;
     log.close(reason);
     List<RevisionWaiter> pending = List.copyOf(waiters.values());
-    run(() -> pending.forEach(waiter -> waiter.completeExceptionally(reason)));
-  }
-
-  private void run(Runnable task) {
-    try {
-      executor.execute(task);
-    } catch (RejectedExecutionException closing) {
-      task.run(); // Running on the wrong thread is better than never completing the futures.
-    }
+    executor.execute(() -> pending.forEach(waiter -> waiter.completeExceptionally(reason)));
   }
 
   /** A future returned by {@link #at}, which unregisters itself however it completes. */

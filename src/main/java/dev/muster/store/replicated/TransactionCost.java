@@ -7,6 +7,7 @@ import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Tree;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,12 +68,9 @@ public record TransactionCost(long payloadBytes, long growthBytes, WritePriority
   }
 
   private static long size(@Nullable Bytes data, @Nullable Map<String, String> attributes) {
-    long bytes = data == null ? 0 : data.length();
-    if (attributes != null) {
-      for (Map.Entry<String, String> each : attributes.entrySet()) {
-        bytes += each.getKey().length() + each.getValue().length();
-      }
-    }
-    return bytes;
+    return Node.ownBytes(
+            Objects.requireNonNullElse(data, Bytes.EMPTY),
+            Objects.requireNonNullElse(attributes, Map.of()))
+        - Limits.NODE_OVERHEAD_BYTES;
   }
 }

@@ -55,13 +55,7 @@ public final class RawTree {
             ATTEMPTS_MAX,
             () -> attempt(request),
             last -> last.reply instanceof Reply.Rejected rejected && isRetryable(request, rejected))
-        .thenApply(
-            last ->
-                toResult(
-                    request,
-                    last.transact,
-                    last.before,
-                    RejectedException.requireDone(last.reply)));
+        .thenApply(last -> toResult(request, last));
   }
 
   private record PutAttempt(@Nullable Node before, Command.Transact transact, Reply reply) {}
@@ -140,16 +134,16 @@ public final class RawTree {
     };
   }
 
-  private static Written toResult(
-      NodePutRequest request, Command.Transact transact, @Nullable Node node, Reply.Done done) {
-    if (transact.changes().isEmpty()) {
-      Stat stat = Objects.requireNonNull(node, "An unchanged node must exist.").stat();
+  private static Written toResult(NodePutRequest request, PutAttempt attempt) {
+    Reply.Done done = RejectedException.requireDone(attempt.reply);
+    List<Change> changes = attempt.transact.changes();
+    if (changes.isEmpty()) {
+      Stat stat = Objects.requireNonNull(attempt.before, "An unchanged node must exist.").stat();
       return new Written(request.path(), stat, false, done.revision());
     }
     Reply.ChangeResult result = done.results().get(done.results().size() - 1);
     Stat stat = Objects.requireNonNull(result.stat(), "The write returned no node.");
-    boolean created =
-        transact.changes().get(transact.changes().size() - 1) instanceof Change.Create;
+    boolean created = changes.get(changes.size() - 1) instanceof Change.Create;
     return new Written(result.path(), stat, created, done.revision());
   }
 

@@ -1,11 +1,11 @@
 package dev.muster.store.watch;
 
 import dev.muster.store.core.Event;
-import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +65,7 @@ final class EventHistory {
     long bytesNow = before.bytes + slotBytes;
     ring.set((int) slot.index & mask, slot);
     while (tail < slot.index && (eventsNow > eventsMax || bytesNow > bytesMax)) {
-      Slot oldest = requireSlot(tail);
+      Slot oldest = Objects.requireNonNull(slot(tail), "concurrent append");
       eventsNow -= oldest.events.size();
       bytesNow -= oldest.bytes;
       floor = oldest.revision;
@@ -95,15 +95,6 @@ final class EventHistory {
     for (long index = from; index < to; index++) {
       ring.set((int) index & mask, null);
     }
-  }
-
-  private Slot requireSlot(long index) {
-    Slot slot = slot(index);
-    if (slot == null) {
-      throw new IllegalStateException(
-          "Slot " + index + " is missing because of a concurrent append.");
-    }
-    return slot;
   }
 
   /** Returns the slot, or null if it has been freed or overwritten. */
@@ -182,11 +173,7 @@ final class EventHistory {
 
   /** Estimates an event's memory. The node's children are shared with the tree and do not count. */
   private static long estimateBytes(Event event) {
-    long bytes = Limits.NODE_OVERHEAD_BYTES;
-    bytes += event.node().data().length() + event.path().toString().length();
-    for (Map.Entry<String, String> attribute : event.node().attributes().entrySet()) {
-      bytes += attribute.getKey().length() + attribute.getValue().length();
-    }
-    return bytes;
+    Node node = event.node();
+    return Node.ownBytes(node.data(), node.attributes()) + event.path().toString().length();
   }
 }

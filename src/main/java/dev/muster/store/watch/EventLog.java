@@ -78,7 +78,7 @@ public final class EventLog implements AutoCloseable {
     this.history = new EventHistory(eventsMax, bytesMax);
     this.batchMax = batchMax;
     this.waitersMax = waitersMax;
-    this.executor = executor;
+    this.executor = callerRunsIfRejected(executor);
   }
 
   /** Returns a revision's events in order. Empty if it had none or was compacted. */
@@ -127,7 +127,7 @@ public final class EventLog implements AutoCloseable {
     // Waiters are removed on this thread, or a later append could hide the gap from them.
     Changes result = new Changes.Compacted(revision);
     for (Waiters.Group group : waiters.takeAll()) {
-      run(() -> wakeAll(group, revision, result));
+      executor.execute(() -> wakeAll(group, revision, result));
     }
   }
 
@@ -167,7 +167,7 @@ public final class EventLog implements AutoCloseable {
   private void wake(Scope scope, Path path, EventHistory.Slot slot) {
     Waiters.Group group = waiters.take(scope, path);
     if (group != null) {
-      run(
+      executor.execute(
           () -> {
             List<Event> matching = new ArrayList<>();
             EventHistory.addMatching(scope, path, slot, matching);
@@ -201,7 +201,7 @@ public final class EventLog implements AutoCloseable {
       return CompletableFuture.failedFuture(tooManyWaiters(waitersMax));
     }
     if (isLongSearch) {
-      run(() -> park(waiter));
+      executor.execute(() -> park(waiter));
     } else {
       park(waiter);
     }
@@ -231,14 +231,11 @@ public final class EventLog implements AutoCloseable {
 
   /** Wakes a group that was removed from the registry, in tasks of bounded size. */
   private void wakeAll(Waiters.Group group, long revision, Changes result) {
-    List<Waiter> woken = new ArrayList<>();
     // Waking may link a waiter into another group, so copy the list first.
-    for (Waiter waiter = group.first(); waiter != null; waiter = waiter.next) {
-      woken.add(waiter);
-    }
+    List<Waiter> woken = group.toList();
     for (int from = WAKEUPS_PER_TASK_MAX; from < woken.size(); from += WAKEUPS_PER_TASK_MAX) {
       List<Waiter> part = woken.subList(from, Math.min(from + WAKEUPS_PER_TASK_MAX, woken.size()));
-      run(() -> part.forEach(waiter -> wake(waiter, revision, result)));
+      executor.execute(() -> part.forEach(waiter -> wake(waiter, revision, result)));
     }
     woken
         .subList(0, Math.min(WAKEUPS_PER_TASK_MAX, woken.size()))
@@ -256,12 +253,15 @@ public final class EventLog implements AutoCloseable {
     }
   }
 
-  private void run(Runnable task) {
-    try {
-      executor.execute(task);
-    } catch (RejectedExecutionException closing) {
-      task.run(); // Running on the wrong thread is better than never completing the futures.
-    }
+  /** Wraps an executor so that the caller runs the tasks that it rejects while shutting down. */
+  public static Executor callerRunsIfRejected(Executor executor) {
+    return task -> {
+      try {
+        executor.execute(task);
+      } catch (RejectedExecutionException closing) {
+        task.run(); // Running on the wrong thread is better than never completing the futures.
+      }
+    };
   }
 
   public int waitingCount() {
@@ -295,13 +295,8 @@ public final class EventLog implements AutoCloseable {
   public void close(RuntimeException reason) {
     closed = reason;
     for (Waiters.Group group : waiters.takeAll()) {
-      run(() -> failAll(group, reason));
-    }
-  }
-
-  private static void failAll(Waiters.Group group, RuntimeException reason) {
-    for (Waiter waiter = group.first(); waiter != null; waiter = waiter.next) {
-      waiter.completeExceptionally(reason);
+      executor.execute(
+          () -> group.toList().forEach(waiter -> waiter.completeExceptionally(reason)));
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +42,13 @@ final class Waiters {
       waiter.group = null;
     }
 
-    /** Returns the first waiter. Call this only after the group was removed from the registry. */
-    @Nullable Waiter first() {
-      return first;
+    /** Copies the waiters. Call this only after the group was removed from the registry. */
+    List<Waiter> toList() {
+      List<Waiter> all = new ArrayList<>();
+      for (Waiter waiter = first; waiter != null; waiter = waiter.next) {
+        all.add(waiter);
+      }
+      return all;
     }
   }
 
@@ -151,10 +156,6 @@ final class Waiters {
   }
 
   private Groups groupsOf(Scope scope) {
-    Groups found = groups.get(scope);
-    if (found == null) {
-      throw new IllegalStateException("No waiter groups exist for " + scope);
-    }
-    return found;
+    return Objects.requireNonNull(groups.get(scope));
   }
 }

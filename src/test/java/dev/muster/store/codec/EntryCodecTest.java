@@ -50,7 +50,7 @@ class EntryCodecTest {
         EntryCodec.encode(
             new Entry(1, "n1", 1, 1, List.of(new Command.Transact(List.of(), changes))));
 
-    Command command = EntryCodec.decode(encoded, 0, encoded.length).commands().get(0);
+    Command command = EntryCodec.decode(1, encoded, 0, encoded.length).commands().get(0);
 
     List<Change> decoded = ((Command.Transact) command).changes();
     assertEquals(changes, decoded);
@@ -116,7 +116,7 @@ class EntryCodecTest {
       byte[] bytes = EntryCodec.encode(entry);
       for (int length = 0; length < bytes.length; length++) {
         int cut = length;
-        assertThrows(UnreadableException.class, () -> EntryCodec.decode(bytes, 0, cut));
+        assertThrows(UnreadableException.class, () -> EntryCodec.decode(1, bytes, 0, cut));
       }
       byte[] longer = Arrays.copyOf(bytes, bytes.length + 1);
       assertThrows(UnreadableException.class, () -> decode(longer));
@@ -236,7 +236,7 @@ class EntryCodecTest {
   }
 
   private static Entry decode(byte[] bytes) {
-    return EntryCodec.decode(bytes, 0, bytes.length);
+    return EntryCodec.decode(1, bytes, 0, bytes.length);
   }
 
   private static String messageOf(long position, byte[] bytes) {

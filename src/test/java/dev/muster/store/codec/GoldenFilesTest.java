@@ -163,11 +163,11 @@ class GoldenFilesTest {
 
   @Test
   void everyTypeHasARow() {
-    assertEquals(permitted(Command.class), CommandWire.COMMAND.types());
-    assertEquals(permitted(Guard.class), CommandWire.GUARD.types());
-    assertEquals(permitted(Change.class), CommandWire.CHANGE.types());
-    assertEquals(permitted(NodeLifetime.class), CoreWire.LIFETIME.types());
-    assertEquals(permitted(Reply.class), ReplyWire.REPLY.types());
+    assertEquals(permitted(Command.class), Set.copyOf(CommandWire.COMMAND.numbers().values()));
+    assertEquals(permitted(Guard.class), Set.copyOf(CommandWire.GUARD.numbers().values()));
+    assertEquals(permitted(Change.class), Set.copyOf(CommandWire.CHANGE.numbers().values()));
+    assertEquals(permitted(NodeLifetime.class), Set.copyOf(CoreWire.LIFETIME.numbers().values()));
+    assertEquals(permitted(Reply.class), Set.copyOf(ReplyWire.REPLY.numbers().values()));
   }
 
   @TestFactory

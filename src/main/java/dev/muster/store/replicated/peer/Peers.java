@@ -74,8 +74,7 @@ public interface Peers {
 
   /**
    * Sends a request to a node, which may be this one, without blocking. The future completes within
-   * the timeout, with the response or an {@link PeerRequestException}. Its callbacks must not
-   * block.
+   * the timeout, with the response or a {@link PeerRequestException}. Its callbacks must not block.
    */
   CompletableFuture<byte[]> request(String node, Topic topic, byte[] request, Duration timeout);
 

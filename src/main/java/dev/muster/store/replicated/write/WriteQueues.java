@@ -36,16 +36,17 @@ public final class WriteQueues {
     QueuedWrite<?> write = head;
     while (write != null) {
       write.start();
-      if (!write.isDone()) {
+      if (!write.running.isDone()) {
         QueuedWrite<?> waiting = write;
-        write.whenDone(
-            () -> {
-              QueuedWrite<?> next = next(path);
-              waiting.deliverResult();
-              if (next != null) {
-                drain(path, next);
-              }
-            });
+        var unused =
+            write.running.whenComplete(
+                (value, failure) -> {
+                  QueuedWrite<?> next = next(path);
+                  waiting.deliverResult();
+                  if (next != null) {
+                    drain(path, next);
+                  }
+                });
         return;
       }
       QueuedWrite<?> next = next(path);
@@ -75,7 +76,7 @@ public final class WriteQueues {
   private static final class QueuedWrite<T> {
     final CompletableFuture<T> result = new CompletableFuture<>();
     private final Supplier<CompletableFuture<T>> work;
-    private CompletableFuture<T> running = new CompletableFuture<>();
+    CompletableFuture<T> running = new CompletableFuture<>();
 
     QueuedWrite(Supplier<CompletableFuture<T>> work) {
       this.work = work;
@@ -89,15 +90,6 @@ public final class WriteQueues {
       }
     }
 
-    boolean isDone() {
-      return running.isDone();
-    }
-
-    void whenDone(Runnable next) {
-      var unused = running.whenComplete((value, failure) -> next.run());
-    }
-
-    /** Delivers the result. */
     void deliverResult() {
       var unused =
           running.whenComplete(

@@ -378,7 +378,7 @@ class ProposalsTest {
     }
 
     private void apply(byte[] bytes, boolean notifyProposer) {
-      Entry entry = EntryCodec.decode(bytes, 0, bytes.length);
+      Entry entry = EntryCodec.decode(1, bytes, 0, bytes.length);
       ApplyResult step = state.apply(state.applied() + 1, entry);
       state = step.state();
       applied++;
