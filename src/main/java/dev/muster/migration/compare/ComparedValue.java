@@ -33,20 +33,14 @@ record ComparedValue(String text, BooleanSupplier secret) {
   /** Flattens an object to dotted keys. Nulls and empty containers count as absent. */
   static Map<String, ComparedValue> fields(JsonNode object, boolean secret) {
     Map<String, ComparedValue> fields = new TreeMap<>();
-    object
-        .properties()
-        .forEach(
-            field -> {
-              JsonNode value = field.getValue();
-              if (value.isObject()) {
-                fields(value, secret)
-                    .forEach((key, inner) -> fields.put(field.getKey() + "." + key, inner));
-              } else if (value.isArray() ? !value.isEmpty() : !value.isNull()) {
-                fields.put(
-                    field.getKey(),
-                    of(value.isArray() ? value.toString() : value.asText(), secret));
-              }
-            });
+    object.forEachEntry(
+        (name, value) -> {
+          if (value.isObject()) {
+            fields(value, secret).forEach((key, inner) -> fields.put(name + "." + key, inner));
+          } else if (value.isArray() ? !value.isEmpty() : !value.isNull()) {
+            fields.put(name, of(value.isArray() ? value.toString() : value.asText(), secret));
+          }
+        });
     return fields;
   }
 }

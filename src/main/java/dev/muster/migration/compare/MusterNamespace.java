@@ -27,29 +27,26 @@ public record MusterNamespace(ComparedServer server, String namespace) {
   }
 
   List<Item> items(boolean withContent) {
-    return list("configs?content=" + withContent + "&", "items").stream()
-        .map(
-            item ->
-                new Item(
-                    item.path("name").asText(),
-                    item.path("secret").asBoolean(),
-                    item.path("content").asText("")))
-        .toList();
-  }
-
-  private List<JsonNode> list(String resource, String field) {
-    List<JsonNode> all = new ArrayList<>();
+    List<Item> items = new ArrayList<>();
     String cursor = "";
     do {
-      String query = cursor.isEmpty() ? "limit=1000" : "limit=1000&cursor=%s";
-      var page = server.get("/api/v1/namespaces/%s/" + resource + query, namespace, cursor);
+      String path =
+          "/api/v1/namespaces/%s/configs?content=%s&limit=1000"
+              + (cursor.isEmpty() ? "" : "&cursor=%s");
+      var page = server.get(path, namespace, withContent, cursor);
       if (page.isMissing()) {
         throw new ReadException(
             "Muster has no namespace '" + namespace + "'. Check --url and --namespace.", true);
       }
-      page.json("/" + field).forEach(all::add);
+      for (JsonNode item : page.json("/items")) {
+        items.add(
+            new Item(
+                item.path("name").asText(),
+                item.path("secret").asBoolean(),
+                item.path("content").asText("")));
+      }
       cursor = page.json("").path("next").asText("");
     } while (!cursor.isEmpty());
-    return all;
+    return items;
   }
 }

@@ -17,7 +17,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a plan's queries on both servers and collects the differences. */
@@ -157,8 +156,8 @@ public final class ServerComparison {
   }
 
   private static Set<String> union(Map<String, ?> left, Map<String, ?> right) {
-    Set<String> keys = new TreeSet<>();
-    Stream.of(left, right).forEach(map -> keys.addAll(map.keySet()));
+    Set<String> keys = new TreeSet<>(left.keySet());
+    keys.addAll(right.keySet());
     return keys;
   }
 }

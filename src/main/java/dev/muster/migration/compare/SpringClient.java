@@ -175,7 +175,7 @@ record SpringClient(String requested, String platform) {
     return Stream.of(text.split(",", -1)).map(String::strip).filter(each -> !each.isEmpty());
   }
 
-  /** Returns the name that binding looks up: that of the list, if the key is in one. */
+  /** Returns the name that Spring binds. For a list element, that is the name of the list. */
   private static String root(String key) {
     return relaxed(INDEX.matcher(key).replaceFirst(""));
   }

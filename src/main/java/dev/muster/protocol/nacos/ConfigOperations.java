@@ -154,7 +154,8 @@ class ConfigOperations {
                     ContentHash hash = current.get().get(id.key());
                     if (hash != null) {
                       result.revisions.put(id, hash.revision());
-                      // A client would try to fetch a binary item forever.
+                      // A binary item has no hash. If reported, the client would retry its fetch
+                      // forever.
                       if (hash.md5() != null && !md5.equals(hash.md5())) {
                         result.changed.add(id);
                       }

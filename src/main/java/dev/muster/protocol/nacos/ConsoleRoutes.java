@@ -24,11 +24,11 @@ class ConsoleRoutes {
   private static final int DEFAULT_TYPE = 0;
   private static final int CUSTOM_TYPE = 2;
 
-  private final ReplicaStatus readiness;
+  private final ReplicaStatus replica;
   private final NamespaceService namespaces;
 
-  ConsoleRoutes(ReplicaStatus readiness, NamespaceService namespaces) {
-    this.readiness = readiness;
+  ConsoleRoutes(ReplicaStatus replica, NamespaceService namespaces) {
+    this.replica = replica;
     this.namespaces = namespaces;
   }
 
@@ -49,7 +49,7 @@ class ConsoleRoutes {
         Action.BROWSE,
         exchange ->
             exchange.constant(
-                NacosHttp.ok(exchange, Map.of("status", readiness.isReady() ? "UP" : "DOWN"))));
+                NacosHttp.ok(exchange, Map.of("status", replica.isReady() ? "UP" : "DOWN"))));
     routes.get(
         "v1/console/namespaces",
         Action.BROWSE,
@@ -64,7 +64,7 @@ class ConsoleRoutes {
   }
 
   private Uni<HttpResult> readiness(Exchange exchange, String ok) {
-    if (!readiness.isReady()) {
+    if (!replica.isReady()) {
       throw new MusterException(ErrorCode.UNAVAILABLE, "This node is not ready.");
     }
     return exchange.constant(NacosHttp.ok(exchange, ok));

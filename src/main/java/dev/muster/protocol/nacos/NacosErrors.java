@@ -15,7 +15,7 @@ final class NacosErrors {
     return failure -> failure instanceof MusterException error && error.code() == code;
   }
 
-  /** Also matches a missing namespace, which Nacos treats as an empty one. */
+  /** Like {@link #is}, but also matches a missing namespace, which Nacos treats as an empty one. */
   static Predicate<Throwable> isAbsent(ErrorCode code) {
     return is(code).or(is(ErrorCode.UNKNOWN_NAMESPACE));
   }

@@ -61,7 +61,7 @@ public class NacosServer {
   private static final String STREAM = "/BiRequestStream/requestBiStream";
 
   private final Vertx vertx;
-  private final NacosConnection.Dependencies support;
+  private final NacosConnection.Dependencies dependencies;
   private final GrpcRequests requests;
   private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -69,9 +69,9 @@ public class NacosServer {
   private final AtomicLong reservedBytes = new AtomicLong();
   private volatile boolean stopping;
 
-  NacosServer(Vertx vertx, NacosConnection.Dependencies support, GrpcRequests requests) {
+  NacosServer(Vertx vertx, NacosConnection.Dependencies dependencies, GrpcRequests requests) {
     this.vertx = vertx;
-    this.support = support;
+    this.dependencies = dependencies;
     this.requests = requests;
   }
 
@@ -167,7 +167,7 @@ public class NacosServer {
         transport.close(); // The client tries another node.
         return;
       }
-      var connection = new NacosConnection(support, transport, context, memory);
+      var connection = new NacosConnection(dependencies, transport, context, memory);
       connections.put(transport, connection);
       connectionCount.incrementAndGet();
       transport.closeHandler(

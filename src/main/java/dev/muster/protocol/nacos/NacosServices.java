@@ -27,9 +27,7 @@ final class NacosServices {
 
   /** Replaces the metadata and the threshold, and keeps the settings that Nacos lacks. */
   static ServiceSettings define(ServiceSettings current, NacosFields request) {
-    if (!request.object("selector").text("expression").isEmpty()) {
-      throw MusterException.invalidParameter("selector", "is not supported");
-    }
+    requireNoSelector(request);
     SortedMap<String, String> metadata = request.object("metadata").toMap();
     metadata.put(
         THRESHOLD,
@@ -48,8 +46,18 @@ final class NacosServices {
         current.weights());
   }
 
-  static boolean exists(ServiceView service) {
-    return service.size() > 0 || !service.settings().equals(ServiceSettings.DEFAULT);
+  /** Fails if the service has neither instances nor settings. */
+  static ServiceView requireExists(ServiceView service) {
+    if (service.size() == 0 && service.settings().equals(ServiceSettings.DEFAULT)) {
+      throw MusterException.invalidParameter("serviceName", "names no service");
+    }
+    return service;
+  }
+
+  static void requireNoSelector(NacosFields request) {
+    if (!request.object("selector").text("expression").isEmpty()) {
+      throw MusterException.invalidParameter("selector", "is not supported");
+    }
   }
 
   /** Encodes a definition for the v1 or the v2 API. */

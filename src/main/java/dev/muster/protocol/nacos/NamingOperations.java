@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -141,9 +140,7 @@ class NamingOperations {
 
   /** Returns the number of services in a group, and a page of their names as {@code listField}. */
   Uni<Versioned<Map<String, Object>>> services(Call call, NacosFields request, String listField) {
-    if (!request.object("selector").text("expression").isEmpty()) {
-      throw MusterException.invalidParameter("selector", "is not supported");
-    }
+    NacosServices.requireNoSelector(request);
     String group = request.group();
     NacosPage page = NacosPage.of(request);
     return allServices(

@@ -62,7 +62,7 @@ class ServiceRoutes {
         naming.service(
             exchange.call(),
             ServiceId.of(fields),
-            view -> NacosServices.detail(requireExists(view), fields.tenant(), v1)));
+            view -> NacosServices.detail(NacosServices.requireExists(view), fields.tenant(), v1)));
   }
 
   private Uni<HttpResult> create(Exchange exchange, NacosFields fields) {
@@ -151,7 +151,7 @@ class ServiceRoutes {
             service,
             view -> {
               List<InstanceView> found =
-                  requireExists(view)
+                  NacosServices.requireExists(view)
                       .select(Selection.ALL)
                       .filter(
                           each ->
@@ -165,12 +165,5 @@ class ServiceRoutes {
                           .map(each -> NacosInstances.encode(service, each))
                           .toList());
             }));
-  }
-
-  private static ServiceView requireExists(ServiceView service) {
-    if (!NacosServices.exists(service)) {
-      throw MusterException.invalidParameter("serviceName", "names no service");
-    }
-    return service;
   }
 }

@@ -111,10 +111,10 @@ final class FourLetterWords {
             stats.maxLatencyMillis())
         + "Received: %d\nSent: %d\nConnections: %d\nOutstanding: %d\n"
             .formatted(
-                stats.requests(),
+                stats.requests.sum(),
                 stats.responses(),
                 server.connections().size(),
-                stats.outstanding())
+                stats.outstanding.sum())
         + "Zxid: 0x%x\nMode: %s\nNode count: %d\n"
             .formatted(state.revision(), mode(), state.totals().nodes());
   }
@@ -124,7 +124,7 @@ final class FourLetterWords {
     for (ZooKeeperClientConnection connection : server.connections()) {
       ZnodeSession session = connection.session();
       text.append(" /").append(connection.remote()).append("[1](");
-      long received = connection.received();
+      long received = connection.requestCount();
       long sent = Math.min(received, connection.responseCount());
       text.append("queued=%d,recved=%d,sent=%d".formatted(received - sent, received, sent));
       if (withSessions && session != null) {
@@ -145,10 +145,10 @@ final class FourLetterWords {
     values.put("min_latency", stats.minLatencyMillis());
     values.put("avg_latency", stats.averageLatencyMillis());
     values.put("max_latency", stats.maxLatencyMillis());
-    values.put("packets_received", stats.requests());
+    values.put("packets_received", stats.requests.sum());
     values.put("packets_sent", stats.responses());
     values.put("num_alive_connections", server.connections().size());
-    values.put("outstanding_requests", stats.outstanding());
+    values.put("outstanding_requests", stats.outstanding.sum());
     values.put("znode_count", totals.nodes());
     values.put("watch_count", server.view().watchCount());
     values.put("ephemerals_count", totals.ephemerals());

@@ -3,6 +3,7 @@ package dev.muster.protocol.zookeeper;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -58,10 +59,7 @@ final class FrameReader {
     if (end - start < Integer.BYTES) {
       return null;
     }
-    int length = 0;
-    for (int i = 0; i < Integer.BYTES; i++) {
-      length = (length << 8) | (buffer[start + i] & 0xFF);
-    }
+    int length = ByteBuffer.wrap(buffer).getInt(start);
     if (length < 0 || length > frameBytesMax) {
       throw new IOException(
           "Invalid frame length " + length + ". The maximum is " + frameBytesMax + " bytes.");

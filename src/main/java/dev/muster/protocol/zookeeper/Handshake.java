@@ -7,8 +7,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.jute.BinaryInputArchive;
-import org.apache.jute.OutputArchive;
-import org.apache.jute.Record;
 
 /**
  * A client's first frame, which opens or resumes a session.
@@ -47,27 +45,17 @@ record Handshake(
   }
 
   byte[] response(ZnodeSession opened, boolean isReadOnly) {
-    return OutputBuffer.encode(
-        new WriteOnlyRecord() {
-          @Override
-          public void serialize(OutputArchive out, String tag) throws IOException {
-            out.writeInt(0, "protocolVersion");
-            out.writeInt(opened.timeoutMillis(), "timeOut");
-            out.writeLong(opened.id(), "sessionId");
-            out.writeBuffer(opened.password().array(), "passwd");
-            if (hasReadOnlyFlag) {
-              out.writeBool(isReadOnly, "readOnly");
-            }
+    WriteOnlyRecord response =
+        (out, tag) -> {
+          out.writeInt(0, "protocolVersion");
+          out.writeInt(opened.timeoutMillis(), "timeOut");
+          out.writeLong(opened.id(), "sessionId");
+          out.writeBuffer(opened.password().array(), "passwd");
+          if (hasReadOnlyFlag) {
+            out.writeBool(isReadOnly, "readOnly");
           }
-        });
-  }
-
-  /** A record that is only written. */
-  private abstract static class WriteOnlyRecord implements Record {
-    @Override
-    public void deserialize(org.apache.jute.InputArchive in, String tag) {
-      throw new UnsupportedOperationException("The server does not deserialize responses.");
-    }
+        };
+    return OutputBuffer.encode(response);
   }
 
   /** Opens or resumes the session. Fails if the client should try another node. */

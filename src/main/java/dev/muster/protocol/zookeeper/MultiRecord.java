@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.jute.InputArchive;
-import org.apache.jute.OutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.proto.ErrorResponse;
 import org.apache.zookeeper.proto.MultiHeader;
@@ -50,23 +49,15 @@ final class MultiRecord {
   }
 
   /** Returns the response body for the results. */
-  static Record of(List<Result> results) {
-    return new Record() {
-      @Override
-      public void serialize(OutputArchive out, String tag) throws IOException {
-        for (Result result : results) {
-          new MultiHeader(result.type, false, result.error).serialize(out, tag);
-          if (result.body != null) {
-            result.body.serialize(out, tag);
-          }
+  static WriteOnlyRecord of(List<Result> results) {
+    return (out, tag) -> {
+      for (Result result : results) {
+        new MultiHeader(result.type, false, result.error).serialize(out, tag);
+        if (result.body != null) {
+          result.body.serialize(out, tag);
         }
-        END.serialize(out, tag);
       }
-
-      @Override
-      public void deserialize(InputArchive in, String tag) {
-        throw new UnsupportedOperationException("The server does not deserialize responses.");
-      }
+      END.serialize(out, tag);
     };
   }
 }

@@ -5,6 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.apache.jute.BinaryOutputArchive;
@@ -21,7 +22,6 @@ final class OutputBuffer {
   private static final long EVENT_BYTES = 64;
 
   private final Frames frames = new Frames();
-  private final BinaryOutputArchive archive = BinaryOutputArchive.getArchive(frames);
   private final Deque<QueuedEvent> events = new ArrayDeque<>();
   private long eventBytes;
   private long responseCount;
@@ -49,16 +49,8 @@ final class OutputBuffer {
   synchronized void addResponse(int xid, long zxid, int error, @Nullable Record body) {
     releaseEvents(zxid);
     responseCount++;
-    int start = frames.begin();
-    try {
-      new ReplyHeader(xid, zxid, error).serialize(archive, "header");
-      if (body != null) {
-        body.serialize(archive, "response");
-      }
-    } catch (IOException impossible) {
-      throw new UncheckedIOException("Failed to write to an in-memory buffer.", impossible);
-    }
-    frames.end(start);
+    var header = new ReplyHeader(xid, zxid, error);
+    frames.add(body == null ? new Record[] {header} : new Record[] {header, body});
   }
 
   synchronized long responseCount() {
@@ -104,20 +96,14 @@ final class OutputBuffer {
   /** Encodes a standalone frame, for messages that have no header or go to many clients. */
   static byte[] encode(Record... records) {
     Frames frame = new Frames();
-    int start = frame.begin();
-    try {
-      for (Record each : records) {
-        each.serialize(BinaryOutputArchive.getArchive(frame), "record");
-      }
-    } catch (IOException impossible) {
-      throw new UncheckedIOException("Failed to write to an in-memory buffer.", impossible);
-    }
-    frame.end(start);
+    frame.add(records);
     return frame.toByteArray();
   }
 
   private static final class Frames extends ByteArrayOutputStream {
     private static final int RETAINED_BYTES_MAX = 4 << 10;
+
+    private final BinaryOutputArchive archive = BinaryOutputArchive.getArchive(this);
 
     /** Shrinks the buffer after a large response. */
     @Override
@@ -132,18 +118,18 @@ final class OutputBuffer {
       return buf.length;
     }
 
-    /** Reserves the length prefix. */
-    int begin() {
+    /** Appends the records as one length-prefixed frame. */
+    void add(Record... records) {
       int start = count;
       write(new byte[Integer.BYTES], 0, Integer.BYTES);
-      return start;
-    }
-
-    void end(int start) {
-      int length = count - start - Integer.BYTES;
-      for (int i = 0; i < Integer.BYTES; i++) {
-        buf[start + i] = (byte) (length >>> (24 - 8 * i));
+      try {
+        for (Record each : records) {
+          each.serialize(archive, "record");
+        }
+      } catch (IOException impossible) {
+        throw new UncheckedIOException("Failed to write to an in-memory buffer.", impossible);
       }
+      ByteBuffer.wrap(buf).putInt(start, count - start - Integer.BYTES);
     }
   }
 }

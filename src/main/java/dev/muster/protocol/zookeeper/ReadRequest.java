@@ -31,7 +31,13 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
   /** Returns null if the opcode is not a read. */
   static @Nullable ReadRequest decode(int type, InputArchive in) throws IOException {
     return switch (type) {
-      case OpCode.EXISTS -> exists(Jute.read(new ExistsRequest(), in));
+      case OpCode.EXISTS -> {
+        var request = Jute.read(new ExistsRequest(), in);
+        boolean watch = request.getWatch();
+        yield new ReadRequest(
+            watch,
+            reader -> new ExistsResponse(Jute.stat(reader.exists(request.getPath(), watch))));
+      }
       case OpCode.GET_DATA, OpCode.GET_CHILDREN -> of(ZooKeeperOperation.read(type, in));
       case OpCode.GET_CHILDREN_2 -> {
         var request = Jute.read(new GetChildren2Request(), in);
@@ -58,12 +64,6 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
       }
       default -> null;
     };
-  }
-
-  private static ReadRequest exists(ExistsRequest request) {
-    boolean watch = request.getWatch();
-    return new ReadRequest(
-        watch, reader -> new ExistsResponse(Jute.stat(reader.exists(request.getPath(), watch))));
   }
 
   private static ReadRequest of(ZooKeeperOperation operation) {

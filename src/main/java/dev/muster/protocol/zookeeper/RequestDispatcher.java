@@ -41,7 +41,6 @@ final class RequestDispatcher {
   private final OutputBuffer output;
   private final RequestPipeline pipeline;
   private final AuthRequests auth;
-
   private final AtomicLong requestCount = new AtomicLong();
 
   /** The newest revision sent in a response. */
@@ -78,11 +77,10 @@ final class RequestDispatcher {
       return;
     }
     BinaryInputArchive in = BinaryInputArchive.getArchive(frame);
-    RequestHeader header = new RequestHeader();
-    header.deserialize(in, "header");
+    RequestHeader header = Jute.read(new RequestHeader(), in);
     int xid = header.getXid();
     requestCount.incrementAndGet();
-    server.stats().recordRequest();
+    server.stats().requests.increment();
     try {
       dispatch(xid, header.getType(), in);
     } catch (IOException | RuntimeException malformed) {
@@ -180,9 +178,8 @@ final class RequestDispatcher {
 
   /** Responds with zxid 0, for requests that do not involve the tree. */
   private void respondWithoutZxid(int xid, int error, @Nullable Record body) {
-    if (pipeline
-        .isIdle()) { // While requests are pending, one of their responses may have to precede the
-      // events.
+    if (pipeline.isIdle()) {
+      // A pending response may have to precede the events.
       output.releaseEvents(server.view().snapshot().revision());
     }
     output.addResponse(xid, 0, error, body);
@@ -191,11 +188,7 @@ final class RequestDispatcher {
   /** Responds ahead of pending requests. */
   private void ping() {
     server.stats().reads.record(0);
-    if (pipeline.isIdle()) {
-      respond(PING_XID, KeeperCode.OK, null);
-    } else {
-      respond(PING_XID, null, KeeperCode.OK, null);
-    }
+    respond(PING_XID, pipeline.isIdle() ? server.view().snapshot() : null, KeeperCode.OK, null);
   }
 
   /** Serves a read that sets a watch. It uses the latest state, because watches start there. */
@@ -217,7 +210,8 @@ final class RequestDispatcher {
 
   private void read(int xid, ReadRequest query, ZnodeReader reader) {
     ZnodeSnapshot snapshot = reader.snapshot();
-    if (!checkSessionAlive(snapshot)) {
+    if (!connection.isReadOnly() && !snapshot.hasSession(connection.sessionId())) {
+      connection.close(); // The client learns that its session has expired when it reconnects.
       return;
     }
     try {
@@ -225,15 +219,6 @@ final class RequestDispatcher {
     } catch (ZnodeException rejected) {
       respond(xid, snapshot, rejected.code(), null);
     }
-  }
-
-  /** Disconnects if the session has expired. The client finds out when it reconnects. */
-  private boolean checkSessionAlive(ZnodeSnapshot state) {
-    if (connection.isReadOnly() || state.hasSession(connection.sessionId())) {
-      return true;
-    }
-    connection.close();
-    return false;
   }
 
   private void watch(int xid, Consumer<ClientWatches> change, @Nullable Record body) {
@@ -280,15 +265,12 @@ final class RequestDispatcher {
             .whenComplete(
                 (done, failure) -> {
                   if (failure != null) {
-                    disconnect(failure);
+                    // Errors.of logs unexpected failures as errors.
+                    LOG.debugf(
+                        "Disconnecting %s: %s", connection.remote(), Errors.of(failure).detail());
+                    connection.closeAsync();
                   }
                 });
-  }
-
-  private void disconnect(Throwable failure) {
-    // Errors.of logs unexpected failures as errors.
-    LOG.debugf("Disconnecting %s: %s", connection.remote(), Errors.of(failure).detail());
-    connection.closeAsync();
   }
 
   private void write(int xid, List<ZooKeeperOperation> operations, boolean isMulti) {
@@ -364,7 +346,6 @@ final class RequestDispatcher {
 
   private CompletableFuture<Long> endSession() {
     isSessionClosePending = false;
-
     return connection.isReadOnly()
         ? CompletableFuture.completedFuture(lastZxid)
         : server.znodes().sessions().close(session());

@@ -3,6 +3,7 @@ package dev.muster.protocol.zookeeper;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,20 +37,14 @@ final class RequestPipeline {
     this.stats = stats;
   }
 
-  /** Starts an asynchronous request, and calls {@link Slot#complete} when it completes. */
-  interface AsyncRequest {
-    void begin(Slot slot);
-  }
-
   /** A request's position in the response order. */
   final class Slot {
     private final long startNanos = System.nanoTime();
-    private final @Nullable AsyncRequest request;
+    private final @Nullable Consumer<Slot> request;
+    private final boolean isBarrier;
     private volatile @Nullable Runnable respond;
 
-    private final boolean isBarrier;
-
-    private Slot(boolean isBarrier, @Nullable AsyncRequest request, @Nullable Runnable respond) {
+    private Slot(boolean isBarrier, @Nullable Consumer<Slot> request, @Nullable Runnable respond) {
       this.isBarrier = isBarrier;
       this.request = request;
       this.respond = respond;
@@ -90,18 +85,18 @@ final class RequestPipeline {
     return inFlight > 0;
   }
 
-  /** Queues an asynchronous request, such as a write. */
-  void write(AsyncRequest request) {
+  /** Queues an asynchronous request, such as a write, which must call {@link Slot#complete}. */
+  void write(Consumer<Slot> request) {
     add(new Slot(false, request, null));
   }
 
   /** Like {@link #write}, but a barrier: the response must not reflect later writes. */
-  void sync(AsyncRequest request) {
+  void sync(Consumer<Slot> request) {
     add(new Slot(true, request, null));
   }
 
   private void add(Slot slot) {
-    stats.outstanding(1);
+    stats.outstanding.increment();
     if (blocked.isEmpty() && canActivate(slot)) {
       activate(slot);
     } else {
@@ -118,7 +113,7 @@ final class RequestPipeline {
     barriers += slot.isBarrier ? 1 : 0;
     if (slot.request != null) {
       inFlight++;
-      slot.request.begin(slot);
+      slot.request.accept(slot);
     }
   }
 
@@ -133,7 +128,7 @@ final class RequestPipeline {
       }
       active.remove();
       inFlight -= first.request == null ? 0 : 1;
-      stats.outstanding(-1);
+      stats.outstanding.decrement();
       respond.run();
       boolean isWrite = first.request != null && !first.isBarrier;
       (isWrite ? stats.updates : stats.reads).record(System.nanoTime() - first.startNanos);
@@ -146,7 +141,7 @@ final class RequestPipeline {
 
   /** Drops all pending requests after a disconnect. */
   void clear() {
-    stats.outstanding(-size());
+    stats.outstanding.add(-size());
     active.clear();
     blocked.clear();
   }

@@ -10,26 +10,8 @@ final class ServerStats {
   final LongAdder handshakes = new LongAdder();
   final LongAdder rejectedConnections = new LongAdder();
   final LongAdder authFailures = new LongAdder();
-
-  private final LongAdder received = new LongAdder();
-  private final LongAdder outstandingRequests = new LongAdder();
-
-  void recordRequest() {
-    received.increment();
-  }
-
-  /** Adjusts the number of outstanding requests by a signed amount. */
-  void outstanding(int delta) {
-    outstandingRequests.add(delta);
-  }
-
-  long outstanding() {
-    return outstandingRequests.sum();
-  }
-
-  long requests() {
-    return received.sum();
-  }
+  final LongAdder requests = new LongAdder();
+  final LongAdder outstanding = new LongAdder();
 
   long responses() {
     return reads.count() + updates.count();
@@ -52,7 +34,7 @@ final class ServerStats {
   }
 
   void reset() {
-    received.reset();
+    requests.reset();
     reads.reset();
     updates.reset();
     handshakes.reset();

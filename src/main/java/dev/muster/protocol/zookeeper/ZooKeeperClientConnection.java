@@ -91,8 +91,7 @@ final class ZooKeeperClientConnection implements ZnodeClient {
     return isReadOnly;
   }
 
-  /** Returns the number of requests received. */
-  long received() {
+  long requestCount() {
     return requests.requestCount();
   }
 
@@ -109,7 +108,7 @@ final class ZooKeeperClientConnection implements ZnodeClient {
     return lastActivityMillis;
   }
 
-  void received(Buffer data) {
+  void onData(Buffer data) {
     if (isClosed) {
       return; // Data can arrive while the socket is closing.
     }
@@ -296,7 +295,10 @@ final class ZooKeeperClientConnection implements ZnodeClient {
               pipeline.sendCompleted(this::hasCapacity);
               processFrames();
             } catch (RuntimeException unexpected) {
-              onUnexpectedError(unexpected);
+              // A missing response would block all later ones.
+              LOG.errorf(
+                  unexpected, "Disconnected %s because a request failed unexpectedly", remote());
+              closeAsync();
             }
           });
     }
@@ -332,15 +334,6 @@ final class ZooKeeperClientConnection implements ZnodeClient {
   @Override
   public void onEventsLost() {
     isClosed = true; // Set at once: no response may expose the state after the lost events.
-    closeAsync();
-  }
-
-  /**
-   * Disconnects after an unexpected exception, which would otherwise block this and all later
-   * responses. Thread-safe.
-   */
-  private void onUnexpectedError(RuntimeException unexpected) {
-    LOG.errorf(unexpected, "Disconnected %s because a request failed unexpectedly", remote());
     closeAsync();
   }
 

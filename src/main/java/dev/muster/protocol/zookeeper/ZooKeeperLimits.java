@@ -17,7 +17,6 @@ public final class ZooKeeperLimits {
   /** Outstanding requests per connection at which reading pauses. */
   public static final int OUTSTANDING_MAX = 1_000;
 
-  /** See {@link #bufferedBytesMax}. */
   private static final int BUFFERED_BYTES_MAX = 4 << 20;
 
   /**

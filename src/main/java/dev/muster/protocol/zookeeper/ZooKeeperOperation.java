@@ -21,7 +21,6 @@ import org.apache.zookeeper.proto.SetDataResponse;
 
 /** A request with its {@link OpCode}, sent alone or as part of a multi. */
 record ZooKeeperOperation(int type, Record request) {
-
   static boolean isWrite(int type) {
     return switch (type) {
       case OpCode.CREATE,
@@ -56,8 +55,7 @@ record ZooKeeperOperation(int type, Record request) {
           default ->
               throw new IOException("Operation " + type + " is not allowed in a multi request.");
         };
-    request.deserialize(in, "request");
-    return new ZooKeeperOperation(type, request);
+    return new ZooKeeperOperation(type, Jute.read(request, in));
   }
 
   /** Reads a part of a multi, where only the flags determine the kind of a new node. */

@@ -105,7 +105,7 @@ public final class ZooKeeperServer implements AutoCloseable {
 
   /** Returns the number of requests since startup or the last reset, such as by {@code srst}. */
   public long requests() {
-    return serverContext.stats().requests();
+    return serverContext.stats().requests.sum();
   }
 
   /** Accepts connections on one event loop. */
@@ -155,7 +155,7 @@ public final class ZooKeeperServer implements AutoCloseable {
             connection.onClosed();
           });
       socket.drainHandler(ignored -> connection.onDrained());
-      socket.handler(connection::received);
+      socket.handler(connection::onData);
       int max = settings.connectionsPerAddressMax();
       if (max > 0 && addressConnections > max) {
         serverContext.stats().rejectedConnections.increment();

@@ -155,7 +155,8 @@ public class KvService {
                 Infrastructure.getDefaultWorkerPool(),
                 state -> {
                   NamespaceChecks.requireExists(state, namespace);
-                  return new KvTransaction(call, state, namespace, secrets, reader(call))
+                  var values = new ValueReader(call, secrets, tracker);
+                  return new KvTransaction(call, state, namespace, secrets, values)
                       .plan(operations, publisher);
                 }),
         Function.identity());
@@ -245,10 +246,6 @@ public class KvService {
   }
 
   private List<KvEntry> read(Call call, List<StoredKey> keys) {
-    return keys.stream().map(reader(call)::read).toList();
-  }
-
-  private ValueReader reader(Call call) {
-    return new ValueReader(call, secrets, tracker);
+    return keys.stream().map(new ValueReader(call, secrets, tracker)::read).toList();
   }
 }

@@ -50,6 +50,12 @@ final class KvTransaction {
       this.stored = stored;
       this.entry = stored.entry();
     }
+
+    /** Sets the entry, or deletes the key if it is null. */
+    void write(@Nullable KvEntry after) {
+      entry = after;
+      written = true;
+    }
   }
 
   KvTransaction(
@@ -103,7 +109,7 @@ final class KvTransaction {
     }
     switch (operation.verb()) {
       case SET, CAS, LOCK, UNLOCK -> set(operation, draft);
-      case DELETE, DELETE_CAS -> delete(draft);
+      case DELETE, DELETE_CAS -> draft.write(null);
       case GET, GET_OR_EMPTY -> results.add(read(draft));
       case CHECK_INDEX, CHECK_SESSION ->
           results.add(Objects.requireNonNull(draft.entry).withValue(Bytes.EMPTY));
@@ -177,7 +183,7 @@ final class KvTransaction {
         if (!call.isAllowed(Verb.PUBLISH, draft.stored.id().address())) {
           call.require(Verb.PUBLISH, prefix.address()); // The error must not disclose the key.
         }
-        delete(draft);
+        draft.write(null);
       } else if (draft.entry != null && call.isAllowed(Verb.READ, draft.stored.id().address())) {
         results.add(read(draft));
       }
@@ -220,14 +226,8 @@ final class KvTransaction {
             (before == null || plain ? 0 : before.lockIndex()) + (acquires ? 1 : 0),
             node == null ? PENDING : node.stat().createdRevision(),
             PENDING);
-    draft.entry = after;
-    draft.written = true;
+    draft.write(after);
     results.add(after.withValue(Bytes.EMPTY));
-  }
-
-  private static void delete(Draft draft) {
-    draft.entry = null;
-    draft.written = true;
   }
 
   /** Adds the net changes, and returns the keys whose writes changed nothing. */

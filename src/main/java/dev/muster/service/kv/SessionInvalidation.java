@@ -42,14 +42,12 @@ final class SessionInvalidation {
 
     /** Returns why a session that is no longer live has ended. */
     static Cause of(State state, Node stored) {
-      long lease = KvSession.lease(stored);
-      String name;
       if (stored.stat().createdRevision() < state.restoredRevision()) {
-        name = "restored";
-      } else {
-        name = lease == 0 || state.sessions().containsKey(lease) ? "check-failed" : "expired";
+        return new Cause("restored", "", "");
       }
-      return new Cause(name, "", "");
+      long lease = KvSession.lease(stored);
+      return new Cause(
+          lease == 0 || state.sessions().containsKey(lease) ? "check-failed" : "expired", "", "");
     }
   }
 

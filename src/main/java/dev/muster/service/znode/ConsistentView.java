@@ -7,6 +7,7 @@ import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.Scope;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -30,7 +31,8 @@ public final class ConsistentView implements AutoCloseable {
   private volatile State state = State.EMPTY;
 
   /** Guarded by this. */
-  private final PriorityQueue<Waiter> waiters = new PriorityQueue<>();
+  private final PriorityQueue<Waiter> waiters =
+      new PriorityQueue<>(Comparator.comparingLong(Waiter::revision));
 
   /** Set while clients may have events that {@link #state} does not reflect yet. */
   private volatile boolean isDispatching;
@@ -40,12 +42,7 @@ public final class ConsistentView implements AutoCloseable {
   private volatile boolean closed;
   private volatile @Nullable CompletableFuture<Changes> subscription;
 
-  private record Waiter(long revision, Runnable task) implements Comparable<Waiter> {
-    @Override
-    public int compareTo(Waiter other) {
-      return Long.compare(revision, other.revision);
-    }
-  }
+  private record Waiter(long revision, Runnable task) {}
 
   ConsistentView(ReplicatedStore store) {
     this.store = store;

@@ -78,10 +78,7 @@ final class CuratorInstances {
 
   private static Instance instance(JsonNode json) {
     Integer secure = port(json, SSL_PORT);
-    Integer port = port(json, PORT);
-    if (port == null) {
-      port = secure;
-    }
+    Integer port = json.path(PORT).isNumber() ? port(json, PORT) : secure;
     if (port == null) {
       throw new InvalidInstanceException(PORT, "is required unless sslPort is set");
     }
@@ -107,16 +104,12 @@ final class CuratorInstances {
   private static SortedMap<String, String> metadata(JsonNode payload) {
     JsonNode values = payload.path("metadata").isObject() ? payload.path("metadata") : payload;
     SortedMap<String, String> metadata = new TreeMap<>();
-    values
-        .properties()
-        .forEach(
-            value -> {
-              if (value.getValue().isValueNode()
-                  && !value.getValue().isNull()
-                  && !value.getKey().equals("@class")) {
-                metadata.put(value.getKey(), value.getValue().asText());
-              }
-            });
+    values.forEachEntry(
+        (name, value) -> {
+          if (value.isValueNode() && !value.isNull() && !name.equals("@class")) {
+            metadata.put(name, value.asText());
+          }
+        });
     return Collections.unmodifiableSortedMap(metadata);
   }
 

@@ -2,9 +2,7 @@ package dev.muster.service.znode;
 
 /** Bit flags for a client's watches on one path. */
 final class WatchMode {
-
   static final int ONCE = 1;
-
   static final int PERSISTENT = 2;
 
   /** Persistent, and includes all descendants. */

@@ -26,7 +26,7 @@ final class WatchTable<W> {
   /** The number of recursive watches. Without any, events skip the walk over ancestors. */
   private int recursiveCount;
 
-  /** Adds a watch. Fails if the path is too long or the watcher or the node is at its limit. */
+  /** Adds a watch. Fails if the path is too long or the watcher or this server is at its limit. */
   void add(String path, W watcher, int mode) {
     if (path.length() > Limits.PATH_BYTES_MAX) {
       throw new ZnodeException(KeeperCode.BAD_ARGUMENTS);
@@ -71,7 +71,8 @@ final class WatchTable<W> {
     if (before == after) {
       return;
     }
-    updateRecursiveCount(before, after);
+    recursiveCount +=
+        Integer.signum((after & WatchMode.RECURSIVE) - (before & WatchMode.RECURSIVE));
     Map<W, Integer> watchers = byPath.get(path);
     if (watchers == null) {
       return;
@@ -86,11 +87,6 @@ final class WatchTable<W> {
       byPath.remove(path);
     }
     unindex(path, watcher);
-  }
-
-  private void updateRecursiveCount(int before, int after) {
-    recursiveCount += (after & WatchMode.RECURSIVE) / WatchMode.RECURSIVE;
-    recursiveCount -= (before & WatchMode.RECURSIVE) / WatchMode.RECURSIVE;
   }
 
   private void unindex(String path, W watcher) {

@@ -64,7 +64,7 @@ public final class ZnodeSessions {
 
   /** Takes a session over from its previous connection, or returns {@link ZnodeSession#EXPIRED}. */
   public CompletableFuture<ZnodeSession> resume(long id, Bytes password, int timeoutMillis) {
-    long holder = ThreadLocalRandom.current().nextLong() | 1; // The first holder is 0.
+    long holder = ThreadLocalRandom.current().nextLong() | 1; // Never 0, which is the first holder.
     var session = new ZnodeSession(id, holder, timeoutMillis, password);
     Session stored = store.local().sessions().get(id);
     // It may have just been opened on another node.

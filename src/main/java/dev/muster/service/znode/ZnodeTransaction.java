@@ -231,12 +231,8 @@ public final class ZnodeTransaction {
   }
 
   private int lengthBefore(Path path) {
-    Integer written = lengths.get(path);
-    if (written != null) {
-      return written;
-    }
     Node node = state.tree().find(path);
-    return node == null ? 0 : node.data().length();
+    return lengths.getOrDefault(path, node == null ? 0 : node.data().length());
   }
 
   private void checkQuota(Path path, int addedBytes, int addedNodes) {

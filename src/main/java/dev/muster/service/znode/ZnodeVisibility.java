@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides which tree nodes are znodes. To a client, a hidden node does not exist. */
 final class ZnodeVisibility {
-
   private static final Set<String> INTERNAL = Set.of("muster", "history");
 
   private ZnodeVisibility() {}

@@ -1,6 +1,6 @@
 package dev.muster.protocol.consul.agent;
 
-import static dev.muster.protocol.consul.agent.GoFields.or;
+import static dev.muster.protocol.consul.GoFields.or;
 
 import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.health.check.CheckLimits;
@@ -9,7 +9,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulRoutes;
-import dev.muster.protocol.consul.GoBoolean;
+import dev.muster.protocol.consul.GoFields;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
@@ -38,16 +38,13 @@ class AgentWriteRoutes implements ConsulRoutes {
   private static final String REPLACE_CHECKS = "replace-existing-checks";
 
   private final NodeAgent.Factory agents;
-
   private final DrainService drains;
   private final HostService hosts;
 
   record CheckUpdate(@Nullable String status, @Nullable String output) {}
 
   AgentWriteRoutes(NodeAgent.Factory agents, DrainService drains, HostService hosts) {
-
     this.agents = agents;
-
     this.drains = drains;
     this.hosts = hosts;
   }
@@ -93,7 +90,7 @@ class AgentWriteRoutes implements ConsulRoutes {
   private Uni<?> register(Exchange exchange, ServiceDefinition service) {
     boolean replace =
         exchange.has(REPLACE_CHECKS)
-            && GoBoolean.parse(REPLACE_CHECKS, exchange.parameter(REPLACE_CHECKS, "true"));
+            && GoFields.bool(REPLACE_CHECKS, exchange.parameter(REPLACE_CHECKS, "true"));
     var checks =
         CheckDefinition.all(service.check(), service.checks()).stream()
             .filter(check -> !check.isBlank())
@@ -117,15 +114,7 @@ class AgentWriteRoutes implements ConsulRoutes {
     NodeAgent agent = agents.local(exchange);
     return agent
         .view(id)
-        .call(
-            view ->
-                agent.deregister(
-                    view,
-                    view.service(id)
-                        .orElseThrow(
-                            () ->
-                                NodeAgent.unknownIdError(
-                                    "service", id, NodeAgent.nodeOf(exchange)))))
+        .call(view -> agent.deregister(view, agent.requireService(view, id)))
         .call(agent::propagateChecks);
   }
 
@@ -216,7 +205,7 @@ class AgentWriteRoutes implements ConsulRoutes {
 
   /** Returns the reason for enabling maintenance, or an empty string to disable it. */
   private static String maintenanceReason(Exchange exchange) {
-    return GoBoolean.parse("enable", exchange.required("enable"))
+    return GoFields.bool("enable", exchange.required("enable"))
         ? exchange.parameter("reason", NO_REASON)
         : "";
   }

@@ -1,9 +1,10 @@
 package dev.muster.protocol.consul.agent;
 
-import static dev.muster.protocol.consul.agent.GoFields.or;
+import static dev.muster.protocol.consul.GoFields.or;
 
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulRoutes;
+import dev.muster.protocol.consul.GoFields;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;

@@ -1,6 +1,6 @@
 package dev.muster.protocol.consul.agent;
 
-import static dev.muster.protocol.consul.agent.GoFields.or;
+import static dev.muster.protocol.consul.GoFields.or;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +12,7 @@ import dev.muster.discovery.health.check.StatusRanges;
 import dev.muster.discovery.health.check.TargetPort;
 import dev.muster.discovery.instance.Health;
 import dev.muster.error.MusterException;
+import dev.muster.protocol.consul.GoFields;
 import dev.muster.protocol.http.Query;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

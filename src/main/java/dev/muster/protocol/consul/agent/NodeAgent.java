@@ -12,6 +12,7 @@ import dev.muster.discovery.registration.Registration;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulConfig;
+import dev.muster.protocol.consul.GoFields;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
@@ -91,8 +92,11 @@ final class NodeAgent {
   }
 
   Uni<ServiceEntry> service(String id) {
-    return view(id)
-        .map(view -> view.service(id).orElseThrow(() -> unknownIdError("service", id, node)));
+    return view(id).map(view -> requireService(view, id));
+  }
+
+  ServiceEntry requireService(NodeView view, String id) {
+    return view.service(id).orElseThrow(() -> unknownIdError("service", id, node));
   }
 
   /**

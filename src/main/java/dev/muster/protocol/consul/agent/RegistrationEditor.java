@@ -1,6 +1,6 @@
 package dev.muster.protocol.consul.agent;
 
-import static dev.muster.protocol.consul.agent.GoFields.or;
+import static dev.muster.protocol.consul.GoFields.or;
 
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;

@@ -1,7 +1,7 @@
 package dev.muster.protocol.consul.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.protocol.consul.GoBoolean;
+import dev.muster.protocol.consul.GoFields;
 import dev.muster.protocol.consul.filter.FilterParser;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.agent.ServiceEntry;
@@ -25,8 +25,7 @@ record CatalogCriteria(
     return new CatalogCriteria(
         exchange.parameters("tag").stream().filter(tag -> !tag.isEmpty()).toList(),
         exchange.parameters("node-meta"),
-        exchange.has("passing")
-            && GoBoolean.parse("passing", exchange.parameter("passing", "true")),
+        exchange.has("passing") && GoFields.bool("passing", exchange.parameter("passing", "true")),
         near.equals("_agent") || near.equals("_ip") ? exchange.call().caller().address() : near,
         exchange.parameter("filter", ""));
   }

@@ -79,10 +79,10 @@ class CatalogRoutes implements ConsulRoutes {
     Predicate<JsonNode> filter = FilterParser.parse(criteria.expression());
     Map<String, List<String>> services = new LinkedHashMap<>();
     for (ServiceView service : namespace.services().toList()) {
+      String name = ForeignNames.unescape(service.name());
       if (criteria.selectsAll()) {
         services.put(
-            ForeignNames.unescape(service.name()),
-            tagCache.get(service.identity(), key -> tags(ServiceEntry.all(service))));
+            name, tagCache.get(service.identity(), key -> tags(ServiceEntry.all(service))));
       } else {
         var found =
             criteria
@@ -90,7 +90,7 @@ class CatalogRoutes implements ConsulRoutes {
                 .filter(entry -> filter.test(documents.catalogService(entry)))
                 .toList();
         if (!found.isEmpty()) {
-          services.put(ForeignNames.unescape(service.name()), tags(found.stream()));
+          services.put(name, tags(found.stream()));
         }
       }
     }

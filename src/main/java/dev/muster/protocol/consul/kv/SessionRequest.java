@@ -1,5 +1,8 @@
 package dev.muster.protocol.consul.kv;
 
+import static dev.muster.protocol.consul.GoFields.list;
+import static dev.muster.protocol.consul.GoFields.or;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
@@ -7,10 +10,9 @@ import dev.muster.protocol.consul.GoDuration;
 import dev.muster.service.agent.HealthCheck;
 import dev.muster.service.kv.KvSession;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +26,9 @@ record SessionRequest(
     @Nullable JsonNode lockDelay,
     @Nullable String behavior,
     @Nullable String ttl,
-    @Nullable List<@Nullable String> checks,
-    @Nullable List<@Nullable String> nodeChecks,
-    @Nullable List<@Nullable ServiceCheck> serviceChecks) {
+    @Nullable List<String> checks,
+    @Nullable List<String> nodeChecks,
+    @Nullable List<ServiceCheck> serviceChecks) {
   static final String SERF_HEALTH = HealthCheck.SERF.id();
   private static final Duration LOCK_DELAY_DEFAULT = Duration.ofSeconds(15);
 
@@ -36,7 +38,7 @@ record SessionRequest(
   record ServiceCheck(@Nullable String id) {}
 
   String nodeOr(String callerAddress) {
-    return node == null || node.isEmpty() ? callerAddress : node;
+    return or(node, callerAddress);
   }
 
   Duration parseTtl() {
@@ -45,40 +47,27 @@ record SessionRequest(
 
   /** Returns the checks that the session depends on. */
   List<String> checkIds() {
-    return Stream.concat(
-            checks == null && nodeChecks == null ? Stream.of(SERF_HEALTH) : Stream.empty(),
-            allChecks())
-        .distinct()
-        .toList();
+    List<String> ids =
+        new ArrayList<>(checks == null && nodeChecks == null ? List.of(SERF_HEALTH) : list(checks));
+    ids.addAll(list(nodeChecks));
+    list(serviceChecks).forEach(check -> ids.add(or(check.id(), "")));
+    return ids.stream().distinct().toList();
   }
 
   KvSession.Spec toSpec(String callerAddress, Map<String, InstanceKey> instances) {
     boolean serf = checkIds().contains(SERF_HEALTH) && !instances.containsKey(SERF_HEALTH);
     return new KvSession.Spec(
-        Objects.requireNonNullElse(name, ""),
+        or(name, ""),
         nodeOr(callerAddress),
         parseLockDelay(),
-        switch (Objects.requireNonNullElse(behavior, "")) {
+        switch (or(behavior, "")) {
           case "", "release" -> false;
           case "delete" -> true;
           default -> throw MusterException.invalidField("Behavior", "must be release or delete");
         },
-        Objects.requireNonNullElse(ttl, ""),
+        or(ttl, ""),
         serf ? List.of(SERF_HEALTH) : List.of(),
         instances);
-  }
-
-  private Stream<String> allChecks() {
-    return Stream.of(
-            nonNull(checks),
-            nonNull(nodeChecks),
-            nonNull(serviceChecks).map(check -> Objects.requireNonNullElse(check.id(), "")))
-        .flatMap(ids -> ids)
-        .distinct();
-  }
-
-  private static <T> Stream<T> nonNull(@Nullable List<@Nullable T> list) {
-    return list == null ? Stream.empty() : list.stream().filter(Objects::nonNull);
   }
 
   private Duration parseLockDelay() {

@@ -1,5 +1,7 @@
 package dev.muster.protocol.consul.kv;
 
+import static dev.muster.protocol.consul.GoFields.or;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.error.MusterException;
@@ -27,7 +29,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -78,22 +79,22 @@ class TxnRoutes implements ConsulRoutes {
       throw MusterException.invalidField(
           "KV", "is required: transactions cannot change nodes, services or checks");
     }
-    KvVerb verb = VERBS.get(Objects.requireNonNullElse(fields.verb(), ""));
+    KvVerb verb = VERBS.get(or(fields.verb(), ""));
     if (verb == null) {
       throw MusterException.invalidField(
           "Verb", "must be one of " + String.join(", ", new TreeSet<>(VERBS.keySet())));
     }
-    String key = Objects.requireNonNullElse(fields.key(), "");
+    String key = or(fields.key(), "");
     if (key.isEmpty() && !verb.isTree()) {
       throw MusterException.invalidField("Key", "is required");
     }
     return new KvOperation(
         verb,
         key,
-        value(Objects.requireNonNullElse(fields.value(), "")),
+        value(or(fields.value(), "")),
         unsigned("Flags", fields.flags()),
         unsigned("Index", fields.index()),
-        Objects.requireNonNullElse(fields.session(), ""));
+        or(fields.session(), ""));
   }
 
   private static Bytes value(String base64) {
