@@ -5,13 +5,14 @@ import dev.muster.store.raft.RaftConfig;
 import dev.muster.store.raft.tls.MemberTlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the cluster settings, such as {@code muster.cluster.members}. */
@@ -57,26 +58,21 @@ final class ClusterMembers {
           directory,
           config.data().snapshotLogBytes());
     }
-    List<Member> members = new ArrayList<>();
-    for (String part : text.split(",", -1)) {
-      members.add(parseMember(part.trim()));
-    }
-    if (members.stream().map(member -> member.host + ":" + member.port).distinct().count()
-        < members.size()) {
+    List<Member> members =
+        Stream.of(text.split(",", -1)).map(part -> parseMember(part.trim())).toList();
+    List<String> names = members.stream().map(Member::name).toList();
+    List<String> endpoints =
+        members.stream().map(member -> member.host + ":" + member.port).toList();
+    if (Set.copyOf(endpoints).size() < endpoints.size()) {
       throw new IllegalArgumentException(
           "muster.cluster.members lists the same host and port twice: '" + text + "'");
     }
-    Member localMember =
-        members.stream()
-            .filter(member -> member.name.equals(self))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "muster.cluster.members must include this node, '"
-                            + self
-                            + "' (muster.node.name), but lists only "
-                            + members.stream().map(Member::name).toList()));
+    if (!names.contains(self)) {
+      throw new IllegalArgumentException(
+          "muster.cluster.members must include this node, '%s' (muster.node.name), but lists only %s"
+              .formatted(self, names));
+    }
+    Member localMember = members.get(names.indexOf(self));
     String bindAddress = config.cluster().bindAddress().orElse(localMember.host);
     MemberTlsFiles tls = tls(config.cluster().tls());
     // A single node listens if it safely can, so that a cluster it belongs to can reach it.
@@ -87,12 +83,10 @@ final class ClusterMembers {
     return new RaftConfig(
         config.cluster().name(),
         self,
-        members.stream().map(Member::name).toList(),
+        names,
         bindAddress,
         localMember.port,
-        listens
-            ? members.stream().map(member -> member.host + ":" + member.port).toList()
-            : List.of(),
+        listens ? endpoints : List.of(),
         directory,
         config.data().snapshotLogBytes(),
         tls,

@@ -57,7 +57,7 @@ class CoordinationProducer {
     return new DoubleBarriers(newWriter(store));
   }
 
-  /** Each recipe gets its own writer, and so its own write queues. */
+  /** Each primitive gets its own writer, and so its own write queues. */
   private static OptimisticWriter newWriter(ReplicatedStore store) {
     return new OptimisticWriter(store, new WriteQueues());
   }

@@ -37,21 +37,21 @@ class FirstToken {
   private static final long RETRY_SECONDS = 2;
 
   private final Tokens tokens;
-  private final AuditLog journal;
+  private final AuditLog auditLog;
   private final Path file;
   private final Path pending;
   private volatile boolean stopped;
   private volatile boolean warned;
 
-  FirstToken(Tokens tokens, AuditLog journal, MusterConfig config) {
+  FirstToken(Tokens tokens, AuditLog auditLog, MusterConfig config) {
     this.tokens = tokens;
-    this.journal = journal;
+    this.auditLog = auditLog;
     this.file = config.data().dir().resolve("admin-token").toAbsolutePath();
     this.pending = file.resolveSibling("admin-token.pending");
   }
 
-  void start(@Observes StartupEvent event, AuthenticationMode admittance) throws IOException {
-    if (admittance == AuthenticationMode.TOKENS) {
+  void start(@Observes StartupEvent event, AuthenticationMode mode) throws IOException {
+    if (mode == AuthenticationMode.TOKENS) {
       Path saved = Files.exists(file) ? file : pending;
       propose(
           Files.exists(saved) ? Files.readString(saved).trim() : tokens.generateSecret(NAME),
@@ -96,7 +96,7 @@ class FirstToken {
   private void finish(String token, Path saved, boolean won) {
     if (won) {
       var unused =
-          journal.record(
+          auditLog.record(
               AuditEntry.system(
                   "token.create", "access/tokens/" + NAME, Map.of("roles", Role.ADMIN.name())));
     }

@@ -24,7 +24,7 @@ public interface MusterConfig {
 
   Checks checks();
 
-  /** Is one word, so that the prefix is {@code muster.zookeeper}. */
+  /** Spelled as one word, so that the prefix is {@code muster.zookeeper}. */
   ZooKeeper zookeeper();
 
   Access access();
@@ -37,14 +37,12 @@ public interface MusterConfig {
 
   Insecure insecure();
 
-  /** This node's identity. */
   interface Node {
     /** The member name. It must be unique in the cluster and must never change. */
     @WithDefault("n1")
     String name();
   }
 
-  /** Storage settings. */
   interface Data {
     /** The directory for all persistent state. Only one process may use it at a time. */
     @WithDefault("data")
@@ -58,7 +56,6 @@ public interface MusterConfig {
     Optional<Long> capacityBytes();
   }
 
-  /** Cluster membership. */
   interface Cluster {
     /**
      * All members as comma-separated {@code name@host:port}, identical on every node. If unset, the
@@ -98,14 +95,12 @@ public interface MusterConfig {
     Optional<String> name();
   }
 
-  /** Request handling. */
   interface Request {
     /** How long a command waits for a quorum before it fails with 503. 100 ms to 5 min. */
     @WithDefault("5s")
     Duration timeout();
   }
 
-  /** Active health checks. */
   interface Checks {
     /**
      * The comma-separated CIDR ranges that checks may probe, identical on every node. If unset,
@@ -114,7 +109,6 @@ public interface MusterConfig {
     Optional<List<String>> allow();
   }
 
-  /** Client authentication. */
   interface Access {
     /**
      * Whether a node on loopback requires tokens. Other nodes always do, unless {@link
@@ -161,7 +155,6 @@ public interface MusterConfig {
     long bytes();
   }
 
-  /** Scheduled backups. */
   interface Backup {
     /** The directory that this node saves backups to. Setting it enables the schedule. */
     Optional<Path> dir();
@@ -190,7 +183,6 @@ public interface MusterConfig {
     boolean plainMembers();
   }
 
-  /** The ZooKeeper adapter. */
   interface ZooKeeper {
     /** Whether this node serves ZooKeeper clients. */
     @WithDefault("true")

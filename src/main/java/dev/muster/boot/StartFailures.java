@@ -68,14 +68,8 @@ final class StartFailures {
 
   static CannotStartException httpPortInUse(String host, int port, Throwable cause) {
     return new CannotStartException(
-        "Cannot listen for HTTP on "
-            + host
-            + ":"
-            + port
-            + " ("
-            + oneLine(cause)
-            + "). Stop the process that uses the port (see 'ss -ltnp'), or change"
-            + " quarkus.http.port or quarkus.http.host.",
+        "Cannot listen for HTTP on %s:%s (%s). Stop the process that uses the port (see 'ss -ltnp'), or change quarkus.http.port or quarkus.http.host."
+            .formatted(host, port, oneLine(cause)),
         cause);
   }
 

@@ -79,58 +79,52 @@ class StoreProducer {
       this.raftStore = raft;
       this.store = new EvictingStore(raft, ForkJoinPool.commonPool());
       this.taskStore = new ReportingStore(store, System::nanoTime);
-      ReplicatedStore raftStore = taskStore;
       this.leaseMonitor =
           new LeaseMonitor(
-              raftStore,
-              new InstanceStatusWriter(raftStore, System::currentTimeMillis),
+              taskStore,
+              new InstanceStatusWriter(taskStore, System::currentTimeMillis),
               System::currentTimeMillis);
       SessionExpiry expiry =
           new SessionExpiry(
-              raftStore, leaseMonitor, ZnodeSessions.expiryGranularity(zookeeper.tick()));
+              taskStore, leaseMonitor, ZnodeSessions.expiryGranularity(zookeeper.tick()));
       this.heartbeats = new HeartbeatRelay(raft, raft.peers(), expiry);
       this.leaderTasks =
           new LeaderTasks(
-              raftStore,
+              taskStore,
               List.of(
                   leaseMonitor, // Must precede the session expiry.
                   expiry,
-                  new HandoverTask(raftStore),
-                  new SessionReaper(raftStore),
-                  new NodeCheckPropagation(raftStore),
-                  new EnsembleConfig(raftStore, () -> raftStore.status().members()),
-                  new CriticalReaper(raftStore, System::currentTimeMillis),
-                  new OverrideReaper(raftStore),
+                  new HandoverTask(taskStore),
+                  new SessionReaper(taskStore),
+                  new NodeCheckPropagation(taskStore),
+                  new EnsembleConfig(taskStore, () -> taskStore.status().members()),
+                  new CriticalReaper(taskStore, System::currentTimeMillis),
+                  new OverrideReaper(taskStore),
                   new NodeReaper(
-                      raftStore,
+                      taskStore,
                       path -> path.isAtOrUnder(InstanceKey.SERVICES),
                       zookeeper.containerGrace().toMillis(),
                       System::currentTimeMillis),
-                  new HistoryReaper(raftStore, System::currentTimeMillis),
+                  new HistoryReaper(taskStore, System::currentTimeMillis),
                   new RolloutProgress(
-                      raftStore,
+                      taskStore,
                       new RegisteredInstances(),
                       System::currentTimeMillis,
                       entry -> {
                         // The audit log reports its own failures.
                         var unused = auditLog.get().record(entry);
                       }),
-                  new MasterKeyRotation(raftStore, masterKeys),
+                  new MasterKeyRotation(taskStore, masterKeys),
                   new ScheduledRequests(
-                      raftStore,
+                      taskStore,
                       new Secrets(masterKeys),
                       System::currentTimeMillis,
                       () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
                   // Must follow the tasks that fill it.
                   new AuditOutbox(
-                      raftStore, operations -> auditLog.get().recordDurably(operations))));
+                      taskStore, operations -> auditLog.get().recordDurably(operations))));
       heartbeats.start();
       leaderTasks.start();
-    }
-
-    void close() {
-      leaderTasks.close();
-      raftStore.close();
     }
   }
 
@@ -201,7 +195,8 @@ class StoreProducer {
   }
 
   void close(@Disposes ClusterNode node) {
-    node.close();
+    node.leaderTasks.close();
+    node.raftStore.close();
   }
 
   @Produces

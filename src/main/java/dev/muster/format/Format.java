@@ -1,7 +1,6 @@
 package dev.muster.format;
 
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /** The supported formats of configuration items. */
@@ -16,39 +15,6 @@ public enum Format {
   TEXT("text/plain"),
   /** Opaque bytes that are never parsed. */
   BINARY("application/octet-stream");
-
-  private static final Map<String, Format> EXTENSIONS =
-      Map.ofEntries(
-          Map.entry("properties", PROPERTIES),
-          Map.entry("yaml", YAML),
-          Map.entry("yml", YAML),
-          Map.entry("json", JSON),
-          Map.entry("toml", TOML),
-          Map.entry("xml", XML),
-          Map.entry("conf", HOCON),
-          Map.entry("hocon", HOCON),
-          Map.entry("txt", TEXT),
-          Map.entry("text", TEXT),
-          Map.entry("md", TEXT),
-          Map.entry("bin", BINARY));
-
-  private static final Map<String, Format> ALIASES =
-      Map.ofEntries(
-          Map.entry("text/x-java-properties", PROPERTIES),
-          Map.entry("text/x-properties", PROPERTIES),
-          Map.entry("application/x-java-properties", PROPERTIES),
-          Map.entry("application/yaml", YAML),
-          Map.entry("application/x-yaml", YAML),
-          Map.entry("text/yaml", YAML),
-          Map.entry("text/x-yaml", YAML),
-          Map.entry("application/json", JSON),
-          Map.entry("text/json", JSON),
-          Map.entry("application/toml", TOML),
-          Map.entry("text/x-toml", TOML),
-          Map.entry("application/xml", XML),
-          Map.entry("text/xml", XML),
-          Map.entry("application/hocon", HOCON),
-          Map.entry("text/x-hocon", HOCON));
 
   private final String contentType;
 
@@ -87,20 +53,22 @@ public enum Format {
    */
   public static Format ofContentType(String contentType) {
     String type = contentType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
-    Format known = ALIASES.get(type);
-    if (known != null) {
-      return known;
-    }
-    if (type.endsWith("+json")) {
-      return JSON;
-    }
-    if (type.endsWith("+yaml")) {
-      return YAML;
-    }
-    if (type.endsWith("+xml")) {
-      return XML;
-    }
-    return type.startsWith("text/") ? TEXT : BINARY;
+    return switch (type) {
+      case "text/x-java-properties", "text/x-properties", "application/x-java-properties" ->
+          PROPERTIES;
+      case "application/yaml", "application/x-yaml", "text/yaml", "text/x-yaml" -> YAML;
+      case "application/json", "text/json" -> JSON;
+      case "application/toml", "text/x-toml" -> TOML;
+      case "application/xml", "text/xml" -> XML;
+      case "application/hocon", "text/x-hocon" -> HOCON;
+      default ->
+          switch (type.substring(Math.max(0, type.lastIndexOf('+')))) {
+            case "+json" -> JSON;
+            case "+yaml" -> YAML;
+            case "+xml" -> XML;
+            default -> type.startsWith("text/") ? TEXT : BINARY;
+          };
+    };
   }
 
   /** Returns the format for a file name's extension, ignoring case, or empty if it is unknown. */
@@ -109,6 +77,16 @@ public enum Format {
     if (dot < 0 || dot < name.lastIndexOf('/')) {
       return Optional.empty();
     }
-    return Optional.ofNullable(EXTENSIONS.get(name.substring(dot + 1).toLowerCase(Locale.ROOT)));
+    return switch (name.substring(dot + 1).toLowerCase(Locale.ROOT)) {
+      case "properties" -> Optional.of(PROPERTIES);
+      case "yaml", "yml" -> Optional.of(YAML);
+      case "json" -> Optional.of(JSON);
+      case "toml" -> Optional.of(TOML);
+      case "xml" -> Optional.of(XML);
+      case "conf", "hocon" -> Optional.of(HOCON);
+      case "txt", "text", "md" -> Optional.of(TEXT);
+      case "bin" -> Optional.of(BINARY);
+      default -> Optional.empty();
+    };
   }
 }

@@ -21,6 +21,10 @@ public final class FormatException extends RuntimeException {
     this(List.of(problem));
   }
 
+  public FormatException(Span span, String message) {
+    this(Problem.at(span, message));
+  }
+
   /** Creates an error without a source position. */
   public FormatException(String message) {
     this(new Problem(0, 0, message));

@@ -21,13 +21,9 @@ public final class NumberLiterals {
   public static void checkLength(String number, Span span) {
     if (number.length() > FormatLimits.NUMBER_CHARS_MAX) {
       throw new FormatException(
-          Problem.at(
-              span,
-              "A number of "
-                  + number.length()
-                  + " digits; "
-                  + FormatLimits.NUMBER_CHARS_MAX
-                  + " are allowed."));
+          span,
+          "A number of %s digits; %s are allowed."
+              .formatted(number.length(), FormatLimits.NUMBER_CHARS_MAX));
     }
   }
 

@@ -4,25 +4,26 @@ package dev.muster.format;
 public final class ParseStrings {
   /** Rejects unpaired surrogates, which an escape sequence can produce but UTF-8 cannot encode. */
   public static void requirePairedSurrogates(String text, Span span) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (Character.isHighSurrogate(c)
-          && i + 1 < text.length()
-          && Character.isLowSurrogate(text.charAt(i + 1))) {
-        i++;
-      } else if (Character.isSurrogate(c)) {
-        throw new FormatException(
-            Problem.at(
-                span, String.format("The escape \\u%04X is an unpaired surrogate.", (int) c)));
+    int index = indexOfUnpairedSurrogate(text);
+    if (index >= 0) {
+      throw new FormatException(
+          span, "The escape \\u%04X is an unpaired surrogate.".formatted((int) text.charAt(index)));
+    }
+  }
+
+  /** Returns the index of the first unpaired surrogate, or -1. */
+  public static int indexOfUnpairedSurrogate(String text) {
+    for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+      if (Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i))) {
+        return i;
       }
     }
+    return -1;
   }
 
   public static FormatException duplicateKey(String name, Span span, Span first) {
     return new FormatException(
-        Problem.at(
-            span,
-            "Duplicate key '" + shorten(name) + "', first defined on line " + first.line() + "."));
+        span, "Duplicate key '" + shorten(name) + "', first defined on line " + first.line() + ".");
   }
 
   /** Truncates a text for use in an error message. */

@@ -2,6 +2,7 @@ package dev.muster.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * A text with a line index, which maps offsets to lines and columns. Not thread-safe, because it
@@ -26,43 +27,35 @@ public final class SourceText {
 
   /** Decodes UTF-8 strictly and skips a leading byte order mark. */
   public static SourceText decode(byte[] bytes) {
-    if (bytes.length > FormatLimits.CONTENT_BYTES_MAX) {
-      throw tooLong(bytes.length);
-    }
+    checkSize(bytes);
     SourceText source =
         new SourceText(TextEncoding.withoutBom(TextEncoding.decode(bytes, StandardCharsets.UTF_8)));
     int mark = source.text.indexOf(TextEncoding.BOM);
     if (mark >= 0) {
-      throw new FormatException(
-          source.problem(mark, "A byte order mark (U+FEFF) is only allowed at the start."));
+      throw source.error(mark, "A byte order mark (U+FEFF) is only allowed at the start.");
     }
     return source;
   }
 
-  public static FormatException tooLong(int bytes) {
-    return new FormatException(
-        "The content has "
-            + bytes
-            + " bytes; the limit is "
-            + FormatLimits.CONTENT_BYTES_MAX
-            + ".");
+  public static void checkSize(byte[] content) {
+    if (content.length > FormatLimits.CONTENT_BYTES_MAX) {
+      throw new FormatException(
+          "The content has %s bytes; the limit is %s."
+              .formatted(content.length, FormatLimits.CONTENT_BYTES_MAX));
+    }
   }
 
   private static int[] lineStarts(String text) {
-    int[] starts = new int[16];
-    int count = 1;
+    IntStream.Builder starts = IntStream.builder().add(0);
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       boolean endsLine =
           c == '\n' || (c == '\r' && (i + 1 == text.length() || text.charAt(i + 1) != '\n'));
       if (endsLine) {
-        if (count == starts.length) {
-          starts = Arrays.copyOf(starts, count * 2);
-        }
-        starts[count++] = i + 1;
+        starts.add(i + 1);
       }
     }
-    return Arrays.copyOf(starts, count);
+    return starts.build().toArray();
   }
 
   public String text() {
@@ -119,6 +112,10 @@ public final class SourceText {
 
   public Span span(int start, int end) {
     return new Span(start, end, lineOf(start), columnOf(start));
+  }
+
+  public FormatException error(int offset, String message) {
+    return new FormatException(problem(offset, message));
   }
 
   public Problem problem(int offset, String message) {

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * A node of a parsed document, with its source position. {@code equals} includes positions, while
@@ -59,6 +60,11 @@ public sealed interface Value {
   record Mapping(Map<String, Member> members, boolean flow, Span span) implements Value {
     public Mapping {
       members = Collections.unmodifiableMap(new LinkedHashMap<>(members));
+    }
+
+    /** Returns the value of a member that must exist. */
+    public Value get(String name) {
+      return Objects.requireNonNull(members.get(name), name).value();
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares, builds and patches values, ignoring source positions. */
@@ -25,11 +26,9 @@ public final class Values {
       return a.type() == b.type() && a.text().equals(b.text());
     }
     if (one instanceof Sequence a && other instanceof Sequence b) {
-      boolean contentEquals = a.items().size() == b.items().size();
-      for (int i = 0; contentEquals && i < a.items().size(); i++) {
-        contentEquals = contentEquals(a.items().get(i), b.items().get(i));
-      }
-      return contentEquals;
+      return a.items().size() == b.items().size()
+          && IntStream.range(0, a.items().size())
+              .allMatch(i -> contentEquals(a.items().get(i), b.items().get(i)));
     }
     return one instanceof Mapping a && other instanceof Mapping b && sameMembers(a, b);
   }
@@ -37,12 +36,7 @@ public final class Values {
   private static boolean sameMembers(Mapping one, Mapping other) {
     return one.members().keySet().equals(other.members().keySet())
         && one.members().entrySet().stream()
-            .allMatch(
-                entry -> {
-                  Member counterpart = other.members().get(entry.getKey());
-                  return counterpart != null
-                      && contentEquals(entry.getValue().value(), counterpart.value());
-                });
+            .allMatch(entry -> contentEquals(entry.getValue().value(), other.get(entry.getKey())));
   }
 
   /** Applies a JSON merge patch (RFC 7396, section 2). */

@@ -28,7 +28,6 @@ public class CheckMetrics implements CheckListener {
             .register(registry);
   }
 
-  /** Registers the gauges of assigned checks and probes in flight. */
   public static void registerGauges(MeterRegistry registry, CheckRunner runner) {
     Gauge.builder("muster.checks.owned", runner, CheckRunner::owned)
         .description("Active health checks run by this node")

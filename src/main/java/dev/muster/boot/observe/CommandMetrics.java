@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 /** Exports the metrics of this node's commands, log entries and fsyncs. */
 @Singleton
 public class CommandMetrics implements StoreListener {
-  /** The tags of a command timer. */
+
   private record Key(Class<? extends Command> kind, String outcome) {}
 
   private final MeterRegistry registry;

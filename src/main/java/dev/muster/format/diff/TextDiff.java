@@ -6,6 +6,7 @@ import com.github.difflib.patch.AbstractDelta;
 import dev.muster.format.FormatLimits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,8 @@ public final class TextDiff {
 
   /** Lines [oldStart, oldEnd) were replaced by lines [newStart, newEnd). Indexes are 0-based. */
   private record Block(int oldStart, int oldEnd, int newStart, int newEnd) {}
+
+  private static final Pattern AFTER_LINE_FEED = Pattern.compile("(?<=\n)");
 
   private final List<String> oldLines;
   private final List<String> newLines;
@@ -122,12 +125,12 @@ public final class TextDiff {
     out.append(" @@\n");
     int oldIndex = first.oldStart() - before;
     for (Block block : hunk) {
-      lines(out, ' ', oldLines.subList(oldIndex, block.oldStart()));
-      lines(out, '-', oldLines.subList(block.oldStart(), block.oldEnd()));
-      lines(out, '+', newLines.subList(block.newStart(), block.newEnd()));
+      appendLines(out, ' ', oldLines.subList(oldIndex, block.oldStart()));
+      appendLines(out, '-', oldLines.subList(block.oldStart(), block.oldEnd()));
+      appendLines(out, '+', newLines.subList(block.newStart(), block.newEnd()));
       oldIndex = block.oldEnd();
     }
-    lines(out, ' ', oldLines.subList(oldIndex, oldIndex + after));
+    appendLines(out, ' ', oldLines.subList(oldIndex, oldIndex + after));
   }
 
   /** Appends a hunk range. By convention, an empty range starts at the preceding line. */
@@ -139,7 +142,7 @@ public final class TextDiff {
     }
   }
 
-  private static void lines(StringBuilder out, char sign, List<String> lines) {
+  private static void appendLines(StringBuilder out, char sign, List<String> lines) {
     for (String line : lines) {
       out.append(sign).append(line);
       if (!line.endsWith("\n")) {
@@ -157,15 +160,7 @@ public final class TextDiff {
   }
 
   private static List<String> lines(String text) {
-    List<String> lines = new ArrayList<>();
-    int start = 0;
-    while (start < text.length()) {
-      int feed = text.indexOf('\n', start);
-      int end = feed < 0 ? text.length() : feed + 1;
-      lines.add(text.substring(start, end));
-      start = end;
-    }
-    return lines;
+    return text.isEmpty() ? List.of() : List.of(AFTER_LINE_FEED.split(text));
   }
 
   private static List<Block> blocks(List<String> oldLines, List<String> newLines) {

@@ -2,14 +2,12 @@ package dev.muster.format.edit;
 
 import dev.muster.format.Value;
 import dev.muster.format.Value.Mapping;
-import dev.muster.format.Value.Member;
 import dev.muster.format.Value.Scalar;
 import dev.muster.format.Value.ScalarType;
 import dev.muster.format.Value.Sequence;
 import dev.muster.format.Values;
 import dev.muster.format.parse.YamlScalars;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,7 +34,8 @@ final class Emitter {
           .collect(Collectors.joining(", ", "[", "]"));
     }
     Scalar scalar = (Scalar) value;
-    return scalar.type() == ScalarType.STRING ? quoted(scalar.text()) : unquoted(scalar);
+    String literal = Values.isNull(scalar) ? "null" : scalar.text();
+    return scalar.type() == ScalarType.STRING ? quoted(literal) : literal;
   }
 
   /**
@@ -67,20 +66,15 @@ final class Emitter {
   /** Writes block-style YAML, with every line indented and terminated. */
   static String yaml(Value value, String indent, String terminator) {
     if (value instanceof Mapping mapping && !mapping.members().isEmpty()) {
-      StringBuilder out = new StringBuilder();
-      for (Map.Entry<String, Member> member : mapping.members().entrySet()) {
-        out.append(yaml(member.getKey(), member.getValue().value(), indent, terminator));
-      }
-      return out.toString();
+      return mapping.members().entrySet().stream()
+          .map(member -> yaml(member.getKey(), member.getValue().value(), indent, terminator))
+          .collect(Collectors.joining());
     }
     if (value instanceof Sequence sequence && !sequence.items().isEmpty()) {
-      StringBuilder out = new StringBuilder();
-      for (Value item : sequence.items()) {
-        String inner = indent + "  ";
-        String block = yaml(item, inner, terminator);
-        out.append(indent).append("- ").append(block.substring(inner.length()));
-      }
-      return out.toString();
+      String inner = indent + "  ";
+      return sequence.items().stream()
+          .map(item -> indent + "- " + yaml(item, inner, terminator).substring(inner.length()))
+          .collect(Collectors.joining());
     }
     return indent + yamlScalar(value) + terminator;
   }
@@ -105,10 +99,6 @@ final class Emitter {
             && YamlScalars.plainType(text) == ScalarType.STRING
             && !YAML_1_1_BOOLEANS.contains(text.toLowerCase(Locale.ROOT));
     return plain ? text : quoted(text);
-  }
-
-  private static String unquoted(Scalar scalar) {
-    return scalar.type() == ScalarType.NULL ? "null" : scalar.text();
   }
 
   /** Returns a double-quoted string, using only escapes that JSON and YAML share. */

@@ -10,12 +10,13 @@ import dev.muster.format.Value.ScalarType;
 import dev.muster.format.Values;
 import dev.muster.format.parse.YamlScalars;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,22 +111,20 @@ public final class PropertyText {
     private @Nullable Property value;
 
     Mapping mapping() {
-      Map<String, Value> members = new LinkedHashMap<>();
+      Map<String, Value.Member> members = new LinkedHashMap<>();
       children.forEach((name, child) -> child.addTo(members, name));
-      return toMapping(members);
+      return Values.mapping(members);
     }
 
     /** Adds this subtree to a mapping, under one name or under several dotted names. */
-    private void addTo(Map<String, Value> members, String name) {
-      if (value != null) {
-        members.put(name, scalar(value));
+    private void addTo(Map<String, Value.Member> members, String name) {
+      boolean isNested = value == null && isElement();
+      if (value != null || isNested) {
+        Value element = element();
+        members.put(name, new Value.Member(element.span(), element));
+      }
+      if (!isNested) {
         children.forEach((segment, child) -> child.addTo(members, PropertyKey.join(name, segment)));
-      } else if (isSequence()) {
-        members.put(name, sequence());
-      } else if (children.keySet().stream().anyMatch(PropertyKey::isIndex)) {
-        children.forEach((segment, child) -> child.addTo(members, PropertyKey.join(name, segment)));
-      } else {
-        members.put(name, mapping());
       }
     }
 
@@ -149,12 +148,10 @@ public final class PropertyText {
     }
 
     private Value sequence() {
-      List<Value> items = new ArrayList<>();
-      for (int i = 0; i < children.size(); i++) {
-        Branch element = children.get("[" + i + "]");
-        items.add(element == null ? Values.scalar(ScalarType.NULL, "") : element.element());
-      }
-      return Values.sequence(items);
+      return Values.sequence(
+          IntStream.range(0, children.size())
+              .mapToObj(i -> Objects.requireNonNull(children.get("[" + i + "]")).element())
+              .toList());
     }
 
     private Value element() {
@@ -163,12 +160,6 @@ public final class PropertyText {
       }
       return isSequence() ? sequence() : mapping();
     }
-  }
-
-  private static Mapping toMapping(Map<String, Value> members) {
-    Map<String, Value.Member> named = new LinkedHashMap<>();
-    members.forEach((name, value) -> named.put(name, new Value.Member(value.span(), value)));
-    return Values.mapping(named);
   }
 
   private static Value scalar(Property property) {

@@ -18,7 +18,6 @@ import dev.muster.format.parse.Document;
 import dev.muster.format.parse.PropertyView;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Reads, sets and removes one property by its dotted key; see {@link PropertyView} for keys. */
@@ -234,10 +233,9 @@ public final class SingleProperty {
   }
 
   private static Value child(Value value, Object step) {
-    if (step instanceof Integer index) {
-      return ((Sequence) value).items().get(index);
-    }
-    return Objects.requireNonNull(((Mapping) value).members().get((String) step)).value();
+    return step instanceof Integer index
+        ? ((Sequence) value).items().get(index)
+        : ((Mapping) value).get((String) step);
   }
 
   private SingleProperty() {}

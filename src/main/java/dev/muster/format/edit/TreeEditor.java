@@ -158,7 +158,7 @@ final class TreeEditor {
       String indent =
           retained.isEmpty()
               ? ""
-              : " ".repeat(member(mapping, retained.iterator().next()).name().column() - 1);
+              : " ".repeat(keySpan(mapping, retained.iterator().next()).column() - 1);
       int end = mapping.members().isEmpty() ? text.length() : contentEnd(mapping);
       insertLines(end, Emitter.yaml(Values.mapping(added), indent, terminator));
     }
@@ -214,8 +214,7 @@ final class TreeEditor {
 
   /** Returns a comma, followed by a line break if the first element is on its own line. */
   private String separator(Value first) {
-    int start = source.lineStart(first.span().line());
-    String before = text.substring(start, first.span().start());
+    String before = lineBefore(first.span());
     return before.isBlank() ? "," + terminator + before : ", ";
   }
 
@@ -265,8 +264,12 @@ final class TreeEditor {
         || (value instanceof Sequence sequence && sequence.flow());
   }
 
-  private static Member member(Mapping mapping, String name) {
-    return Objects.requireNonNull(mapping.members().get(name), name);
+  private static Span keySpan(Mapping mapping, String name) {
+    return Objects.requireNonNull(mapping.members().get(name), name).name();
+  }
+
+  private String lineBefore(Span span) {
+    return text.substring(source.lineStart(span.line()), span.start());
   }
 
   private String indentOf(int offset) {
@@ -284,8 +287,7 @@ final class TreeEditor {
    */
   private String indentUnit() {
     if (document.root() instanceof Mapping mapping && !mapping.members().isEmpty()) {
-      Span first = mapping.members().values().iterator().next().name();
-      String before = text.substring(source.lineStart(first.line()), first.start());
+      String before = lineBefore(mapping.members().values().iterator().next().name());
       if (!before.isEmpty() && before.isBlank()) {
         return before;
       }
@@ -314,10 +316,10 @@ final class TreeEditor {
         throw new NotInPlaceException("comments inside the braces would move");
       }
       Span span = mapping.span();
-      boolean multiline = !names.isEmpty() && isOnOwnLine(member(names.get(0)).name());
+      boolean multiline = !names.isEmpty() && isOnOwnLine(keySpan(mapping, names.get(0)));
       String indent = indentOf(span.start());
       String inner =
-          multiline ? indentOf(member(names.get(0)).name().start()) : indent + indentUnit();
+          multiline ? indentOf(keySpan(mapping, names.get(0)).start()) : indent + indentUnit();
       boolean isEmptyRoot = names.isEmpty() && span.start() == document.root().span().start();
       boolean block = document.format() == Format.JSON && (multiline || isEmptyRoot);
       List<String> rendered = new ArrayList<>();
@@ -339,7 +341,7 @@ final class TreeEditor {
       }
       String last = removeMembers();
       if (!additions.isEmpty() && last != null) {
-        int end = member(last).value().span().end();
+        int end = mapping.get(last).span().end();
         edits.add(end, end, separator + additions);
       }
     }
@@ -358,22 +360,17 @@ final class TreeEditor {
         if (retained.contains(name)) {
           lastRetained = name;
         } else if (lastRetained == null) {
-          edits.add(member(name).name().start(), member(names.get(i + 1)).name().start(), "");
+          edits.add(keySpan(mapping, name).start(), keySpan(mapping, names.get(i + 1)).start(), "");
         } else {
-          int start = member(names.get(i - 1)).value().span().end();
-          edits.add(start, member(name).value().span().end(), "");
+          int start = mapping.get(names.get(i - 1)).span().end();
+          edits.add(start, mapping.get(name).span().end(), "");
         }
       }
       return lastRetained;
     }
 
-    private Member member(String name) {
-      return TreeEditor.member(mapping, name);
-    }
-
     private boolean isOnOwnLine(Span name) {
-      return text.substring(source.lineStart(name.line()), name.start()).isBlank()
-          && source.lineOf(mapping.span().start()) != name.line();
+      return lineBefore(name).isBlank() && source.lineOf(mapping.span().start()) != name.line();
     }
   }
 }

@@ -2,7 +2,6 @@ package dev.muster.format.parse;
 
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
-import dev.muster.format.Problem;
 import dev.muster.format.SourceText;
 import dev.muster.format.Value;
 import dev.muster.format.Value.Mapping;
@@ -39,9 +38,8 @@ public record Document(Format format, String text, int index, Value root) {
     List<Document> documents = parseAll(format, source);
     if (documents.size() > 1) {
       throw new FormatException(
-          Problem.at(
-              documents.get(1).root().span(),
-              "Expected one document, but found " + documents.size() + "."));
+          documents.get(1).root().span(),
+          "Expected one document, but found " + documents.size() + ".");
     }
     return documents.isEmpty() ? empty(format, source) : documents.get(0);
   }

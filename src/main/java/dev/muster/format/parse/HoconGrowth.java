@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
-import dev.muster.format.Problem;
+import dev.muster.format.Span;
 import dev.muster.format.parse.HoconLeaves.Leaf;
 import dev.muster.format.parse.HoconLeaves.Reference;
 import java.util.HashMap;
@@ -40,12 +40,10 @@ final class HoconGrowth {
       total += growth.leafSize(leaf.getKey(), leaf.getValue());
       if (total > FormatLimits.HOCON_RESOLVED_CHARS_MAX) {
         throw new FormatException(
-            new Problem(
-                leaf.getValue().line(),
-                0,
-                "The substitutions expand to more than "
-                    + FormatLimits.HOCON_RESOLVED_CHARS_MAX
-                    + " characters."));
+            Span.ofLine(leaf.getValue().line(), 0),
+            "The substitutions expand to more than "
+                + FormatLimits.HOCON_RESOLVED_CHARS_MAX
+                + " characters.");
       }
     }
   }
@@ -64,8 +62,8 @@ final class HoconGrowth {
     }
     if (inProgress.size() > CHAIN_MAX) {
       throw new FormatException(
-          new Problem(
-              leaf.line(), 0, "Substitutions are chained over more than " + CHAIN_MAX + " keys."));
+          Span.ofLine(leaf.line(), 0),
+          "Substitutions are chained over more than " + CHAIN_MAX + " keys.");
     }
     boolean outerCycleSeen = cycleSeen;
     cycleSeen = false;

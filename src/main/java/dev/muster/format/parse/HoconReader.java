@@ -14,7 +14,6 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValue;
 import dev.muster.format.FormatException;
-import dev.muster.format.Problem;
 import dev.muster.format.SourceText;
 import dev.muster.format.Span;
 import dev.muster.format.Value;
@@ -96,7 +95,7 @@ final class HoconReader {
     while (start < end && source.text().charAt(start) <= ' ') {
       start++;
     }
-    return new FormatException(source.problem(start, ParserMessages.of(message)));
+    return source.error(start, ParserMessages.of(message));
   }
 
   /**
@@ -123,7 +122,7 @@ final class HoconReader {
       }
       return scalar(value, span);
     } catch (ConfigException.NotResolved e) {
-      throw new FormatException(Problem.at(span, "This substitution cannot be resolved."));
+      throw new FormatException(span, "This substitution cannot be resolved.");
     }
   }
 
@@ -187,26 +186,22 @@ final class HoconReader {
 
     @Override
     public ConfigObject include(ConfigIncludeContext context, String location) {
-      throw unsupported();
+      throw new FormatException(HoconScan.NO_INCLUDES);
     }
 
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File location) {
-      throw unsupported();
+      throw new FormatException(HoconScan.NO_INCLUDES);
     }
 
     @Override
     public ConfigObject includeURL(ConfigIncludeContext context, URL location) {
-      throw unsupported();
+      throw new FormatException(HoconScan.NO_INCLUDES);
     }
 
     @Override
     public ConfigObject includeResources(ConfigIncludeContext context, String location) {
-      throw unsupported();
-    }
-
-    private static FormatException unsupported() {
-      return new FormatException(HoconScan.NO_INCLUDES);
+      throw new FormatException(HoconScan.NO_INCLUDES);
     }
   }
 }

@@ -1,6 +1,5 @@
 package dev.muster.format.parse;
 
-import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
 import dev.muster.format.SourceText;
 import java.util.ArrayDeque;
@@ -43,7 +42,7 @@ final class HoconScan {
         continue;
       }
       if (mayInclude && c == 'i' && INCLUDE.matcher(text).region(i, text.length()).lookingAt()) {
-        throw new FormatException(source.problem(i, NO_INCLUDES));
+        throw source.error(i, NO_INCLUDES);
       }
       if (c == '{' || c == '[') {
         open.push(i);
@@ -53,8 +52,7 @@ final class HoconScan {
       } else if (c == '}' || c == ']') {
         char opening = c == '}' ? '{' : '[';
         if (open.isEmpty() || text.charAt(open.pop()) != opening) {
-          throw new FormatException(
-              source.problem(i, "This '" + c + "' has no matching '" + opening + "'."));
+          throw source.error(i, "This '" + c + "' has no matching '" + opening + "'.");
         }
       }
       dots = c == '.' ? dots + 1 : ENDS_PATH.indexOf(c) >= 0 ? 0 : dots;
@@ -67,8 +65,7 @@ final class HoconScan {
     }
     if (!open.isEmpty()) {
       int last = open.pop();
-      throw new FormatException(
-          source.problem(last, "This '" + text.charAt(last) + "' is not closed."));
+      throw source.error(last, "This '" + text.charAt(last) + "' is not closed.");
     }
   }
 
@@ -78,7 +75,7 @@ final class HoconScan {
     if (text.startsWith("\"\"\"", start)) {
       int end = text.indexOf("\"\"\"", start + 3);
       if (end < 0) {
-        throw notClosed(source, start);
+        throw source.error(start, "This string is not closed.");
       }
       end += 3;
       while (end < text.length() && text.charAt(end) == '"') {
@@ -91,13 +88,9 @@ final class HoconScan {
       i += text.charAt(i) == '\\' ? 2 : 1;
     }
     if (i >= text.length() || text.charAt(i) == '\n') {
-      throw notClosed(source, start);
+      throw source.error(start, "This string is not closed.");
     }
     return i + 1;
-  }
-
-  private static FormatException notClosed(SourceText source, int start) {
-    return new FormatException(source.problem(start, "This string is not closed."));
   }
 
   private HoconScan() {}

@@ -75,13 +75,11 @@ final class JsonReader {
     try (JsonParser parser = JSON.createParser(source.text())) {
       JsonReader reader = new JsonReader(source, parser);
       if (parser.nextToken() == null) {
-        throw new FormatException(
-            source.problem(0, "Expected a JSON value, but the content is empty."));
+        throw source.error(0, "Expected a JSON value, but the content is empty.");
       }
       Value value = reader.value(0);
       if (parser.nextToken() != null) {
-        throw new FormatException(
-            source.problem(reader.start(), "Unexpected text after the JSON value."));
+        throw source.error(reader.start(), "Unexpected text after the JSON value.");
       }
       return value;
     } catch (JsonProcessingException e) {

@@ -169,7 +169,7 @@ public final class PropertiesReader {
     startsDocument = false;
     char commentPrefix = 0;
     while (next < text.length()) {
-      int start = skipWhitespace(next);
+      int start = skipWhitespace(text, next);
       char first = start < text.length() ? text.charAt(start) : '\n';
       if (first == '#' || first == '!') {
         boolean separator = SEPARATOR.matcher(text).region(next, source.lineEnd(start)).matches();
@@ -212,7 +212,7 @@ public final class PropertiesReader {
           next = after;
           return false;
         }
-        i = skipWhitespace(after);
+        i = skipWhitespace(text, after);
       } else {
         append(i++);
         append(i++);
@@ -236,11 +236,11 @@ public final class PropertiesReader {
       keyEnd += line.charAt(keyEnd) == '\\' ? 2 : 1;
     }
     keyEnd = Math.min(keyEnd, line.length());
-    int value = skipWhitespaceInLine(keyEnd);
+    int value = skipWhitespace(line, keyEnd);
     boolean separated =
         value < line.length() && (line.charAt(value) == '=' || line.charAt(value) == ':');
     if (separated) {
-      value = skipWhitespaceInLine(value + 1);
+      value = skipWhitespace(line, value + 1);
     }
     Span keySpan = source.span(lineStart, keyEnd < line.length() ? offsets[keyEnd] : next);
     String key = unescape(0, keyEnd);
@@ -288,9 +288,8 @@ public final class PropertiesReader {
     for (int i = backslash + 2; i < backslash + 6; i++) {
       int digit = i < to ? Character.digit(line.charAt(i), 16) : -1;
       if (digit < 0 || line.charAt(i) > 'f') {
-        throw new FormatException(
-            source.problem(
-                offsets[backslash], "The escape \\u needs four hexadecimal digits after it."));
+        throw source.error(
+            offsets[backslash], "The escape \\u needs four hexadecimal digits after it.");
       }
       code = code * 16 + digit;
     }
@@ -301,17 +300,9 @@ public final class PropertiesReader {
     return c == '=' || c == ':' || isWhitespace(c);
   }
 
-  private int skipWhitespace(int from) {
+  private static int skipWhitespace(CharSequence text, int from) {
     int i = from;
     while (i < text.length() && isWhitespace(text.charAt(i))) {
-      i++;
-    }
-    return i;
-  }
-
-  private int skipWhitespaceInLine(int from) {
-    int i = from;
-    while (i < line.length() && isWhitespace(line.charAt(i))) {
       i++;
     }
     return i;

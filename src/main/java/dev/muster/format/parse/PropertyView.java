@@ -3,7 +3,6 @@ package dev.muster.format.parse;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
-import dev.muster.format.Problem;
 import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
 import dev.muster.format.PropertyKey;
@@ -146,15 +145,11 @@ public final class PropertyView {
   private void put(String key, String effective, Value value, Span span) {
     keyChars += key.length();
     if (keyChars > FormatLimits.KEY_CHARS_MAX) {
-      throw new FormatException(Problem.at(span, "The keys of the properties are too long."));
+      throw new FormatException(span, "The keys of the properties are too long.");
     }
     properties.remove(effective); // The later spelling wins and also determines the order.
-    properties.put(
-        effective, new Property(key, text(value), kind(value), span.line(), span.column()));
-  }
-
-  private static String text(Value value) {
-    return value instanceof Scalar scalar ? scalar.text() : "";
+    String text = value instanceof Scalar scalar ? scalar.text() : "";
+    properties.put(effective, new Property(key, text, kind(value), span.line(), span.column()));
   }
 
   private static ValueKind kind(Value value) {

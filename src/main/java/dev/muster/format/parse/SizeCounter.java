@@ -2,7 +2,6 @@ package dev.muster.format.parse;
 
 import dev.muster.format.FormatException;
 import dev.muster.format.FormatLimits;
-import dev.muster.format.Problem;
 import dev.muster.format.Span;
 
 /**
@@ -17,7 +16,7 @@ public final class SizeCounter {
     values += count;
     if (values > FormatLimits.VALUES_MAX) {
       throw new FormatException(
-          Problem.at(span, "There are more than " + FormatLimits.VALUES_MAX + " values."));
+          span, "There are more than " + FormatLimits.VALUES_MAX + " values.");
     }
     if (depth > FormatLimits.DEPTH_MAX) {
       throw tooDeep(span);
@@ -29,17 +28,15 @@ public final class SizeCounter {
     chars += count;
     if (chars > FormatLimits.VALUE_CHARS_MAX) {
       throw new FormatException(
-          Problem.at(
-              span,
-              "The values have more than "
-                  + FormatLimits.VALUE_CHARS_MAX
-                  + " characters after expanding aliases."));
+          span,
+          "The values have more than "
+              + FormatLimits.VALUE_CHARS_MAX
+              + " characters after expanding aliases.");
     }
   }
 
   public static FormatException tooDeep(Span span) {
     return new FormatException(
-        Problem.at(
-            span, "The content is nested deeper than " + FormatLimits.DEPTH_MAX + " levels."));
+        span, "The content is nested deeper than " + FormatLimits.DEPTH_MAX + " levels.");
   }
 }

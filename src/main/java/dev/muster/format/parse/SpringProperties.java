@@ -44,7 +44,7 @@ public final class SpringProperties {
     }
     Map<String, Property> properties = new LinkedHashMap<>();
     for (String key : new TreeSet<>(xml.stringPropertyNames())) {
-      properties.put(key, new Property(key, xml.getProperty(key), Property.ValueKind.STRING, 0, 0));
+      put(properties, key, xml.getProperty(key), Span.ofLine(0, 0));
     }
     return List.of(properties);
   }

@@ -6,6 +6,7 @@ import dev.muster.format.ParseStrings;
 import dev.muster.format.Problem;
 import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
+import dev.muster.format.PropertyKey;
 import dev.muster.format.SourceText;
 import dev.muster.format.Span;
 import java.util.ArrayList;
@@ -168,13 +169,11 @@ public final class SpringYaml {
   }
 
   private static String join(String parent, String name) {
-    return parent.isEmpty() || name.isEmpty() || name.startsWith("[")
-        ? parent + name
-        : parent + "." + name;
+    return name.isEmpty() ? parent : PropertyKey.join(parent, name);
   }
 
   private static FormatException problem(Node node, String message) {
-    return new FormatException(Problem.at(span(node.getStartMark()), message));
+    return new FormatException(span(node.getStartMark()), message);
   }
 
   private static Span span(Mark mark) {

@@ -27,9 +27,7 @@ public final class Syntax {
    */
   public static List<Problem> check(Format format, String contentType, byte[] content) {
     try {
-      if (content.length > FormatLimits.CONTENT_BYTES_MAX) {
-        throw SourceText.tooLong(content.length);
-      }
+      SourceText.checkSize(content);
       if (format.isText()) {
         parse(format, TextEncoding.charset(contentType, content), content);
       }

@@ -119,10 +119,9 @@ final class XmlReader {
     if (!Charset.isSupported(name)
         || !new String(source.text().getBytes(StandardCharsets.UTF_8), Charset.forName(name))
             .equals(source.text())) {
-      throw new FormatException(
-          source.problem(
-              declared.start(1),
-              "The XML declaration specifies " + name + ", but the content is UTF-8."));
+      throw source.error(
+          declared.start(1),
+          "The XML declaration specifies " + name + ", but the content is UTF-8.");
     }
   }
 
@@ -131,10 +130,9 @@ final class XmlReader {
     while (reader.hasNext()) {
       int event = reader.next();
       if (event == XMLStreamConstants.DTD && source.text().contains("<!ENTITY")) {
-        throw new FormatException(
-            source.problem(
-                Math.max(0, source.text().indexOf("<!DOCTYPE")),
-                "A DOCTYPE must not declare entities."));
+        throw source.error(
+            Math.max(0, source.text().indexOf("<!DOCTYPE")),
+            "A DOCTYPE must not declare entities.");
       }
       if (event == XMLStreamConstants.START_ELEMENT) {
         String name = name(reader.getPrefix(), reader.getLocalName());
@@ -160,8 +158,7 @@ final class XmlReader {
         text.append(reader.getText());
       } else if (event == XMLStreamConstants.ENTITY_REFERENCE) {
         throw new FormatException(
-            Problem.at(
-                currentTagSpan(), "The entity &" + reader.getLocalName() + "; is not defined."));
+            currentTagSpan(), "The entity &" + reader.getLocalName() + "; is not defined.");
       }
       event = reader.next();
     }

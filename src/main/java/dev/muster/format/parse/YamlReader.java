@@ -70,12 +70,11 @@ final class YamlReader {
     } catch (MarkedYamlEngineException e) {
       throw new FormatException(reader.problem(e));
     } catch (ReaderException e) {
-      throw new FormatException(
-          source.problem(
-              reader.offset(e.getPosition()),
-              String.format("YAML does not allow the character U+%04X.", e.getCodePoint())));
+      throw source.error(
+          reader.offset(e.getPosition()),
+          String.format("YAML does not allow the character U+%04X.", e.getCodePoint()));
     } catch (YamlEngineException e) {
-      throw new FormatException(source.problem(0, ParserMessages.of(e.getMessage())));
+      throw source.error(0, ParserMessages.of(e.getMessage()));
     }
   }
 
@@ -83,7 +82,7 @@ final class YamlReader {
     Optional<Mark> mark = e.getProblemMark().or(e::getContextMark);
     String problem = String.valueOf(e.getProblem() == null ? e.getMessage() : e.getProblem());
     String context = e.getContext() == null ? "" : e.getContext() + ", ";
-    int offset = mark.map(this::offset).orElse(0);
+    int offset = mark.map(Mark::getIndex).map(this::offset).orElse(0);
     if (problem.contains("(TAB)")) {
       offset = firstTab(offset);
     }
@@ -104,16 +103,12 @@ final class YamlReader {
   private List<Value> documents() {
     List<Value> documents = new ArrayList<>();
     while (events.hasNext()) {
-      Event event = events.next();
-      switch (event.getEventId()) {
-        case DocumentStart -> {
-          anchors.clear();
-          Value root = node(events.next(), 0).value();
-          if (root.span().end() > root.span().start()) {
-            documents.add(root);
-          }
+      if (events.next().getEventId() == Event.ID.DocumentStart) {
+        anchors.clear();
+        Value root = node(events.next(), 0).value();
+        if (root.span().end() > root.span().start()) {
+          documents.add(root);
         }
-        default -> {}
       }
     }
     return documents;
@@ -155,11 +150,10 @@ final class YamlReader {
     if (target == null) {
       String name = "*" + alias.getAlias().getValue();
       throw new FormatException(
-          Problem.at(
-              span,
-              openAnchors.contains(alias.getAlias())
-                  ? "The alias " + name + " is recursive."
-                  : "Undefined alias " + name + "."));
+          span,
+          openAnchors.contains(alias.getAlias())
+              ? "The alias " + name + " is recursive."
+              : "Undefined alias " + name + ".");
     }
     count.add(target.size(), depth + target.depth(), span);
     count.addChars(target.chars(), span);
@@ -221,7 +215,7 @@ final class YamlReader {
       return scalar.text();
     }
     throw new FormatException(
-        Problem.at(span(event), "A key must be a scalar. Quote text that starts with '[' or '{'."));
+        span(event), "A key must be a scalar. Quote text that starts with '[' or '{'.");
   }
 
   private static void merge(Value value, Span span, List<Mapping> into) {
@@ -229,23 +223,19 @@ final class YamlReader {
     for (Value element : values) {
       if (!(element instanceof Mapping mapping)) {
         throw new FormatException(
-            Problem.at(span, "The merge key << takes a mapping or a sequence of mappings."));
+            span, "The merge key << takes a mapping or a sequence of mappings.");
       }
       into.add(mapping);
     }
   }
 
   private Span span(Event event) {
-    int start = event.getStartMark().map(this::offset).orElseThrow();
+    int start = event.getStartMark().map(Mark::getIndex).map(this::offset).orElseThrow();
     return source.span(start, end(event));
   }
 
   private int end(Event event) {
-    return event.getEndMark().map(this::offset).orElseThrow();
-  }
-
-  private int offset(Mark mark) {
-    return offset(mark.getIndex());
+    return event.getEndMark().map(Mark::getIndex).map(this::offset).orElseThrow();
   }
 
   /** Converts the parser's code point index to a char offset. */

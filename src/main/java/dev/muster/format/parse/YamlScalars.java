@@ -3,7 +3,6 @@ package dev.muster.format.parse;
 import dev.muster.format.FormatException;
 import dev.muster.format.NumberLiterals;
 import dev.muster.format.ParseStrings;
-import dev.muster.format.Problem;
 import dev.muster.format.Span;
 import dev.muster.format.Value.Scalar;
 import dev.muster.format.Value.ScalarType;
@@ -54,10 +53,9 @@ public final class YamlScalars {
             || (tagged == ScalarType.DECIMAL && plain == ScalarType.INTEGER);
     if (!matches) {
       throw new FormatException(
-          Problem.at(
-              span,
-              "The value '%s' does not match its tag, %s."
-                  .formatted(ParseStrings.shorten(event.getValue()), tagged)));
+          span,
+          "The value '%s' does not match its tag, %s."
+              .formatted(ParseStrings.shorten(event.getValue()), tagged));
     }
     return tagged;
   }

@@ -56,12 +56,7 @@ final class Coercion {
   }
 
   private static boolean contains(JsonNode expected, JsonNode literal) {
-    for (JsonNode allowed : expected) {
-      if (valueEquals(allowed, literal)) {
-        return true;
-      }
-    }
-    return false;
+    return expected.valueStream().anyMatch(allowed -> valueEquals(allowed, literal));
   }
 
   private static boolean valueEquals(JsonNode one, JsonNode other) {

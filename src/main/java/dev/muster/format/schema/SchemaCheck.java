@@ -13,7 +13,6 @@ import dev.muster.format.FormatLimits;
 import dev.muster.format.Value;
 import dev.muster.format.parse.Documents;
 import dev.muster.format.parse.ParserMessages;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -125,18 +124,15 @@ public final class SchemaCheck {
   }
 
   private static List<Violation> violations(Set<ValidationMessage> messages, Value root) {
-    List<Violation> violations = new ArrayList<>();
-    for (ValidationMessage message : messages) {
-      if (violations.size() == FormatLimits.PROBLEMS_MAX) {
-        break;
-      }
-      violations.add(
-          new Violation(
-              message.getInstanceLocation().toString(),
-              JsonTrees.line(root, message.getInstanceLocation(), message.getProperty()),
-              ParserMessages.of(message.getError())));
-    }
-    return violations;
+    return messages.stream()
+        .limit(FormatLimits.PROBLEMS_MAX)
+        .map(
+            message ->
+                new Violation(
+                    message.getInstanceLocation().toString(),
+                    JsonTrees.line(root, message.getInstanceLocation(), message.getProperty()),
+                    ParserMessages.of(message.getError())))
+        .toList();
   }
 
   /**

@@ -85,20 +85,15 @@ final class SchemaCompiler {
     }
     String id = declared.asText();
     String plain = id.endsWith("#") ? id.substring(0, id.length() - 1) : id;
-    return Arrays.stream(VersionFlag.values())
-        .filter(version -> version.getId().replace("#", "").equals(plain))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new FormatException(
-                    "The $schema '"
-                        + ParseStrings.shorten(id)
-                        + "' is not supported. Use one of "
-                        + supportedVersions()));
-  }
-
-  private static List<String> supportedVersions() {
-    return Arrays.stream(VersionFlag.values()).map(VersionFlag::getId).toList();
+    for (VersionFlag version : VersionFlag.values()) {
+      if (version.getId().replace("#", "").equals(plain)) {
+        return version;
+      }
+    }
+    List<String> supported = Arrays.stream(VersionFlag.values()).map(VersionFlag::getId).toList();
+    throw new FormatException(
+        "The $schema '%s' is not supported. Use one of %s"
+            .formatted(ParseStrings.shorten(id), supported));
   }
 
   private static JsonSchemaFactory factory(VersionFlag version) {

@@ -74,12 +74,9 @@ final class SchemaCycles {
 
   private List<JsonNode> inPlaceSubschemas(JsonNode schema) {
     List<JsonNode> all = new ArrayList<>();
-    JsonNode reference = schema.get("$ref");
-    if (reference != null && reference.isTextual()) {
-      JsonNode target = target(reference.asText());
-      if (!target.isMissingNode()) {
-        all.add(target);
-      }
+    JsonNode target = target(schema.path("$ref").asText(""));
+    if (!target.isMissingNode()) {
+      all.add(target);
     }
     for (String keyword : IN_PLACE_KEYWORDS) {
       JsonNode value = schema.get(keyword);

@@ -6,7 +6,9 @@ import dev.muster.format.FormatException;
 import dev.muster.format.ParseStrings;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -30,61 +32,54 @@ final class SchemaWalk {
   private final JsonNode root;
   private final Set<String> ids = new HashSet<>();
 
+  /** Deferred until every {@code $id} is known, because a reference may precede its target. */
+  private final List<Runnable> checks = new ArrayList<>();
+
   private SchemaWalk(JsonNode root) {
     this.root = root;
   }
 
   static void check(JsonNode root) {
     SchemaWalk walk = new SchemaWalk(root);
-    walk.visit(root, false);
-    walk.visit(root, true);
+    walk.visit(root);
+    walk.checks.forEach(Runnable::run);
   }
 
-  /** Visits a schema. The first pass collects {@code $id}s, and the second one checks. */
-  private void visit(JsonNode schema, boolean checking) {
+  private void visit(JsonNode schema) {
     if (schema.isArray()) {
-      schema.forEach(item -> visit(item, checking));
+      schema.forEach(item -> visit(item));
     }
     for (Map.Entry<String, JsonNode> member : schema.properties()) {
       String keyword = member.getKey();
       JsonNode value = member.getValue();
       if (value.isTextual()) {
-        visitString(keyword, value.asText(), checking);
+        visitString(keyword, value.asText());
       } else if (NAMED.contains(keyword)) {
-        value.properties().forEach(named -> visitNamed(keyword, named, checking));
+        value.properties().forEach(named -> visitNamed(keyword, named));
       } else if (!DATA.contains(keyword)) {
-        visit(value, checking);
+        visit(value);
       }
     }
   }
 
-  private void visitNamed(String keyword, Map.Entry<String, JsonNode> named, boolean checking) {
-    if (checking && keyword.equals("patternProperties")) {
-      Patterns.compile(named.getKey());
+  private void visitNamed(String keyword, Map.Entry<String, JsonNode> named) {
+    if (keyword.equals("patternProperties")) {
+      checks.add(() -> Patterns.compile(named.getKey()));
     }
-    visit(named.getValue(), checking);
+    visit(named.getValue());
   }
 
-  private void visitString(String keyword, String value, boolean checking) {
+  private void visitString(String keyword, String value) {
     switch (keyword) {
       case "$id", "id" -> ids.add(value);
-      case "pattern" -> {
-        if (checking) {
-          Patterns.compile(value);
-        }
-      }
-      case "$ref", "$dynamicRef", "$recursiveRef" -> {
-        if (checking) {
-          checkReference(value);
-        }
-      }
+      case "pattern" -> checks.add(() -> Patterns.compile(value));
+      case "$ref", "$dynamicRef", "$recursiveRef" -> checks.add(() -> checkReference(value));
       default -> {}
     }
   }
 
   private void checkReference(String reference) {
-    boolean local = reference.startsWith("#");
-    if (!local) {
+    if (!reference.startsWith("#")) {
       String resource = reference.replaceFirst("#.*", "");
       boolean embedded =
           ids.stream()

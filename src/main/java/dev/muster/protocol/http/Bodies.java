@@ -175,14 +175,11 @@ public final class Bodies {
         end -> {
           vertx.cancelTimer(timer);
           // Release the buffer: a long poll keeps the request alive for up to a minute.
-          request.handler(null);
-          request.endHandler(null);
-          request.exceptionHandler(null);
+          request.handler(null).endHandler(null).exceptionHandler(null);
 
           emitter.complete(body.getBytes());
         });
-    String expect = request.getHeader(HttpHeaderNames.EXPECT);
-    if (expect != null && expect.equalsIgnoreCase("100-continue")) {
+    if ("100-continue".equalsIgnoreCase(request.getHeader(HttpHeaderNames.EXPECT))) {
       request.response().writeContinue();
     }
     request.resume();

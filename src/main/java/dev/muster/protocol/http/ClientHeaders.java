@@ -1,6 +1,5 @@
 package dev.muster.protocol.http;
 
-import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.subscription.ClientIdentity;
 import io.vertx.ext.web.RoutingContext;
@@ -20,24 +19,19 @@ public final class ClientHeaders {
   public static @Nullable String name(RoutingContext context) {
     String name = Headers.single(context, NAME);
     if (name != null && !ClientIdentity.isName(name)) {
-      throw invalid(NAME, "must be a client name: " + ClientIdentity.NAME_RULE);
+      throw Headers.invalid(NAME, "must be a client name: " + ClientIdentity.NAME_RULE);
     }
     return name;
   }
 
   public static Map<String, String> labels(RoutingContext context) {
     String labels = Headers.single(context, LABELS);
-    return labels == null ? Map.of() : parse(labels, rule -> invalid(LABELS, rule));
+    return labels == null ? Map.of() : parse(labels, rule -> Headers.invalid(LABELS, rule));
   }
 
   /** Parses the {@code labels} query parameter, such as {@code team=pay,zone=eu}. */
   public static SortedMap<String, String> labelsParameter(String text) {
     return parse(text, rule -> MusterException.invalidParameter("labels", rule));
-  }
-
-  private static MusterException invalid(String header, String rule) {
-    return new MusterException(ErrorCode.INVALID_HEADER, "The " + header + " header " + rule + ".")
-        .with("header", header);
   }
 
   private static SortedMap<String, String> parse(

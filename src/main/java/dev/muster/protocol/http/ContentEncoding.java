@@ -38,11 +38,7 @@ final class ContentEncoding {
     if (contentType == null || bytes < BYTES_MIN) {
       return false;
     }
-    int parameters = contentType.indexOf(';');
-    String type =
-        (parameters < 0 ? contentType : contentType.substring(0, parameters))
-            .trim()
-            .toLowerCase(Locale.ROOT);
+    String type = MediaTypes.withoutParameters(contentType);
     return type.startsWith("text/")
         || TYPES.contains(type)
         || type.endsWith("+json")

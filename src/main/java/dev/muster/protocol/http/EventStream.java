@@ -117,10 +117,6 @@ public final class EventStream {
     }
   }
 
-  private void pull() {
-    awaitChanges(source.changes(after));
-  }
-
   private void awaitChanges(CompletableFuture<Changes> future) {
     changes = future;
     var unused =
@@ -194,7 +190,7 @@ public final class EventStream {
     if (!hasSentId) {
       write(bookmark(after)); // All missed changes were filtered out.
     }
-    pull();
+    awaitChanges(source.changes(after));
   }
 
   private List<Event> nextRevision() {
@@ -294,7 +290,6 @@ public final class EventStream {
     }
   }
 
-  /** Encodes the data of an event. */
   public static String json(Object data) {
     return new String(
         data instanceof byte[] encoded ? encoded : Json.encode(data), StandardCharsets.UTF_8);

@@ -32,11 +32,14 @@ public final class Headers {
     }
     List<String> values = context.request().headers().getAll(name);
     if (values.size() > 1) {
-      throw new MusterException(
-              ErrorCode.INVALID_HEADER, "The " + name + " header was sent more than once.")
-          .with("header", name.toString());
+      throw invalid(name.toString(), "was sent more than once");
     }
     return value;
+  }
+
+  static MusterException invalid(String header, String rule) {
+    return new MusterException(ErrorCode.INVALID_HEADER, "The " + header + " header " + rule + ".")
+        .with("header", header);
   }
 
   /** Returns the revision in a header, or -1 if it was not sent. */
@@ -47,10 +50,7 @@ public final class Headers {
     }
     long revision = Numbers.parseNonNegative(value);
     if (revision < 0) {
-      throw new MusterException(
-              ErrorCode.INVALID_HEADER,
-              "The " + name + " header must be a revision (a non-negative integer, digits only).")
-          .with("header", name);
+      throw invalid(name, "must be a revision (a non-negative integer, digits only)");
     }
     return revision;
   }
@@ -124,11 +124,9 @@ public final class Headers {
         types.add(MediaType.WILDCARD_TYPE);
         MediaTypeHelper.sortByWeight(types);
       } catch (RuntimeException malformed) {
-        throw new MusterException(
-                ErrorCode.INVALID_HEADER,
-                "The Accept header must be a list of media types, for example"
-                    + " 'application/json, text/plain;q=0.5'.")
-            .with("header", "Accept");
+        throw invalid(
+            "Accept",
+            "must be a list of media types, for example 'application/json, text/plain;q=0.5'");
       }
     }
   }

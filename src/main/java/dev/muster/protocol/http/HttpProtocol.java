@@ -18,7 +18,6 @@ public interface HttpProtocol {
   /** Returns the prefix of the protocol's paths, such as {@code /api/}. The longest match wins. */
   String basePath();
 
-  /** Returns whether a path belongs to the protocol. */
   default boolean owns(String path) {
     return path.startsWith(basePath());
   }

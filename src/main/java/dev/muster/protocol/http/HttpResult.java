@@ -36,6 +36,10 @@ public record HttpResult(
   public static final String JSON = "application/json";
   public static final String PROBLEM_JSON = "application/problem+json";
 
+  private static final byte[] LINE_END = {'\n'};
+  private static final List<String> CONTENT_HEADERS =
+      List.of("X-Content-Type-Options", "nosniff", "Content-Security-Policy", "sandbox");
+
   public static HttpResult of(int status) {
     return new HttpResult(status, -1, -1, null, List.of(), null, null, null);
   }
@@ -103,17 +107,12 @@ public record HttpResult(
 
   /** Sets pre-encoded JSON that many responses share. The array is not copied. */
   public HttpResult withJson(byte[] json) {
-    return with(JSON, line(json), Bytes.wrap(json));
+    return with(JSON, wrap(json, LINE_END), Bytes.wrap(json));
   }
 
   /** Sets a JSON body with a trailing newline, so that a shell prompt starts on its own line. */
   public HttpResult withJson(String type, byte[] json) {
-    return withBody(type, line(json));
-  }
-
-  @SuppressWarnings("deprecation") // See wrap().
-  private static Buffer line(byte[] json) {
-    return Buffer.buffer(Unpooled.wrappedBuffer(json, LINE_END));
+    return withBody(type, wrap(json, LINE_END));
   }
 
   public HttpResult withJson(Object value) {
@@ -140,11 +139,6 @@ public record HttpResult(
     return new HttpResult(status, revision, etag, newContentType, headers, null, null, newStream);
   }
 
-  private static final byte[] LINE_END = {'\n'};
-
-  private static final List<String> CONTENT_HEADERS =
-      List.of("X-Content-Type-Options", "nosniff", "Content-Security-Policy", "sandbox");
-
   private static List<String> concat(List<String> first, List<String> second) {
     List<String> all = new ArrayList<>(first);
     all.addAll(second);
@@ -152,7 +146,7 @@ public record HttpResult(
   }
 
   @SuppressWarnings("deprecation") // No other public API avoids a copy.
-  private static Buffer wrap(byte[] bytes) {
-    return Buffer.buffer(Unpooled.wrappedBuffer(bytes));
+  private static Buffer wrap(byte[]... parts) {
+    return Buffer.buffer(Unpooled.wrappedBuffer(parts));
   }
 }

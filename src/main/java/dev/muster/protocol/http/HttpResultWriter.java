@@ -42,6 +42,9 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
   private static final AttributeKey<Boolean> CLOSING =
       AttributeKey.valueOf(HttpResultWriter.class, "closing");
 
+  /** Long enough for the client to read the response before the connection is reset. */
+  private static final long CLOSE_MILLIS = 200;
+
   @Override
   public boolean isWriteable(
       Class<?> type,
@@ -259,9 +262,6 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
       response.putHeader(HttpHeaderNames.ETAG, EntityTag.gzipText(result.etag()));
     }
   }
-
-  /** Long enough for the client to read the response before the connection is reset. */
-  private static final long CLOSE_MILLIS = 200;
 
   private static boolean leavesBodyUnread(HttpServerRequest request, HttpResult result) {
     return result.status() == ErrorCode.BODY_TOO_LARGE.status()

@@ -2,6 +2,7 @@ package dev.muster.protocol.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -128,11 +129,8 @@ public final class Json {
   /** Converts a decoding failure to an error that names the field but no Java class. */
   public static MusterException problem(IOException error) {
     if (error instanceof SurrogateCheck.UnpairedSurrogateException unpaired) {
-      String field = field(unpaired);
-      return new MusterException(
-              ErrorCode.INVALID_FIELD,
-              "The field '" + field + "' is invalid: " + unpaired.getOriginalMessage() + ".")
-          .with("field", field);
+
+      return invalidField(field(unpaired), "is invalid: " + unpaired.getOriginalMessage());
     }
     if (error instanceof UnrecognizedPropertyException unknown) {
       String field = field(unknown);
@@ -157,24 +155,23 @@ public final class Json {
             || mapping.getCause() instanceof InputCoercionException)) { // The number is too large.
       String field = field(mapping);
       if (!field.isEmpty()) {
-        return new MusterException(
-                ErrorCode.INVALID_FIELD,
-                "The field '" + field + "' must be " + expectedType(mapping) + ".")
-            .with("field", field);
+        return invalidField(field, "must be " + expectedType(mapping));
       }
     }
     if (error instanceof JsonProcessingException processing) {
+      JsonLocation at = processing.getLocation();
       String location =
-          processing.getLocation() == null || processing.getLocation().getLineNr() < 1
+          at == null || at.getLineNr() < 1
               ? ""
-              : " (line "
-                  + processing.getLocation().getLineNr()
-                  + ", column "
-                  + processing.getLocation().getColumnNr()
-                  + ")";
+              : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
       return new MusterException(ErrorCode.INVALID_JSON, firstLine(processing) + location);
     }
     return new MusterException(ErrorCode.INVALID_JSON, "The request body is not valid UTF-8 JSON.");
+  }
+
+  private static MusterException invalidField(String field, String rule) {
+    return new MusterException(ErrorCode.INVALID_FIELD, "The field '" + field + "' " + rule + ".")
+        .with("field", field);
   }
 
   /** Returns the field's path, such as {@code metadata.zone} or {@code tags[2]}. */
@@ -190,7 +187,6 @@ public final class Json {
     return SurrogateCheck.sanitize(text.toString());
   }
 
-  /** Describes the field's expected type. */
   private static String expectedType(JsonMappingException error) {
     Class<?> type =
         error instanceof MismatchedInputException mismatch ? mismatch.getTargetType() : null;

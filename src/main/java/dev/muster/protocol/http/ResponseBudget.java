@@ -40,7 +40,8 @@ final class ResponseBudget extends ChannelOutboundHandlerAdapter {
     boolean isReading = context.channel().isWritable();
     if (isReading && length <= EXEMPT_BYTES) {
       var unused = context.write(message, promise);
-    } else if (UNSENT.get() < Heap.UNSENT_BYTES) { // So one response of any size fits.
+    } else if (UNSENT.get()
+        < Heap.UNSENT_BYTES) { // Checked before adding, so any one response fits.
       long bytes = length + OVERHEAD_BYTES;
       UNSENT.addAndGet(bytes);
       var unused =

@@ -144,7 +144,7 @@ public class SingleSignOn {
   }
 
   private static Step toDashboard(RoutingContext context, SecurityIdentity identity) {
-    Cookies.clearSession(context); // It would take precedence.
+    Cookies.clearSession(context); // That cookie would take precedence over the sign-on.
     // A relative location keeps a proxy's path prefix.
     HttpResult redirect = HttpResult.of(303).withHeader("Location", "../../../");
     return new Step(redirect.withHeader("Cache-Control", "no-store"), names(identity));

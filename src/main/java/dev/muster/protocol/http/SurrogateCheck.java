@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.muster.format.ParseStrings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -42,15 +43,9 @@ public final class SurrogateCheck {
   }
 
   static String check(String text, @Nullable JsonParser parser) throws UnpairedSurrogateException {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (Character.isSurrogate(c)) {
-        boolean pair = i + 1 < text.length() && Character.isSurrogatePair(c, text.charAt(i + 1));
-        if (!pair) {
-          throw new UnpairedSurrogateException(parser, i, c);
-        }
-        i++;
-      }
+    int index = ParseStrings.indexOfUnpairedSurrogate(text);
+    if (index >= 0) {
+      throw new UnpairedSurrogateException(parser, index, text.charAt(index));
     }
     return text;
   }

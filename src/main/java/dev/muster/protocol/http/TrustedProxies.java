@@ -1,7 +1,5 @@
 package dev.muster.protocol.http;
 
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.format.selector.AddressRange;
 import io.netty.util.NetUtil;
 import io.vertx.core.MultiMap;
@@ -108,9 +106,7 @@ public final class TrustedProxies {
     }
     String value = header.split(",", 2)[0].strip();
     if (!format.matcher(value).matches()) {
-      throw new MusterException(
-              ErrorCode.INVALID_HEADER, "The " + name + " header must be " + expected + ".")
-          .with("header", name);
+      throw Headers.invalid(name, "must be " + expected);
     }
     return value;
   }

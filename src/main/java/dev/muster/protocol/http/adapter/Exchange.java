@@ -91,7 +91,6 @@ public final class Exchange {
     return value;
   }
 
-  /** Parses an integer parameter. */
   public long number(String name, long defaultValue) {
     String value = parameter(name, "");
     try {

@@ -52,7 +52,6 @@ public final class Endpoint {
     }
   }
 
-  /** Returns the endpoints of a resource class. */
   public static List<Endpoint> of(Class<?> resource) {
     List<Endpoint> endpoints = new ArrayList<>();
     for (Method method : resource.getDeclaredMethods()) {

@@ -50,7 +50,6 @@ final class OperationDocs {
     }
   }
 
-  /** Derives a HEAD operation from a GET. */
   static Operation head(Operation get) {
     APIResponses responses = OASFactory.createAPIResponses();
     get.getResponses().getAPIResponses().forEach(responses::addAPIResponse);

@@ -52,16 +52,7 @@ final class SharedComponents {
             .description("An API token. A node without authentication needs none"));
     components.addSchema("Problem", problem());
     ERRORS.forEach(
-        (status, description) ->
-            components.addResponse(
-                "Status" + status,
-                OASFactory.createAPIResponse()
-                    .description(description)
-                    .content(
-                        OASFactory.createContent()
-                            .addMediaType(
-                                HttpResult.PROBLEM_JSON,
-                                media(OASFactory.createSchema().ref("Problem"))))));
+        (status, description) -> components.addResponse("Status" + status, error(description)));
     components.addResponse(
         "Status304",
         withRevisionHeaders(
@@ -100,9 +91,16 @@ final class SharedComponents {
   }
 
   static APIResponse withRevisionHeaders(APIResponse response) {
-    List.of("Muster-Revision", "ETag")
-        .forEach(name -> response.addHeader(name, OASFactory.createHeader().ref(name)));
-    return response;
+    return response
+        .addHeader("Muster-Revision", OASFactory.createHeader().ref("Muster-Revision"))
+        .addHeader("ETag", OASFactory.createHeader().ref("ETag"));
+  }
+
+  private static APIResponse error(String description) {
+    MediaType problem = media(OASFactory.createSchema().ref("Problem"));
+    return OASFactory.createAPIResponse()
+        .description(description)
+        .content(OASFactory.createContent().addMediaType(HttpResult.PROBLEM_JSON, problem));
   }
 
   private static Schema problem() {
