@@ -69,7 +69,8 @@ final class ClusterMembers {
     }
     if (!names.contains(self)) {
       throw new IllegalArgumentException(
-          "muster.cluster.members must include this node, '%s' (muster.node.name), but lists only %s"
+          ("muster.cluster.members must include this node, '%s' (muster.node.name), but "
+                  + "lists only %s")
               .formatted(self, names));
     }
     Member localMember = members.get(names.indexOf(self));

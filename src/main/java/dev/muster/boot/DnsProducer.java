@@ -93,11 +93,10 @@ class DnsProducer {
       LOG.infof("Serving DNS for %s at %s port %d", settings.domain(), settings.address(), port);
     } catch (ExecutionException | TimeoutException failure) {
       throw new CannotStartException(
-          "Cannot listen for DNS on "
-              + endpoint
-              + ": "
-              + StartFailures.oneLine(failure.getCause() == null ? failure : failure.getCause())
-              + ". Check muster.dns.address and muster.dns.port.",
+          "Cannot listen for DNS on %s: %s. Check muster.dns.address and muster.dns.port."
+              .formatted(
+                  endpoint,
+                  StartFailures.oneLine(failure.getCause() == null ? failure : failure.getCause())),
           failure);
     }
   }

@@ -36,13 +36,10 @@ final class Exposure {
             .equalsIgnoreCase("disabled");
     if (!loopback && plain && !muster.insecure().plainHttp()) {
       throw new CannotStartException(
-          "quarkus.http.host="
-              + host
-              + " exposes plain HTTP to the network, so tokens and data could be intercepted."
-              + " Configure "
-              + TLS_HINT
-              + ". If the network or a proxy already protects the traffic, set"
-              + " muster.insecure.plain-http=true.",
+          ("quarkus.http.host=%s exposes plain HTTP to the network, so tokens and data could"
+                  + " be intercepted. Configure %s. If the network or a proxy already protects the "
+                  + "traffic, set muster.insecure.plain-http=true.")
+              .formatted(host, TLS_HINT),
           null);
     }
     if (muster.insecure().noTokens()) {

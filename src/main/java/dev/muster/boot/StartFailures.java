@@ -68,19 +68,18 @@ final class StartFailures {
 
   static CannotStartException httpPortInUse(String host, int port, Throwable cause) {
     return new CannotStartException(
-        "Cannot listen for HTTP on %s:%s (%s). Stop the process that uses the port (see 'ss -ltnp'), or change quarkus.http.port or quarkus.http.host."
+        ("Cannot listen for HTTP on %s:%s (%s). Stop the process that uses the port (see 'ss"
+                + " -ltnp'), or change quarkus.http.port or quarkus.http.host.")
             .formatted(host, port, oneLine(cause)),
         cause);
   }
 
   static CannotStartException raftPortInUse(String endpoint, Throwable cause, Throwable failure) {
     return new CannotStartException(
-        "Cannot listen for cluster members on "
-            + endpoint
-            + " ("
-            + oneLine(cause)
-            + "). Stop the process that uses the port (see 'ss -ltnp'), or correct"
-            + " muster.cluster.members (on all nodes) or muster.cluster.bind-address.",
+        ("Cannot listen for cluster members on %s (%s). Stop the process that uses the port "
+                + "(see 'ss -ltnp'), or correct muster.cluster.members (on all nodes) or "
+                + "muster.cluster.bind-address.")
+            .formatted(endpoint, oneLine(cause)),
         failure);
   }
 
@@ -103,24 +102,17 @@ final class StartFailures {
       }
       if (cause instanceof FileSystemException) {
         return new CannotStartException(
-            "Cannot use the data directory "
-                + directory
-                + " ("
-                + cause.getClass().getSimpleName()
-                + ": "
-                + oneLine(cause)
-                + "). Give the server's user write permission, or change muster.data.dir.",
+            ("Cannot use the data directory %s (%s: %s). Give the server's user write "
+                    + "permission, or change muster.data.dir.")
+                .formatted(directory, cause.getClass().getSimpleName(), oneLine(cause)),
             failure);
       }
     }
     if (failure instanceof IOException) {
       return new CannotStartException(
           Halt.Reason.DISK.exitCode(),
-          "Cannot read or write "
-              + directory
-              + " ("
-              + failure
-              + "). Check the disk, then restart the node.",
+          "Cannot read or write %s (%s). Check the disk, then restart the node."
+              .formatted(directory, failure),
           failure);
     }
     return failure instanceof IllegalStateException

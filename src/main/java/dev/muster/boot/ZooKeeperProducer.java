@@ -161,13 +161,8 @@ class ZooKeeperProducer {
         return false;
       }
       throw new CannotStartException(
-          "Cannot listen for ZooKeeper clients on "
-              + endpoint
-              + ": "
-              + StartFailures.oneLine(cause)
-              + ". Check "
-              + settings
-              + ".",
+          "Cannot listen for ZooKeeper clients on %s: %s. Check %s."
+              .formatted(endpoint, StartFailures.oneLine(cause), settings),
           failure);
     }
   }

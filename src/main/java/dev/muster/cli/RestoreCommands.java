@@ -24,12 +24,10 @@ record RestoreCommands(ConnectionOptions connection, Terminal terminal) {
     long revision = ClusterRestore.restore(BackupCommands.read(file, terminal), directory);
     terminal.result(
         ApiClient.JSON.createObjectNode().put("revision", revision),
-        "Restored "
-            + directory
-            + ". Revisions continue from "
-            + revision
-            + ". Start the node with all voters in muster.cluster.members and with"
-            + " muster.cluster.join=false. If you use secrets, it needs the same master keys.");
+        ("Restored %s. Revisions continue from %s. Start the node with all voters in "
+                + "muster.cluster.members and with muster.cluster.join=false. If you use secrets, it "
+                + "needs the same master keys.")
+            .formatted(directory, revision));
   }
 
   @Command(description = "Restore a namespace's items. Shows the differences first.")

@@ -14,17 +14,17 @@ public final class NumberLiterals {
 
   /** Returns the integer in canonical decimal form, without a plus sign or leading zeros. */
   public static String canonicalInteger(String digits, int radix, Span span) {
-    checkLength(digits, span);
-    return new BigInteger(digits, radix).toString();
+    return new BigInteger(checkLength(digits, span), radix).toString();
   }
 
-  public static void checkLength(String number, Span span) {
+  public static String checkLength(String number, Span span) {
     if (number.length() > FormatLimits.NUMBER_CHARS_MAX) {
       throw new FormatException(
           span,
           "A number of %s digits; %s are allowed."
               .formatted(number.length(), FormatLimits.NUMBER_CHARS_MAX));
     }
+    return number;
   }
 
   private NumberLiterals() {}

@@ -4,8 +4,8 @@ import dev.muster.format.FormatException;
 import dev.muster.format.SourceText;
 import dev.muster.format.parse.Document;
 import dev.muster.format.parse.PropertiesReader;
+import dev.muster.format.parse.PropertiesReader.Entry;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Sets or removes one key of a properties file and leaves all other bytes unchanged. */
@@ -13,10 +13,8 @@ final class PropertiesEditor {
   static String set(Document document, String key, String value) {
     String text = document.text();
     SourceText source = new SourceText(text);
-    List<Map<String, PropertiesReader.Entry>> documents = PropertiesReader.entries(source);
-    PropertiesReader.Entry entry =
-        documents.isEmpty() ? null : documents.get(document.index()).get(key);
-    if (entry == null) {
+    List<Entry> definitions = definitions(PropertiesReader.allEntries(source), document, key);
+    if (definitions.isEmpty()) {
       // The end of the file may belong to another document.
       int end = source.nextLineStart(document.root().span().end());
       return text.indexOf("---", end) < 0
@@ -26,6 +24,7 @@ final class PropertiesEditor {
               + source.lineTerminator()
               + text.substring(end);
     }
+    Entry entry = definitions.get(definitions.size() - 1);
     if (entry.value().equals(value)) {
       return text;
     }
@@ -41,20 +40,18 @@ final class PropertiesEditor {
   static Optional<String> remove(Document document, String key) {
     String text = document.text();
     SourceText source = new SourceText(text);
-    List<List<PropertiesReader.Entry>> documents = PropertiesReader.allEntries(source);
-    List<PropertiesReader.Entry> all =
-        documents.isEmpty() ? List.of() : documents.get(document.index());
-    List<PropertiesReader.Entry> removed =
-        all.stream().filter(entry -> entry.key().equals(key)).toList();
+    List<List<Entry>> documents = PropertiesReader.allEntries(source);
+    List<Entry> removed = definitions(documents, document, key);
     if (removed.isEmpty()) {
       return Optional.empty();
     }
-    int remaining = documents.size() - (removed.size() == all.size() ? 1 : 0);
+    boolean emptiesDocument = removed.size() == documents.get(document.index()).size();
+    int remaining = documents.size() - (emptiesDocument ? 1 : 0);
     // A comment that ends up next to a separator disables it. A blank line may keep them apart.
     for (boolean leavesBlankLine : List.of(false, true)) {
       StringBuilder prefix = new StringBuilder();
       int from = 0;
-      for (PropertiesReader.Entry entry : removed) {
+      for (Entry entry : removed) {
         prefix.append(text, from, source.lineStart(entry.keySpan().line()));
         from = leavesBlankLine ? entry.valueEnd() : source.nextLineStart(entry.valueEnd());
       }
@@ -65,6 +62,15 @@ final class PropertiesEditor {
     }
     throw new FormatException(
         "Removing this key would put a comment after a document separator and join two documents. Publish the whole file instead.");
+  }
+
+  private static List<Entry> definitions(
+      List<List<Entry>> documents, Document document, String key) {
+    return documents.isEmpty()
+        ? List.of()
+        : documents.get(document.index()).stream()
+            .filter(entry -> entry.key().equals(key))
+            .toList();
   }
 
   /** Formats a property as a line without a terminator. */

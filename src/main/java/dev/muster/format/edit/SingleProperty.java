@@ -117,13 +117,8 @@ public final class SingleProperty {
 
   private static FormatException notInPlace(String verb, String key, NotInPlaceException cause) {
     return new FormatException(
-        "The key '"
-            + ParseStrings.shorten(key)
-            + "' cannot be "
-            + verb
-            + " in place: "
-            + cause.getMessage()
-            + ". Publish the whole file instead.");
+        "The key '%s' cannot be %s in place: %s. Publish the whole file instead."
+            .formatted(ParseStrings.shorten(key), verb, cause.getMessage()));
   }
 
   private static String setInTree(Document document, String key, String value) {
@@ -171,11 +166,8 @@ public final class SingleProperty {
       int size = sequence.items().size();
       if (PropertyKey.index(path.rest()) != size) {
         throw new FormatException(
-            "Cannot add '"
-                + ParseStrings.shorten(key)
-                + "': the next index of the list is ["
-                + size
-                + "].");
+            "Cannot add '%s': the next index of the list is [%s]."
+                .formatted(ParseStrings.shorten(key), size));
       }
       editor.append(sequence, value);
       return Values.with(sequence, size, value);

@@ -119,10 +119,8 @@ final class JsonReader {
               ScalarType.INTEGER,
               NumberLiterals.canonicalInteger(parser.getText(), 10, start),
               start);
-      case VALUE_NUMBER_FLOAT -> {
-        NumberLiterals.checkLength(parser.getText(), start);
-        yield scalar(ScalarType.DECIMAL, parser.getText(), start);
-      }
+      case VALUE_NUMBER_FLOAT ->
+          scalar(ScalarType.DECIMAL, NumberLiterals.checkLength(parser.getText(), start), start);
       case VALUE_TRUE, VALUE_FALSE -> scalar(ScalarType.BOOLEAN, parser.getText(), start);
       case VALUE_NULL -> scalar(ScalarType.NULL, "", start);
       default -> throw new IllegalStateException("unexpected " + token);

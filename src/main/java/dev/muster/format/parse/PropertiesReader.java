@@ -88,12 +88,10 @@ public final class PropertiesReader {
     return new Mapping(members, false, documentSpan);
   }
 
-  /** Returns the winning entries of each non-empty document, or throws all problems found. */
-  public static List<Map<String, Entry>> entries(SourceText source) {
-    return allEntries(source).stream().map(PropertiesReader::byKey).toList();
-  }
-
-  /** Like {@link #entries}, but includes the definitions that a later one overrides. */
+  /**
+   * Returns the entries of each non-empty document, including those that a later one overrides, or
+   * throws all problems found.
+   */
   public static List<List<Entry>> allEntries(SourceText source) {
     return parse(source).documents();
   }
@@ -103,12 +101,6 @@ public final class PropertiesReader {
    */
   public static List<Problem> repeatedKeys(SourceText source) {
     return ParseLimit.call(source, () -> parse(source).repeatedKeys());
-  }
-
-  private static Map<String, Entry> byKey(List<Entry> document) {
-    Map<String, Entry> entries = new LinkedHashMap<>();
-    document.forEach(entry -> entries.put(entry.key(), entry));
-    return entries;
   }
 
   private static Parsed parse(SourceText source) {

@@ -70,10 +70,7 @@ public final class YamlScalars {
         String digits = hex || octal ? text.substring(2) : text;
         yield NumberLiterals.canonicalInteger(digits, hex ? 16 : octal ? 8 : 10, span);
       }
-      case DECIMAL -> {
-        NumberLiterals.checkLength(text, span);
-        yield text;
-      }
+      case DECIMAL -> NumberLiterals.checkLength(text, span);
       default -> text;
     };
   }

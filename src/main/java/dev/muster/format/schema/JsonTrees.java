@@ -57,12 +57,9 @@ final class JsonTrees {
     }
     if (value instanceof Sequence sequence) {
       ArrayNode array = NODES.arrayNode();
-      for (int i = 0; i < sequence.items().size(); i++) {
-        array.add(
-            node(
-                sequence.items().get(i),
-                childPointer(pointer, String.valueOf(i), replacements),
-                replacements));
+      for (Value item : sequence.items()) {
+        String itemPointer = childPointer(pointer, String.valueOf(array.size()), replacements);
+        array.add(node(item, itemPointer, replacements));
       }
       return array;
     }

@@ -41,11 +41,8 @@ final class SchemaCompiler {
   static JsonSchema compile(byte[] schema) {
     if (schema.length > FormatLimits.SCHEMA_BYTES_MAX) {
       throw new FormatException(
-          "The schema has "
-              + schema.length
-              + " bytes; "
-              + FormatLimits.SCHEMA_BYTES_MAX
-              + " are allowed.");
+          "The schema has %s bytes; %s are allowed."
+              .formatted(schema.length, FormatLimits.SCHEMA_BYTES_MAX));
     }
     JsonNode node = JsonTrees.of(Document.parse(Format.JSON, schema).root(), Map.of());
     if (!node.isObject() && !node.isBoolean()) {

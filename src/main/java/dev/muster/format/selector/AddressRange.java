@@ -38,13 +38,8 @@ public record AddressRange(InetAddress network, int prefixLength) {
       AddressRange range = new AddressRange(network, prefixLength);
       if (!range.masked().equals(network)) {
         throw new IllegalArgumentException(
-            "'"
-                + text
-                + "' has host bits set; did you mean "
-                + range.masked().getHostAddress()
-                + "/"
-                + prefixLength
-                + "?");
+            "'%s' has host bits set; did you mean %s/%s?"
+                .formatted(text, range.masked().getHostAddress(), prefixLength));
       }
       return range;
     } catch (NumberFormatException | UnknownHostException malformed) {
@@ -55,7 +50,7 @@ public record AddressRange(InetAddress network, int prefixLength) {
 
   /** Parses an IP literal without a DNS lookup. */
   public static InetAddress parseLiteral(String text) throws UnknownHostException {
-    if (!LITERAL.matcher(text).matches()) {
+    if (!isLiteral(text)) {
       throw new UnknownHostException(text);
     }
     return InetAddress.getByName(text);

@@ -32,11 +32,8 @@ final class SelectorParser {
     if (text.length() > Selector.LENGTH_MAX) {
       throw new SelectorException(
           Selector.LENGTH_MAX,
-          "the expression has "
-              + text.length()
-              + " characters; at most "
-              + Selector.LENGTH_MAX
-              + " are allowed");
+          "the expression has %s characters; at most %s are allowed"
+              .formatted(text.length(), Selector.LENGTH_MAX));
     }
     List<LabelRequirement> requirements = new ArrayList<>();
     if (atEnd()) {

@@ -188,11 +188,8 @@ public final class Bodies {
   private static MusterException timedOut(int bytes, long timeoutMillis) {
     return new MusterException(
             ErrorCode.BODY_TIMEOUT,
-            "The request body timed out after "
-                + timeoutMillis
-                + " ms, with "
-                + bytes
-                + " bytes received.")
+            "The request body timed out after %s ms, with %s bytes received."
+                .formatted(timeoutMillis, bytes))
         .with("maxMillis", timeoutMillis);
   }
 

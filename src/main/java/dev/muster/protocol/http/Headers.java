@@ -71,11 +71,8 @@ public final class Headers {
     if (seconds > RequestLimits.WAIT_SECONDS_MAX) {
       throw new MusterException(
               ErrorCode.WAIT_TOO_LONG,
-              "The wait time must be at most "
-                  + RequestLimits.WAIT_SECONDS_MAX
-                  + " seconds, not "
-                  + seconds
-                  + ". Repeat the request to wait longer.")
+              "The wait time must be at most %s seconds, not %s. Repeat the request to wait longer."
+                  .formatted(RequestLimits.WAIT_SECONDS_MAX, seconds))
           .with("value", seconds)
           .with("max", RequestLimits.WAIT_SECONDS_MAX);
     }

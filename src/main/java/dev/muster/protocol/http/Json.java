@@ -136,11 +136,8 @@ public final class Json {
       String field = field(unknown);
       return new MusterException(
               ErrorCode.UNKNOWN_FIELD,
-              "Unknown field '"
-                  + field
-                  + "'. Supported fields: "
-                  + unknown.getKnownPropertyIds()
-                  + ".")
+              "Unknown field '%s'. Supported fields: %s."
+                  .formatted(field, unknown.getKnownPropertyIds()))
           .with("field", field);
     }
     if (error instanceof StreamConstraintsException) {

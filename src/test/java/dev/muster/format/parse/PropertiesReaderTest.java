@@ -52,8 +52,8 @@ class PropertiesReaderTest {
     Properties java = new Properties();
     java.load(new StringReader(text));
     Map<String, String> actual = new HashMap<>();
-    PropertiesReader.entries(new SourceText(text))
-        .forEach(document -> document.forEach((key, entry) -> actual.put(key, entry.value())));
+    PropertiesReader.allEntries(new SourceText(text))
+        .forEach(document -> document.forEach(entry -> actual.put(entry.key(), entry.value())));
     assertEquals(java, actual, () -> text.replace("\n", "<LF>").replace("\r", "<CR>"));
   }
 
