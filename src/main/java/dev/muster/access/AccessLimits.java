@@ -1,5 +1,7 @@
 package dev.muster.access;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 
@@ -92,6 +94,14 @@ public final class AccessLimits {
   public static final int THROTTLE_ENTRIES_MAX = 20_000;
 
   private AccessLimits() {}
+
+  /** Fails if the number of existing tokens, users or roles leaves no space for another. */
+  public static void checkCount(String kind, int count, int max) {
+    if (count >= max) {
+      throw new MusterException(
+          ErrorCode.TOO_MANY_TOKENS, "The limit of " + max + " " + kind + " has been reached.");
+    }
+  }
 
   public static void checkDescription(String description) {
     Limits.atMost(

@@ -21,8 +21,7 @@ public final class AccessWrites {
 
   /**
    * Checks a precondition, and returns a guard that fails if the node changes before the commit.
-   *
-   * @param subject names the node in the error message
+   * The subject names the node in the error message.
    */
   public static Guard guard(
       Precondition precondition, String subject, Path path, @Nullable Node existing) {

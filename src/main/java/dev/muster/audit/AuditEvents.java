@@ -70,11 +70,7 @@ public final class AuditEvents {
     return attributes;
   }
 
-  /**
-   * Lists events, newest first.
-   *
-   * @param beforeId the last ID of the previous page, or empty for the first page
-   */
+  /** Lists the events before an id, newest first. An empty id starts at the newest event. */
   public static List<StoredEvent> newest(State state, String beforeId, int limit) {
     Node events = state.tree().find(PATH);
     if (events == null) {

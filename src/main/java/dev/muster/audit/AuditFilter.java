@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -29,8 +28,7 @@ public record AuditFilter(long sinceMillis, long untilMillis, Map<String, String
   public static final AuditFilter ALL = new AuditFilter(0, Long.MAX_VALUE, Map.of());
 
   public AuditFilter {
-    SortedMap<String, String> sorted = new TreeMap<>(fields);
-    fields = Collections.unmodifiableSortedMap(sorted);
+    fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
   }
 
   /**

@@ -50,11 +50,7 @@ final class AuditLine {
 
   private AuditLine() {}
 
-  /**
-   * Encodes a record, without a newline.
-   *
-   * @param previous the {@link #hash} of the preceding line, or empty for the first record
-   */
+  /** Encodes a record without a newline, given the preceding line's hash (empty for the first). */
   static String encode(AuditPosition position, AuditEntry entry, String previous) {
     StringWriter text = new StringWriter(512);
     try (JsonGenerator json = JSON.createGenerator(text)) {

@@ -49,18 +49,10 @@ public final class AuditLog implements AutoCloseable {
 
   private record QueuedEntry(AuditEntry entry, CompletableFuture<Void> written) {}
 
-  /**
-   * Old files are deleted when either limit is reached.
-   *
-   * @param bytes the total size of the files, excluding the newest
-   */
+  /** Old files are deleted at this age, or once all files but the newest exceed this size. */
   public record Retention(Duration time, long bytes) {}
 
-  /**
-   * Opens a node's log for appending, and creates the directory if necessary.
-   *
-   * @param clock returns epoch milliseconds
-   */
+  /** Opens or creates a node's log for appending. The clock returns epoch milliseconds. */
   public static AuditLog open(Path directory, String node, Retention retention, LongSupplier clock)
       throws IOException {
     AuditLog log = new AuditLog(directory, new AuditWriter(directory, node, retention, clock));

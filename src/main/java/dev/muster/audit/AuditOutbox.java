@@ -80,14 +80,11 @@ public final class AuditOutbox implements LeaderTask {
   }
 
   private static List<Change> put(AuditedOperation operation, AuditOutcome outcome) {
+    var attributes = AuditEvents.toAttributes(operation).plus(OUTCOME, outcome.name());
     return List.of(
         new Change.Ensure(PATH, NodeLifetime.persistent()),
         new Change.Create(
-            PATH.child(PREFIX),
-            Bytes.EMPTY,
-            AuditEvents.toAttributes(operation).plus(OUTCOME, outcome.name()),
-            NodeLifetime.persistent(),
-            true));
+            PATH.child(PREFIX), Bytes.EMPTY, attributes, NodeLifetime.persistent(), true));
   }
 
   @Override

@@ -5,12 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A search of one node's log.
- *
- * @param after the position to continue after, in the order of the search, or null to start at the
- *     beginning
- */
+/** A search of one node's log. It continues after a position, or starts over if that is null. */
 public record AuditQuery(
     AuditFilter filter, boolean newestFirst, @Nullable AuditPosition after, int limit) {
   boolean isAfterStart(AuditPosition position) {

@@ -7,7 +7,7 @@ import dev.muster.store.core.PlainText;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
@@ -41,21 +41,18 @@ public record AuditedOperation(
   public AuditedOperation {
     checkText("author", author, AUTHOR_BYTES_MAX);
     checkText(MESSAGE, message, MESSAGE_BYTES_MAX);
-    SortedMap<String, String> sorted = new TreeMap<>(facts);
-    facts = Collections.unmodifiableSortedMap(sorted);
+    facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
   }
 
   private static void checkText(String field, String text, int bytesMax) {
     Limits.atMost(
         "audit." + field, text.getBytes(StandardCharsets.UTF_8).length, bytesMax, "bytes");
     for (String line : field.equals(MESSAGE) ? text.split("\\r?\\n", -1) : new String[] {text}) {
-      PlainText.firstInvalidIndex(line)
-          .ifPresent(
-              fault -> {
-                throw new MusterException(
-                        ErrorCode.INVALID_PARAMETER, field + ": " + PlainText.describe(line, fault))
-                    .with("parameter", field);
-              });
+      OptionalInt fault = PlainText.firstInvalidIndex(line);
+      if (fault.isPresent()) {
+        String detail = field + ": " + PlainText.describe(line, fault.getAsInt());
+        throw new MusterException(ErrorCode.INVALID_PARAMETER, detail).with("parameter", field);
+      }
     }
   }
 }

@@ -34,13 +34,9 @@ record ChainHead(long number, String hash) {
 
   /** Returns the command that stores this as a node's checkpoint. */
   Command toCheckpointCommand(String node) {
-    return new Command.Transact(
-        List.of(),
-        List.of(
-            new Change.Ensure(PATH, NodeLifetime.persistent()),
-            new Change.Put(
-                PATH.child(node),
-                Bytes.EMPTY,
-                TreePMap.singleton(NUMBER, Long.toString(number)).plus(HASH, hash))));
+    var attributes = TreePMap.singleton(NUMBER, Long.toString(number)).plus(HASH, hash);
+    Change ensure = new Change.Ensure(PATH, NodeLifetime.persistent());
+    Change put = new Change.Put(PATH.child(node), Bytes.EMPTY, attributes);
+    return new Command.Transact(List.of(), List.of(ensure, put));
   }
 }

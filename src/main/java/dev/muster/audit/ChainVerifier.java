@@ -29,11 +29,7 @@ final class ChainVerifier {
     this.anchors = anchors;
   }
 
-  /**
-   * Verifies the whole log.
-   *
-   * @param checkpoint the cluster's checkpoint of this log, or null if there is none
-   */
+  /** Verifies the whole log, also against the cluster's checkpoint if there is one. */
   static ChainVerification verify(AuditWriter writer, @Nullable ChainHead checkpoint)
       throws IOException {
     for (int attemptsLeft = ATTEMPTS_MAX; ; attemptsLeft--) {

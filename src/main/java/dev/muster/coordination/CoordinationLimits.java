@@ -47,12 +47,7 @@ public final class CoordinationLimits {
 
   private CoordinationLimits() {}
 
-  /**
-   * Returns the name if it is valid.
-   *
-   * @param kind the kind of object, such as {@code lock}
-   * @throws MusterException if the name is invalid
-   */
+  /** Returns the name of an object of a kind such as {@code lock}, or fails if it is invalid. */
   public static String checkName(String kind, String name) {
     if (!NAME.matcher(name).matches()) {
       throw new MusterException(

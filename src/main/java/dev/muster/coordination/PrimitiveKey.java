@@ -14,13 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies a coordination primitive, stored at {@code
- * /muster/coordination/{namespace}/{collection}/{name}}. That node is a container: it is created on
- * first use and garbage-collected some time after it becomes empty.
+ * /muster/coordination/{namespace}/{collection}/{name}}, where the collection is for example {@code
+ * locks}. That node is a container: it is created on first use and garbage-collected some time
+ * after it becomes empty.
  *
  * <p>A write is guarded by the revision of the primitive's whole subtree. See {@code
  * docs/decisions/0010-coordination.md}.
- *
- * @param collection such as {@code locks}
  */
 public record PrimitiveKey(String namespace, String collection, String name) {
   public static final Path ROOT = NamespaceNodes.COORDINATION;
@@ -50,11 +49,7 @@ public record PrimitiveKey(String namespace, String collection, String name) {
     return parentPath(namespace, collection).child(name);
   }
 
-  /**
-   * Returns the primitive's node, or null if it is unused.
-   *
-   * @throws MusterException if the namespace does not exist
-   */
+  /** Returns the primitive's node, or null if it is unused. Fails if the namespace is missing. */
   public @Nullable Node find(State state) {
     if (!NamespaceNodes.exists(state, namespace)) {
       throw unknownNamespace();

@@ -7,12 +7,7 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Identifies a client.
- *
- * @param client the unique name that the client sent, or null if it is anonymous
- * @param agent the client's User-Agent header
- */
+/** Identifies a client by its unique name (null if it is anonymous), address and User-Agent. */
 public record ClientIdentity(@Nullable String client, String address, String agent) {
   /** Describes valid names, for error messages. */
   public static final String NAME_RULE =

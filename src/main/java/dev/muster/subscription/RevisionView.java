@@ -5,9 +5,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 
 /**
- * The current revisions that a scan compares clients with. A missing target has revision 0.
- *
- * @param node the name of this node
+ * The revisions on this node that a scan compares clients with. A missing target has revision 0.
  */
 record RevisionView(State state, ItemRevisions items, long nowMillis, String node) {
   /** Returns an item's revision or, for a prefix, the revision of the folder that contains it. */

@@ -41,37 +41,28 @@ public final class ClientCertificate {
     }
   }
 
-  /**
-   * Returns the certificate's principals: URIs first, then DNS names, then common names.
-   *
-   * @throws MusterException if the names cannot be parsed
-   */
+  /** Returns the URIs, DNS names and common names, in that order. Fails if they are unreadable. */
   public static List<Principal> principals(X509Certificate certificate) {
+    List<Principal> names = new ArrayList<>();
     try {
-      return read(certificate);
+      Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();
+      for (List<?> alternative : alternatives == null ? List.<List<?>>of() : alternatives) {
+        int type = (Integer) alternative.get(0);
+        if (type == URI || type == DNS) {
+          names.add(
+              new Principal(
+                  type == URI ? Principal.Kind.URI : Principal.Kind.DNS,
+                  String.valueOf(alternative.get(1))));
+        }
+      }
+      for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
+        if (part.getType().equalsIgnoreCase("CN")) {
+          names.add(new Principal(Principal.Kind.CN, String.valueOf(part.getValue())));
+        }
+      }
     } catch (CertificateParsingException | InvalidNameException unreadable) {
       throw new MusterException(
           ErrorCode.INVALID_TOKEN, "The names in the client certificate cannot be read.");
-    }
-  }
-
-  private static List<Principal> read(X509Certificate certificate)
-      throws CertificateParsingException, InvalidNameException {
-    List<Principal> names = new ArrayList<>();
-    Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();
-    for (List<?> alternative : alternatives == null ? List.<List<?>>of() : alternatives) {
-      int type = (Integer) alternative.get(0);
-      if (type == URI || type == DNS) {
-        names.add(
-            new Principal(
-                type == URI ? Principal.Kind.URI : Principal.Kind.DNS,
-                String.valueOf(alternative.get(1))));
-      }
-    }
-    for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
-      if (part.getType().equalsIgnoreCase("CN")) {
-        names.add(new Principal(Principal.Kind.CN, String.valueOf(part.getValue())));
-      }
     }
     names.sort(Comparator.comparing(Principal::kind));
     return names;

@@ -49,23 +49,13 @@ public record Principal(Kind kind, String name) {
     }
   }
 
-  /**
-   * Parses a principal.
-   *
-   * @throws MusterException if it is malformed
-   * @throws dev.muster.store.core.LimitExceededException if it is too long
-   */
+  /** Parses a principal, or fails if it is malformed or too long. */
   public static Principal parse(String text) {
-    Limits.atMost(
-        "access.holder",
-        text.getBytes(StandardCharsets.UTF_8).length,
-        AccessLimits.PRINCIPAL_BYTES_MAX,
-        "bytes");
+    int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+    Limits.atMost("access.holder", bytes, AccessLimits.PRINCIPAL_BYTES_MAX, "bytes");
     Optional<Kind> kind =
         Arrays.stream(Kind.values())
-            .filter(
-                candidate ->
-                    text.startsWith(candidate.prefix) && text.length() > candidate.prefix.length())
+            .filter(each -> text.startsWith(each.prefix) && !text.equals(each.prefix))
             .findFirst();
     boolean invalidZooKeeperName =
         text.startsWith(Kind.ZOOKEEPER.prefix) && !text.equals("zookeeper:anyone");

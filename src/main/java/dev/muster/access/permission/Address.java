@@ -12,9 +12,8 @@ import java.util.OptionalInt;
 
 /**
  * The address of a resource, such as {@code /namespaces/shop/configs/web}. An address covers itself
- * and everything below it. In a grant, a segment that ends in {@code *} matches by prefix.
- *
- * @param segments empty for the root
+ * and everything below it. In a grant, a segment that ends in {@code *} matches by prefix. The root
+ * has no segments.
  */
 public record Address(List<String> segments) {
   public static final Address ALL = new Address(List.of());
@@ -29,21 +28,13 @@ public record Address(List<String> segments) {
     return new Address(Arrays.asList(segments));
   }
 
-  /**
-   * Parses an address.
-   *
-   * @throws MusterException if it is malformed
-   * @throws dev.muster.store.core.LimitExceededException if it is too long
-   */
+  /** Parses an address, or fails if it is malformed or too long. */
   public static Address parse(String text) {
     if (text.equals("/")) {
       return ALL;
     }
-    Limits.atMost(
-        "access.address",
-        text.getBytes(StandardCharsets.UTF_8).length,
-        AccessLimits.ADDRESS_BYTES_MAX,
-        "bytes");
+    int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+    Limits.atMost("access.address", bytes, AccessLimits.ADDRESS_BYTES_MAX, "bytes");
     List<String> segments = Arrays.asList(text.split("/", -1));
     if (segments.size() < 2 || !segments.get(0).isEmpty()) {
       throw invalid(
@@ -53,12 +44,11 @@ public record Address(List<String> segments) {
     if (fault.isPresent()) {
       throw invalid("", "must be plain text: " + PlainText.describe(text, fault.getAsInt()));
     }
-    for (String segment : segments.subList(1, segments.size())) {
-      if (segment.isEmpty()) {
-        throw invalid(text, "must not contain an empty segment or end with a slash");
-      }
+    List<String> named = segments.subList(1, segments.size());
+    if (named.contains("")) {
+      throw invalid(text, "must not contain an empty segment or end with a slash");
     }
-    return new Address(segments.subList(1, segments.size()));
+    return new Address(named);
   }
 
   private static MusterException invalid(String text, String rule) {

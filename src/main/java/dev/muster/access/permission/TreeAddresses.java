@@ -35,11 +35,7 @@ public final class TreeAddresses {
     return new Address(address);
   }
 
-  /**
-   * Returns the address of the item whose encoded name is one segment of the path.
-   *
-   * @param namespaceIndex the index of the namespace segment, which the item's segment follows
-   */
+  /** Returns the address of the item whose encoded name follows the namespace at this index. */
   public static Address ofItem(List<String> path, int namespaceIndex) {
     return inNamespace(path, namespaceIndex, CONFIGS, expandItemName(path, namespaceIndex));
   }

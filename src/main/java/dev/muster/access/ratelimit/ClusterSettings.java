@@ -31,10 +31,10 @@ import org.pcollections.TreePMap;
 public final class ClusterSettings {
   private static final Path PATH = Path.of("/muster/settings");
 
-  private final OptimisticWriter steps;
+  private final OptimisticWriter writer;
 
-  public ClusterSettings(OptimisticWriter steps) {
-    this.steps = steps;
+  public ClusterSettings(OptimisticWriter writer) {
+    this.writer = writer;
   }
 
   /** A partial update. Omitted settings keep their values. */
@@ -70,7 +70,7 @@ public final class ClusterSettings {
   /** Applies an update together with its audit event, and returns the revision. */
   public CompletableFuture<Long> put(
       Update update, Precondition precondition, AuditedOperation event) {
-    return steps.run(
+    return writer.run(
         PATH,
         state -> {
           Node existing = find(state);

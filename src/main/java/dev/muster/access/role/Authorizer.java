@@ -54,16 +54,13 @@ public final class Authorizer {
       return new Decision(
           true, "Role '" + match.role + "' grants " + prefix + match.grant.on() + ".");
     }
+    String required = prefix + address;
+    String assigned = String.join(", ", identity.roles());
     return new Decision(
         false,
         identity.roles().isEmpty()
-            ? "No role is assigned, and " + prefix + address + " requires one."
-            : "None of the assigned roles ("
-                + String.join(", ", identity.roles())
-                + ") grants "
-                + prefix
-                + address
-                + ".");
+            ? "No role is assigned, and " + required + " requires one."
+            : "None of the assigned roles (" + assigned + ") grants " + required + ".");
   }
 
   private record Match(String role, Grant grant) {}

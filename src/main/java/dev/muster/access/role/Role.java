@@ -69,12 +69,9 @@ public record Role(
   }
 
   static Role of(String name, Node node) {
-    String lines = node.data().utf8();
+    List<Grant> grants = node.data().utf8().lines().map(Grant::parseLine).toList();
     return new Role(
-        name,
-        node.attributes().getOrDefault(DESCRIPTION, ""),
-        lines.isEmpty() ? List.of() : lines.lines().map(Grant::parseLine).toList(),
-        principals(node));
+        name, node.attributes().getOrDefault(DESCRIPTION, ""), grants, principals(node));
   }
 
   static List<Principal> principals(Node node) {

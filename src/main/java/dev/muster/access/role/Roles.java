@@ -18,8 +18,8 @@ import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteDecision;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 public final class Roles {
   public static final Path PATH = Path.of("/muster/access/roles");
 
-  private final OptimisticWriter steps;
+  private final OptimisticWriter writer;
 
-  public Roles(OptimisticWriter steps) {
-    this.steps = steps;
+  public Roles(OptimisticWriter writer) {
+    this.writer = writer;
   }
 
   public record Written(Role role, boolean created, long revision) {}
@@ -40,19 +40,16 @@ public final class Roles {
   /** Creates or replaces a role. The change applies at once to everyone who has the role. */
   public CompletableFuture<Written> put(
       Role role, Precondition precondition, AuditedOperation event) {
-    return steps.run(
+    return writer.run(
         PATH,
         state -> {
           requireCustomName(role.name());
           Path path = PATH.child(role.name());
-          Node all = state.tree().find(PATH);
-          Node existing = all == null ? null : all.child(role.name());
+          Node existing = state.tree().find(path);
           Guard unchanged =
               AccessWrites.guard(precondition, "the role '" + role.name() + "'", path, existing);
-          if (existing == null && all != null && all.children().size() >= AccessLimits.ROLES_MAX) {
-            throw new MusterException(
-                ErrorCode.TOO_MANY_TOKENS,
-                "The limit of " + AccessLimits.ROLES_MAX + " roles has been reached.");
+          if (existing == null) {
+            AccessLimits.checkCount("roles", nodes(state).size(), AccessLimits.ROLES_MAX);
           }
           List<Change> changes = new ArrayList<>();
           changes.add(new Change.Ensure(PATH, NodeLifetime.persistent()));
@@ -74,7 +71,7 @@ public final class Roles {
   /** Deletes a role. Fails if a token or user still has it. */
   public CompletableFuture<Long> delete(
       String name, Precondition precondition, AuditedOperation event) {
-    return steps.run(
+    return writer.run(
         PATH,
         state -> {
           requireCustomName(name);
@@ -137,11 +134,7 @@ public final class Roles {
     return node == null ? null : Role.of(name, node);
   }
 
-  /**
-   * Returns a role.
-   *
-   * @throws MusterException if it does not exist
-   */
+  /** Returns a role, or fails with {@link ErrorCode#UNKNOWN_ROLE}. */
   public static Role get(State state, String name) {
     Role role = find(state, name);
     if (role == null) {
@@ -165,13 +158,13 @@ public final class Roles {
 
   /** Returns all roles, the built-in ones first. */
   public static List<Role> all(State state) {
-    Node custom = state.tree().find(PATH);
-    return Stream.concat(
-            Role.BUILT_IN.stream(),
-            custom == null
-                ? Stream.of()
-                : custom.children().entrySet().stream()
-                    .map(role -> Role.of(role.getKey(), role.getValue())))
-        .toList();
+    List<Role> all = new ArrayList<>(Role.BUILT_IN);
+    nodes(state).forEach((name, node) -> all.add(Role.of(name, node)));
+    return List.copyOf(all);
+  }
+
+  private static Map<String, Node> nodes(State state) {
+    Node all = state.tree().find(PATH);
+    return all == null ? Map.of() : all.children();
   }
 }

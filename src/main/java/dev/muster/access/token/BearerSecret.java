@@ -9,12 +9,9 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bearer credential: a prefix, a name, an underscore and 160 random bits in hexadecimal. The
- * prefix lets scanners recognize leaked secrets. Only a SHA-256 digest is stored; 160 random bits
- * need neither a salt nor a slow hash.
- *
- * @param prefix identifies the kind of credential
- * @param name the name of the token or user
+ * A bearer credential: a prefix for its kind, the name of a token or user, an underscore and 160
+ * random bits in hexadecimal. The prefix lets scanners recognize leaked secrets. Only a SHA-256
+ * digest is stored; 160 random bits need neither a salt nor a slow hash.
  */
 public record BearerSecret(String prefix, String name, String random) {
   static final String TOKEN = "muster_";
@@ -45,8 +42,11 @@ public record BearerSecret(String prefix, String name, String random) {
   }
 
   public String digest() {
+    return sha256Hex(random.getBytes(StandardCharsets.UTF_8));
+  }
+
+  public static String sha256Hex(byte[] bytes) {
     try {
-      byte[] bytes = random.getBytes(StandardCharsets.UTF_8);
       return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (NoSuchAlgorithmException impossible) {
       throw new IllegalStateException(impossible); // Every JDK provides SHA-256.

@@ -45,15 +45,15 @@ public final class Tokens {
   private static final String DIGEST = "sha256";
 
   private final ReplicatedStore store;
-  private final OptimisticWriter steps;
+  private final OptimisticWriter writer;
   private final LongSupplier clock;
   private final SecureRandom random = new SecureRandom();
 
   private final LastUseRecorder lastUse;
 
-  public Tokens(ReplicatedStore store, OptimisticWriter steps, LongSupplier clock) {
+  public Tokens(ReplicatedStore store, OptimisticWriter writer, LongSupplier clock) {
     this.store = store;
-    this.steps = steps;
+    this.writer = writer;
     this.clock = clock;
     this.lastUse = new LastUseRecorder(store);
   }
@@ -68,11 +68,7 @@ public final class Tokens {
     return token.isExpired(clock.getAsLong());
   }
 
-  /**
-   * Authenticates a token against this node's state.
-   *
-   * @throws MusterException if the token is unknown, deleted or expired
-   */
+  /** Authenticates a token against this node's state. Fails if it is unknown or has expired. */
   public Token authenticate(String text) {
     BearerSecret secret = BearerSecret.parse(BearerSecret.TOKEN, text);
     if (secret == null) {
@@ -87,9 +83,8 @@ public final class Tokens {
   }
 
   /**
-   * Returns a token for a caller that has already proved its right to it in another way.
-   *
-   * @throws MusterException if the token does not exist or has expired
+   * Returns a token for a caller that has already proved its right to it in another way. Fails if
+   * the token does not exist or has expired.
    */
   public Token assume(String name) {
     Node node = store.local().tree().find(PATH.child(name));
@@ -153,29 +148,24 @@ public final class Tokens {
 
   public CompletableFuture<Created> create(Spec spec, AuditedOperation event) {
     BearerSecret secret = BearerSecret.create(BearerSecret.TOKEN, spec.name(), random);
-    return steps.run(PATH, state -> create(state, spec, secret, event));
+    return writer.run(PATH, state -> create(state, spec, secret, event));
   }
 
   private WriteDecision.Submit<Created> create(
       State state, Spec spec, BearerSecret secret, AuditedOperation event) {
-    Node all = state.tree().find(PATH);
+    NavigableMap<String, Node> all = nodes(state);
     List<Guard> guards = new ArrayList<>();
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Ensure(PATH, NodeLifetime.persistent()));
     long now = clock.getAsLong();
-    if (all != null) {
-      if (all.child(spec.name()) != null) {
-        throw new MusterException(
-            ErrorCode.ALREADY_EXISTS,
-            "Token '" + spec.name() + "' already exists. Delete it first or choose another name.");
-      }
-      int deleted = deleteExpired(all, now, changes);
-      if (all.children().size() - deleted >= AccessLimits.TOKENS_MAX) {
-        throw new MusterException(
-            ErrorCode.TOO_MANY_TOKENS,
-            "The limit of " + AccessLimits.TOKENS_MAX + " tokens has been reached.");
-      }
+    if (all.containsKey(spec.name())) {
+      throw new MusterException(
+          ErrorCode.ALREADY_EXISTS,
+          "Token '" + spec.name() + "' already exists. Delete it first or choose another name.");
     }
+    List<Change> expired = deleteExpired(all, now);
+    AccessLimits.checkCount("tokens", all.size() - expired.size(), AccessLimits.TOKENS_MAX);
+    changes.addAll(expired);
     for (String role : spec.roles()) {
       Roles.requireExists(state, role, guards);
     }
@@ -195,17 +185,14 @@ public final class Tokens {
         done -> new Created(token, secret.text(), done.revision()));
   }
 
-  /** Deletes a few tokens that expired long ago, and returns their number. */
-  private static int deleteExpired(Node all, long now, List<Change> changes) {
-    int before = changes.size();
-    all.children().entrySet().stream()
-        .filter(
-            token ->
-                Token.of(token.getKey(), token.getValue())
-                    .isExpired(now - AccessLimits.EXPIRED_RETENTION_MILLIS))
+  /** Returns the changes that delete a few tokens that expired long ago. */
+  private static List<Change> deleteExpired(Map<String, Node> all, long now) {
+    long cutoff = now - AccessLimits.EXPIRED_RETENTION_MILLIS;
+    return all.entrySet().stream()
+        .filter(token -> Token.of(token.getKey(), token.getValue()).isExpired(cutoff))
         .limit(10)
-        .forEach(token -> changes.add(new Change.Delete(PATH.child(token.getKey()))));
-    return changes.size() - before;
+        .<Change>map(token -> new Change.Delete(PATH.child(token.getKey())))
+        .toList();
   }
 
   /** Generates a secret for {@link #createFirst}, without storing it. */
@@ -234,7 +221,7 @@ public final class Tokens {
             "the first one",
             "",
             Map.of("roles", Role.ADMIN.name()));
-    return steps.run(
+    return writer.run(
         PATH,
         state -> {
           if (state.tree().find(PATH) != null) {
@@ -251,7 +238,7 @@ public final class Tokens {
 
   /** Deletes a token, which revokes it at once. */
   public CompletableFuture<Long> delete(String name, AuditedOperation event) {
-    return steps.run(
+    return writer.run(
         PATH,
         state -> {
           get(state, name);
@@ -261,11 +248,7 @@ public final class Tokens {
         });
   }
 
-  /**
-   * Returns a token.
-   *
-   * @throws MusterException if it does not exist
-   */
+  /** Returns a token, or fails with {@link ErrorCode#UNKNOWN_TOKEN}. */
   public static Token get(State state, String name) {
     Node node = Role.isValidName(name) ? state.tree().find(PATH.child(name)) : null;
     if (node == null) {

@@ -48,14 +48,10 @@ final class PasswordHash {
     }
     byte[] salt = Base64.getDecoder().decode(parts.group(4));
     byte[] expected = Base64.getDecoder().decode(parts.group(5));
-    byte[] actual =
-        hash(
-            password,
-            salt,
-            Integer.parseInt(parts.group(1)),
-            Integer.parseInt(parts.group(2)),
-            Integer.parseInt(parts.group(3)),
-            expected.length);
+    int kibibytes = Integer.parseInt(parts.group(1));
+    int passes = Integer.parseInt(parts.group(2));
+    int lanes = Integer.parseInt(parts.group(3));
+    byte[] actual = hash(password, salt, kibibytes, passes, lanes, expected.length);
     return MessageDigest.isEqual(expected, actual);
   }
 

@@ -86,11 +86,7 @@ final class Passwords {
     return run(() -> PasswordHash.create(normalize(password), random));
   }
 
-  /**
-   * Verifies a password.
-   *
-   * @param storedHash the stored hash, or null for an unknown user, which takes just as long
-   */
+  /** Verifies a password. An unknown user has a null hash, and takes just as long. */
   CompletableFuture<Boolean> matches(@Nullable String storedHash, String password) {
     // Normalizing a long text with many accents would take longer than hashing it.
     boolean validLength = password.length() <= 2 * AccessLimits.PASSWORD_CHARACTERS_MAX;
@@ -119,12 +115,7 @@ final class Passwords {
     return password.toString();
   }
 
-  /**
-   * Checks a password's strength.
-   *
-   * @throws MusterException if it consists mostly of the username and common fragments
-   * @throws dev.muster.store.core.LimitExceededException if it is too short or too long
-   */
+  /** Fails if a password is too short, too long, or mostly the username and common fragments. */
   static void checkStrength(String user, String password) {
     Limits.between(
         "access.password",

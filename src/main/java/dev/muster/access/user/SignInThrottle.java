@@ -25,10 +25,9 @@ final class SignInThrottle {
   }
 
   /**
-   * Starts an attempt. It counts as a failure until {@link #refund} is called, so that concurrent
-   * attempts cannot bypass the limit.
+   * Starts an attempt for a user, address or device. It counts as a failure until {@link #refund}
+   * is called, so that concurrent attempts cannot bypass the limit.
    *
-   * @param key the user, address or device
    * @throws TooManySignInsException if the delay has not passed; the attempt is then not counted
    */
   synchronized void begin(String key) {

@@ -42,7 +42,7 @@ public final class SignIns {
   private static final String EXPIRES = "ends";
 
   private final ReplicatedStore store;
-  private final OptimisticWriter steps;
+  private final OptimisticWriter writer;
   private final Passwords passwords;
   private final LongSupplier clock;
   private final SecureRandom random = new SecureRandom();
@@ -50,9 +50,9 @@ public final class SignIns {
   private final SignInThrottle byUser;
   private final SignInThrottle byAddress;
 
-  public SignIns(Users users, ReplicatedStore store, OptimisticWriter steps, LongSupplier clock) {
+  public SignIns(Users users, ReplicatedStore store, OptimisticWriter writer, LongSupplier clock) {
     this.store = store;
-    this.steps = steps;
+    this.writer = writer;
     this.passwords = users.passwords;
     this.clock = clock;
     this.lastUse = new LastUseRecorder(store);
@@ -60,12 +60,7 @@ public final class SignIns {
     this.byAddress = new SignInThrottle(AccessLimits.FREE_FAILURES_PER_ADDRESS, clock);
   }
 
-  /**
-   * The credentials of a sign-in attempt.
-   *
-   * @param address the client's network address
-   * @param device the device secret from an earlier sign-in, if any
-   */
+  /** A sign-in attempt from a network address, with any device secret from an earlier sign-in. */
   public record Attempt(String name, String password, String address, @Nullable String device) {
     /** Omits the password, so that it is safe to log. */
     @Override
@@ -106,11 +101,7 @@ public final class SignIns {
                     : openSession(attempt, storedHash, null));
   }
 
-  /**
-   * Changes a password, and replaces all the user's sessions with a new one.
-   *
-   * @param attempt holds the old password
-   */
+  /** Verifies the old password, stores the new one, and replaces all sessions with a new one. */
   public CompletableFuture<SignedIn> changePassword(
       Attempt attempt, String password, AuditedOperation event) {
     Passwords.checkStrength(attempt.name(), password);
@@ -203,11 +194,7 @@ public final class SignIns {
     return Arrays.asList(user.attributes().getOrDefault(AccessNodes.DEVICES, "").split(",", -1));
   }
 
-  /**
-   * A new password hash to store.
-   *
-   * @param event the audit event, or null if the same password was only rehashed
-   */
+  /** A password hash to store. It has no audit event if the same password was only rehashed. */
   private record NewHash(String hash, @Nullable AuditedOperation event) {}
 
   private CompletableFuture<SignedIn> openSession(
@@ -215,7 +202,7 @@ public final class SignIns {
     Path path = Users.PATH.child(attempt.name());
     BearerSecret secret = BearerSecret.create(BearerSecret.SIGN_IN, attempt.name(), random);
     BearerSecret newDevice = BearerSecret.create(BearerSecret.DEVICE, attempt.name(), random);
-    return steps.run(
+    return writer.run(
         path,
         state -> {
           Node user = Users.node(state, attempt.name());
@@ -270,13 +257,12 @@ public final class SignIns {
 
   /** Deletes expired sessions, and the least recently used ones if the user is at the limit. */
   private static List<Change> evictSessions(Path path, Node user, long now) {
-    List<Map.Entry<String, Node>> newest = new ArrayList<>(user.children().entrySet());
-    newest.removeIf(signIn -> isExpired(signIn.getValue(), now));
-    newest.sort(
-        Comparator.comparing(
-            (Map.Entry<String, Node> signIn) -> -signIn.getValue().stat().modifiedMillis()));
+    Comparator<Map.Entry<String, Node>> newestFirst =
+        Comparator.comparingLong(signIn -> -signIn.getValue().stat().modifiedMillis());
     List<String> retained =
-        newest.stream()
+        user.children().entrySet().stream()
+            .filter(signIn -> !isExpired(signIn.getValue(), now))
+            .sorted(newestFirst)
             .limit(AccessLimits.SESSIONS_PER_USER_MAX - 1L)
             .map(Map.Entry::getKey)
             .toList();
@@ -296,9 +282,7 @@ public final class SignIns {
   }
 
   /**
-   * Authenticates a session secret against this node's state.
-   *
-   * @throws MusterException if the session is unknown or has ended
+   * Authenticates a session secret against this node's state. Fails if it is unknown or expired.
    */
   public Identity authenticate(String text) {
     State state = store.local();
@@ -310,7 +294,7 @@ public final class SignIns {
     if (secret == null || user == null || signIn == null || isExpired(signIn, now)) {
       throw new MusterException(ErrorCode.INVALID_TOKEN, "Your session has ended. Sign in again.");
     }
-    lastUse.record(Users.PATH.child(secret.name()).child(digest), signIn, now);
+    lastUse.record(path(secret), signIn, now);
     return User.of(secret.name(), user).identity();
   }
 

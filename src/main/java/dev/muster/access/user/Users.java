@@ -41,12 +41,12 @@ public final class Users {
   static final String PASSWORD = "password";
 
   private final ReplicatedStore store;
-  private final OptimisticWriter steps;
+  private final OptimisticWriter writer;
   final Passwords passwords = new Passwords();
 
-  public Users(ReplicatedStore store, OptimisticWriter steps) {
+  public Users(ReplicatedStore store, OptimisticWriter writer) {
     this.store = store;
-    this.steps = steps;
+    this.writer = writer;
   }
 
   /**
@@ -81,11 +81,7 @@ public final class Users {
     }
   }
 
-  /**
-   * The result of a write.
-   *
-   * @param password the generated password, which cannot be read again, or null
-   */
+  /** The result of a write, with the password if one was generated. It cannot be read again. */
   public record Written(boolean created, @Nullable String password, long revision) {
     /** Omits the password, so that it is safe to log. */
     @Override
@@ -124,7 +120,7 @@ public final class Users {
       @Nullable String hash,
       @Nullable String generated,
       AuditedOperation event) {
-    return steps.run(
+    return writer.run(
         PATH,
         state -> {
           Path path = PATH.child(spec.name());
@@ -158,7 +154,7 @@ public final class Users {
           }
           List<Change> changes = new ArrayList<>();
           if (existing == null) {
-            checkUserLimit(state);
+            AccessLimits.checkCount("users", nodes(state).size(), AccessLimits.USERS_MAX);
             changes.add(new Change.Ensure(PATH, NodeLifetime.persistent()));
             changes.add(
                 new Change.Create(path, Bytes.EMPTY, attributes, NodeLifetime.persistent(), false));
@@ -174,15 +170,6 @@ public final class Users {
         });
   }
 
-  private static void checkUserLimit(State state) {
-    Node all = state.tree().find(PATH);
-    if (all != null && all.children().size() >= AccessLimits.USERS_MAX) {
-      throw new MusterException(
-          ErrorCode.TOO_MANY_TOKENS,
-          "The limit of " + AccessLimits.USERS_MAX + " users has been reached.");
-    }
-  }
-
   /** Returns the changes that end all of a user's sessions. */
   static List<Change> signOut(Path user, Node node) {
     return node.children().keySet().stream()
@@ -193,7 +180,7 @@ public final class Users {
   /** Deletes a user and ends the user's sessions. */
   public CompletableFuture<Long> delete(
       String name, Precondition precondition, AuditedOperation event) {
-    return steps.run(
+    return writer.run(
         PATH,
         state -> {
           get(state, name);
@@ -211,11 +198,7 @@ public final class Users {
     return Role.isValidName(name) ? state.tree().find(PATH.child(name)) : null;
   }
 
-  /**
-   * Returns a user.
-   *
-   * @throws MusterException if the user does not exist
-   */
+  /** Returns a user, or fails with {@link ErrorCode#UNKNOWN_USER}. */
   public static User get(State state, String name) {
     Node node = node(state, name);
     if (node == null) {

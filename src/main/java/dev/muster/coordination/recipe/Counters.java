@@ -36,15 +36,15 @@ public final class Counters {
 
   private static final String VALUE = "value";
 
-  private final OptimisticWriter steps;
+  private final OptimisticWriter writer;
 
-  public Counters(OptimisticWriter steps) {
-    this.steps = steps;
+  public Counters(OptimisticWriter writer) {
+    this.writer = writer;
   }
 
   /** Returns a copy that writes through another store, such as a fenced one. */
-  public Counters over(ReplicatedStore store) {
-    return new Counters(steps.withStore(store));
+  public Counters withStore(ReplicatedStore store) {
+    return new Counters(writer.withStore(store));
   }
 
   /** Returns a counter's key, or fails if the name is invalid. */
@@ -66,11 +66,7 @@ public final class Counters {
     }
   }
 
-  /**
-   * The result of a write.
-   *
-   * @param created whether {@link #set} created the counter; always false for {@link #add}
-   */
+  /** The result of a write. Only {@link #set} reports that it created the counter. */
   public record Update(long before, Counter after, boolean created, long revision) {}
 
   /** Reads a counter, or fails if the namespace does not exist. */
@@ -93,7 +89,7 @@ public final class Counters {
   public CompletableFuture<Update> add(PrimitiveKey key, long delta) {
     List<Change> changes = new ArrayList<>(key.ensureNode());
     changes.add(new Change.Add(valuePath(key), delta));
-    return steps
+    return writer
         .store()
         .submit(new Command.Transact(List.of(namespaceExists(key)), changes))
         .thenApply(
@@ -115,21 +111,16 @@ public final class Counters {
     if (rejection.reason() != RejectionReason.NUMBER_OVERFLOW) {
       return new RejectedException(rejection);
     }
-    return new MusterException(
-            ErrorCode.COUNTER_OVERFLOW,
-            "Counter '"
-                + key.name()
-                + "' is "
-                + rejection.actual()
-                + ". Adding "
-                + delta
-                + " would overflow a 64-bit integer.")
+    String detail =
+        "Counter '%s' is %s. Adding %s would overflow a 64-bit integer."
+            .formatted(key.name(), rejection.actual(), delta);
+    return new MusterException(ErrorCode.COUNTER_OVERFLOW, detail)
         .with(Map.of("value", rejection.actual(), "add", delta));
   }
 
   /** Sets a counter if the precondition holds. */
   public CompletableFuture<Update> set(PrimitiveKey key, long value, Precondition precondition) {
-    return steps.run(
+    return writer.run(
         key.path(),
         state -> {
           Counter before = of(state, key);
@@ -177,7 +168,7 @@ public final class Counters {
 
   /** Deletes a counter if the precondition holds, and returns the revision. Idempotent. */
   public CompletableFuture<Long> delete(PrimitiveKey key, Precondition precondition) {
-    return steps.run(
+    return writer.run(
         key.path(),
         state -> {
           Counter before = of(state, key);

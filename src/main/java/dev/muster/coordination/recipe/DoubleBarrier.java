@@ -38,7 +38,8 @@ public final class DoubleBarrier {
   private final List<Member> waiting = new ArrayList<>();
   private final int needed;
 
-  private DoubleBarrier(@Nullable Node node) {
+  /** Reads a double barrier from its node, which is null if the barrier is unused. */
+  public DoubleBarrier(@Nullable Node node) {
     this.node = node;
     long openTo = openTo(node);
     int roundSize = 0;
@@ -70,12 +71,7 @@ public final class DoubleBarrier {
 
   /** Reads a double barrier, or fails if the namespace does not exist. */
   public static DoubleBarrier of(State state, PrimitiveKey key) {
-    return of(key.find(state));
-  }
-
-  /** Reads a double barrier from its node, which is null if the barrier is unused. */
-  public static DoubleBarrier of(@Nullable Node node) {
-    return new DoubleBarrier(node);
+    return new DoubleBarrier(key.find(state));
   }
 
   public boolean isOpen() {

@@ -25,10 +25,10 @@ import java.util.concurrent.CompletableFuture;
 public final class DoubleBarriers {
   public static final String COLLECTION = "double-barriers";
 
-  private final OptimisticWriter steps;
+  private final OptimisticWriter writer;
 
-  public DoubleBarriers(OptimisticWriter steps) {
-    this.steps = steps;
+  public DoubleBarriers(OptimisticWriter writer) {
+    this.writer = writer;
   }
 
   /** Returns a double barrier's key, or fails if the name is invalid. */
@@ -54,23 +54,16 @@ public final class DoubleBarriers {
    */
   public record LeaveResult(long round, int remaining, long revision) {}
 
-  /**
-   * Enters the barrier and returns the member's status. Idempotent.
-   *
-   * @param needed the size of a round, including this member
-   */
+  /** Enters a round of {@code needed} members, including this one. Idempotent. */
   public CompletableFuture<MemberStatus> enter(PrimitiveKey key, long session, long needed) {
-    if (needed < 1 || needed > CoordinationLimits.BARRIER_MEMBERS_MAX) {
+    int max = CoordinationLimits.BARRIER_MEMBERS_MAX;
+    if (needed < 1 || needed > max) {
       throw new MusterException(
               ErrorCode.INVALID_MEMBERS,
-              "A double barrier must have 1 to "
-                  + CoordinationLimits.BARRIER_MEMBERS_MAX
-                  + " members, not "
-                  + needed
-                  + ".")
-          .with(Map.of("value", needed, "max", CoordinationLimits.BARRIER_MEMBERS_MAX));
+              "A double barrier must have 1 to " + max + " members, not " + needed + ".")
+          .with(Map.of("value", needed, "max", max));
     }
-    return steps.run(key.path(), state -> enter(state, key, session, (int) needed));
+    return writer.run(key.path(), state -> enter(state, key, session, (int) needed));
   }
 
   private static WriteDecision<MemberStatus> enter(
@@ -80,13 +73,8 @@ public final class DoubleBarriers {
     if (barrier.needed() > 0 && barrier.needed() != needed) {
       throw new MusterException(
               ErrorCode.MEMBERS_DIFFER,
-              "Double barrier '"
-                  + key.name()
-                  + "' is already in use with "
-                  + barrier.needed()
-                  + " members, not "
-                  + needed
-                  + ".")
+              "Double barrier '%s' is already in use with %s members, not %s."
+                  .formatted(key.name(), barrier.needed(), needed))
           .with(Map.of("needed", barrier.needed()));
     }
     if (barrier.isInside(session) || barrier.isWaiting(session)) {
@@ -130,17 +118,14 @@ public final class DoubleBarriers {
     int needed = barrier.needed();
     boolean admitted =
         waiting.subList(0, needed).stream().anyMatch(member -> member.session() == session);
+    int members = admitted ? needed : waiting.size() - needed;
     return Primitives.submit(
         state,
         key,
         List.of(barrier.open(key)),
         done ->
             new MemberStatus(
-                admitted,
-                admitted ? needed : waiting.size() - needed,
-                needed,
-                admitted ? done.revision() : 0,
-                done.revision()));
+                admitted, members, needed, admitted ? done.revision() : 0, done.revision()));
   }
 
   /**
@@ -148,7 +133,7 @@ public final class DoubleBarriers {
    * request that notices this calls the method.
    */
   public CompletableFuture<Boolean> open(PrimitiveKey key) {
-    return steps.run(
+    return writer.run(
         key.path(),
         state -> {
           DoubleBarrier barrier = DoubleBarrier.of(state, key);
@@ -185,7 +170,7 @@ public final class DoubleBarriers {
    * @param round the round to report on in that case, or 0 for the open round
    */
   public CompletableFuture<LeaveResult> leave(PrimitiveKey key, long session, long round) {
-    return steps.run(
+    return writer.run(
         key.path(),
         state -> {
           DoubleBarrier barrier = DoubleBarrier.of(state, key);

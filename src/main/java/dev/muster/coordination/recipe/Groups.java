@@ -30,10 +30,10 @@ import org.pcollections.TreePMap;
 public final class Groups {
   public static final String COLLECTION = "groups";
 
-  private final OptimisticWriter steps;
+  private final OptimisticWriter writer;
 
-  public Groups(OptimisticWriter steps) {
-    this.steps = steps;
+  public Groups(OptimisticWriter writer) {
+    this.writer = writer;
   }
 
   /** Returns a group's key, or fails if the name is invalid. */
@@ -81,15 +81,11 @@ public final class Groups {
         ErrorCode.UNKNOWN_MEMBER, "Group '" + key.name() + "' has no member '" + id + "'.");
   }
 
-  /**
-   * Adds a member or replaces its data. Idempotent.
-   *
-   * @throws dev.muster.store.core.LimitExceededException if the data is too large
-   */
+  /** Adds a member or replaces its data. Idempotent. Fails if the data is too large. */
   public CompletableFuture<JoinResult> join(PrimitiveKey key, String id, long session, Bytes data) {
     Path path = memberPath(key, id);
     Limits.atMost("member.data", data.length(), CoordinationLimits.MEMBER_DATA_BYTES_MAX, "bytes");
-    return steps.run(
+    return writer.run(
         key.path(),
         state -> {
           Member member = find(state, key, id);
@@ -139,23 +135,19 @@ public final class Groups {
 
   private static void requireOwner(PrimitiveKey key, Member member, long session) {
     if (member.session() != session) {
+      String owner = SessionId.format(member.session());
       throw new MusterException(
               ErrorCode.MEMBER_TAKEN,
-              "Member '"
-                  + member.id()
-                  + "' of group '"
-                  + key.name()
-                  + "' belongs to session "
-                  + SessionId.format(member.session())
-                  + ", which is still active.")
-          .with(Map.of("session", SessionId.format(member.session())));
+              "Member '%s' of group '%s' belongs to session %s, which is still active."
+                  .formatted(member.id(), key.name(), owner))
+          .with(Map.of("session", owner));
     }
   }
 
   /** Removes a member and returns the revision. Fails if the session does not own such a member. */
   public CompletableFuture<Long> leave(PrimitiveKey key, String id, long session) {
     Path path = memberPath(key, id);
-    return steps.run(
+    return writer.run(
         key.path(),
         state -> {
           requireOwner(key, get(state, key, id), session);

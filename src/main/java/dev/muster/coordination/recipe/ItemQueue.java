@@ -7,10 +7,9 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.session.SessionId;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -32,17 +31,13 @@ public final class ItemQueue {
   private final SortedMap<String, Node> items;
   private final SortedMap<String, Node> claims;
 
-  private ItemQueue(@Nullable Node node) {
+  /** Reads a queue from its node, which is null if the queue is unused. */
+  public ItemQueue(@Nullable Node node) {
     this.items = Primitives.children(node, ITEM);
     this.claims = Primitives.children(node, CONSUMER);
   }
 
-  /**
-   * An item.
-   *
-   * @param key sorts the items in queue order
-   * @param id the revision that created the item
-   */
+  /** An item. Keys sort in queue order, and the id is the revision that created the item. */
   public record Item(String key, long id, String contentType, Bytes content, long addedMillis) {
     static Item of(String name, Node node) {
       return new Item(
@@ -69,12 +64,7 @@ public final class ItemQueue {
 
   /** Reads a queue, or fails if the namespace does not exist. */
   public static ItemQueue of(State state, PrimitiveKey queue) {
-    return of(queue.find(state));
-  }
-
-  /** Reads a queue from its node, which is null if the queue is unused. */
-  public static ItemQueue of(@Nullable Node node) {
-    return new ItemQueue(node);
+    return new ItemQueue(queue.find(state));
   }
 
   public int length() {
@@ -86,14 +76,12 @@ public final class ItemQueue {
     return claims.size();
   }
 
-  /** Returns the items after a key in queue order, or all items for an empty key. */
-  public Collection<Map.Entry<String, Node>> itemsAfter(String after) {
-    return items.tailMap(ITEM + after + '\0').entrySet();
-  }
-
-  /** Decodes an entry of {@link #itemsAfter}. */
-  public static Item item(Map.Entry<String, Node> entry) {
-    return Item.of(entry.getKey(), entry.getValue());
+  /** Returns the items after a key in queue order. An empty key starts at the first item. */
+  public List<Item> itemsAfter(String after, int limit) {
+    return items.tailMap(ITEM + after + '\0').entrySet().stream()
+        .limit(limit)
+        .map(item -> Item.of(item.getKey(), item.getValue()))
+        .toList();
   }
 
   /** Returns the claims by item key. */
@@ -124,14 +112,13 @@ public final class ItemQueue {
     if (length() == held()) {
       return null;
     }
-    Set<String> held = new HashSet<>();
-    claims.values().forEach(claim -> held.add(ITEM + Claim.of(claim).key()));
-    for (Map.Entry<String, Node> item : items.entrySet()) {
-      if (!held.contains(item.getKey())) {
-        return Item.of(item.getKey(), item.getValue());
-      }
-    }
-    return null;
+    Set<String> held = claims().keySet();
+    return items.keySet().stream()
+        .map(name -> name.substring(ITEM.length()))
+        .filter(key -> !held.contains(key))
+        .findFirst()
+        .map(this::item)
+        .orElse(null);
   }
 
   /**

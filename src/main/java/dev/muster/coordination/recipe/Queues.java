@@ -30,15 +30,15 @@ import java.util.concurrent.CompletableFuture;
 public final class Queues {
   public static final String COLLECTION = "queues";
 
-  private final OptimisticWriter steps;
+  private final OptimisticWriter writer;
 
-  public Queues(OptimisticWriter steps) {
-    this.steps = steps;
+  public Queues(OptimisticWriter writer) {
+    this.writer = writer;
   }
 
   /** Returns a copy that writes through another store, such as a fenced one. */
-  public Queues over(ReplicatedStore store) {
-    return new Queues(steps.withStore(store));
+  public Queues withStore(ReplicatedStore store) {
+    return new Queues(writer.withStore(store));
   }
 
   /** Returns a queue's key, or fails if the name is invalid. */
@@ -49,14 +49,10 @@ public final class Queues {
   /** A claimed item, with the token that acknowledges it. */
   public record ClaimedItem(ItemQueue.Item item, long token, long revision) {}
 
-  /**
-   * Appends an item and returns its id, which is the revision that created it.
-   *
-   * @throws dev.muster.store.core.LimitExceededException if the content is too large
-   */
+  /** Appends an item and returns its id. Fails if the item is too large or the queue is full. */
   public CompletableFuture<Long> add(PrimitiveKey key, Bytes content, String contentType) {
     Limits.atMost("queue.item", content.length(), CoordinationLimits.QUEUE_ITEM_BYTES_MAX, "bytes");
-    return steps.run(
+    return writer.run(
         key.path(),
         state -> {
           ItemQueue queue = ItemQueue.of(state, key);
@@ -81,7 +77,7 @@ public final class Queues {
    * already holds an item gets it again, so a lost response is safe to retry.
    */
   public CompletableFuture<ClaimedItem> take(PrimitiveKey key, long session) {
-    return steps.run(
+    return writer.run(
         key.path(),
         state -> {
           ItemQueue queue = ItemQueue.of(state, key);
@@ -138,7 +134,7 @@ public final class Queues {
 
   private CompletableFuture<Long> releaseClaim(
       PrimitiveKey key, long session, long token, boolean keepItem) {
-    return steps.run(
+    return writer.run(
         key.path(),
         state -> {
           ItemQueue queue = ItemQueue.of(state, key);
@@ -158,17 +154,14 @@ public final class Queues {
 
   private static MusterException staleToken(
       PrimitiveKey key, long session, long token, long actual) {
+    String holds =
+        actual > 0
+            ? "now holds an item with token " + actual
+            : "holds no item. The item was already acknowledged or requeued";
     return new MusterException(
             ErrorCode.STALE_TOKEN,
-            "Token "
-                + token
-                + " of queue '"
-                + key.name()
-                + "' is stale: session "
-                + SessionId.format(session)
-                + (actual > 0
-                    ? " now holds an item with token " + actual + "."
-                    : " holds no item. The item was already acknowledged or requeued."))
+            "Token %s of queue '%s' is stale: session %s %s."
+                .formatted(token, key.name(), SessionId.format(session), holds))
         .with("token", token)
         .withActual(actual);
   }

@@ -6,6 +6,7 @@ import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.PlainText;
+import java.util.OptionalInt;
 
 /**
  * A session's request for permits of a synchronizer.
@@ -31,14 +32,12 @@ public record Claim(int permits, String note, Bytes data, long request) {
           ErrorCode.INVALID_PERMITS,
           "A claim must request at least one permit, not " + permits + ".");
     }
-    String text = note;
-    PlainText.firstInvalidIndex(note)
-        .ifPresent(
-            fault -> {
-              throw new MusterException(
-                  ErrorCode.INVALID_FIELD,
-                  "Invalid note: " + PlainText.describe(text, fault) + ".");
-            });
+    OptionalInt fault = PlainText.firstInvalidIndex(note);
+    if (fault.isPresent()) {
+      throw new MusterException(
+          ErrorCode.INVALID_FIELD,
+          "Invalid note: " + PlainText.describe(note, fault.getAsInt()) + ".");
+    }
     Limits.atMost(
         "claim.note", Bytes.utf8(note).length(), CoordinationLimits.NOTE_BYTES_MAX, "bytes");
     Limits.atMost("claim.data", data.length(), CoordinationLimits.PROCLAMATION_BYTES_MAX, "bytes");
@@ -55,13 +54,5 @@ public record Claim(int permits, String note, Bytes data, long request) {
   /** Returns a copy that belongs to another request. */
   public Claim withRequest(long newRequest) {
     return new Claim(permits, note, data, newRequest);
-  }
-
-  public static Claim exclusive() {
-    return of(ALL);
-  }
-
-  public static Claim shared() {
-    return of(SHARED);
   }
 }

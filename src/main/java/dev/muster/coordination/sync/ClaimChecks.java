@@ -28,13 +28,8 @@ final class ClaimChecks {
     if (claim.permits() > sync.capacity()) {
       throw new MusterException(
               ErrorCode.INVALID_PERMITS,
-              "The "
-                  + sync.key()
-                  + " has only "
-                  + sync.capacity()
-                  + " permits, so "
-                  + claim.permits()
-                  + " cannot be acquired.")
+              "The %s has only %s permits, so %s cannot be acquired."
+                  .formatted(sync.key(), sync.capacity(), claim.permits()))
           .with(Map.of("max", sync.capacity()));
     }
   }
@@ -67,13 +62,8 @@ final class ClaimChecks {
       SyncKey key, String verb, Map<String, Integer> existing, Map<String, Integer> requested) {
     return new MusterException(
         ErrorCode.CLAIM_DIFFERS,
-        "The session "
-            + verb
-            + " "
-            + describe(key, existing)
-            + ", but now requests "
-            + describe(key, requested)
-            + ". Release the existing claim first.");
+        "The session %s %s, but now requests %s. Release the existing claim first."
+            .formatted(verb, describe(key, existing), describe(key, requested)));
   }
 
   /**

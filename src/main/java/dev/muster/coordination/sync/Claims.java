@@ -40,10 +40,10 @@ import org.jspecify.annotations.Nullable;
 public final class Claims {
   private static final Logger LOG = Logger.getLogger(Claims.class);
 
-  private final OptimisticWriter steps;
+  private final OptimisticWriter writer;
 
-  public Claims(OptimisticWriter steps) {
-    this.steps = steps;
+  public Claims(OptimisticWriter writer) {
+    this.writer = writer;
   }
 
   /**
@@ -55,7 +55,7 @@ public final class Claims {
    */
   public CompletableFuture<ClaimStatus> claim(
       SortedMap<SyncKey, Claim> claims, long session, boolean wait) {
-    return step(claims.keySet(), state -> claim(state, claims, session, wait));
+    return write(claims.keySet(), state -> claim(state, claims, session, wait));
   }
 
   private WriteDecision<ClaimStatus> claim(
@@ -145,11 +145,9 @@ public final class Claims {
       if (holder != null) {
         tokens.put(key, holder.revision());
       } else if (waiter != null) {
-        int ahead = 0;
-        for (Contender other : sync.waiters()) {
-          ahead += other.revision() < waiter.revision() ? 1 : 0;
-        }
-        position = Math.max(position, ahead + 1);
+        long ahead =
+            sync.waiters().stream().filter(each -> each.revision() < waiter.revision()).count();
+        position = Math.max(position, (int) ahead + 1);
       } else {
         throw ClaimChecks.notHeld(key, session);
       }
@@ -190,7 +188,7 @@ public final class Claims {
       long session,
       @Nullable Long token,
       Function<State, List<Change>> auditChanges) {
-    return stepWithHandover(
+    return writeWithHandover(
         keys,
         (state, handOver) -> {
           Primitives.requireSession(state, session);
@@ -229,7 +227,7 @@ public final class Claims {
   public CompletableFuture<ClaimStatus> withdraw(
       Collection<SyncKey> keys, long session, long request) {
     CompletableFuture<Supplier<ClaimStatus>> withdrawn =
-        stepWithHandover(
+        writeWithHandover(
             keys,
             (state, handOver) -> {
               Primitives.requireSession(state, session);
@@ -277,7 +275,7 @@ public final class Claims {
    * learn that it holds the permits. Returns whether there was such a claim.
    */
   public CompletableFuture<Boolean> abandon(Collection<SyncKey> keys, long session, long request) {
-    return stepWithHandover(
+    return writeWithHandover(
         keys,
         (state, handOver) -> {
           SyncPlan plan = new SyncPlan(state);
@@ -307,7 +305,7 @@ public final class Claims {
    */
   public CompletableFuture<Long> proclaim(
       SyncKey key, long session, @Nullable Long token, Claim claim) {
-    return step(
+    return write(
         List.of(key),
         state -> {
           Primitives.requireSession(state, session);
@@ -332,7 +330,7 @@ public final class Claims {
   }
 
   public CompletableFuture<Long> configure(SyncKey key, SyncSettings settings) {
-    return step(
+    return write(
         List.of(key),
         state -> {
           SyncPlan plan = new SyncPlan(state);
@@ -348,7 +346,7 @@ public final class Claims {
 
   /** Deletes a synchronizer with its settings. Fails if it is in use. */
   public CompletableFuture<Long> delete(SyncKey key) {
-    return step(
+    return write(
         List.of(key),
         state -> {
           SyncPlan plan = new SyncPlan(state);
@@ -368,9 +366,9 @@ public final class Claims {
         });
   }
 
-  private <T> CompletableFuture<T> step(
+  private <T> CompletableFuture<T> write(
       Collection<SyncKey> keys, Function<State, WriteDecision<T>> decide) {
-    return steps.run(keys.iterator().next().path(), decide);
+    return writer.run(keys.iterator().next().path(), decide);
   }
 
   /**
@@ -379,9 +377,9 @@ public final class Claims {
    *
    * @param decide takes the state and whether to include the grants
    */
-  private <T> CompletableFuture<T> stepWithHandover(
+  private <T> CompletableFuture<T> writeWithHandover(
       Collection<SyncKey> keys, BiFunction<State, Boolean, WriteDecision<T>> decide) {
-    return step(keys, state -> decide.apply(state, true))
+    return write(keys, state -> decide.apply(state, true))
         .exceptionallyCompose(
             failure -> {
               Throwable cause =
@@ -392,7 +390,7 @@ public final class Claims {
                   cause instanceof RejectedException rejected
                       && rejected.rejection().reason() == RejectionReason.DATA_BUDGET;
               return full
-                  ? step(keys, state -> decide.apply(state, false))
+                  ? write(keys, state -> decide.apply(state, false))
                   : CompletableFuture.failedFuture(cause);
             });
   }
@@ -402,7 +400,7 @@ public final class Claims {
       State state, SyncPlan plan, Function<State, T> toResult) {
     return plan.isEmpty()
         ? new WriteDecision.Return<>(toResult.apply(state))
-        : submit(plan, done -> toResult.apply(steps.store().local()));
+        : submit(plan, done -> toResult.apply(writer.store().local()));
   }
 
   /** Submits a plan, and then starts the further grants that it has made possible. */
@@ -411,7 +409,7 @@ public final class Claims {
         plan.command(),
         done -> {
           Set<SyncKey> affected = new TreeSet<>(plan.readKeys());
-          State current = steps.store().local();
+          State current = writer.store().local();
           plan.addedSessions()
               .forEach(session -> affected.addAll(WaitForGraph.affectedKeys(current, session)));
           affected.forEach(this::grantNext);
@@ -420,20 +418,19 @@ public final class Claims {
   }
 
   private void grantNext(SyncKey key) {
-    State current = steps.store().local();
+    State current = writer.store().local();
     if (!canGrantNext(current, key)) {
       return;
     }
     var unused =
-        steps
+        writer
             .run(
                 key.path(),
                 state -> {
                   SyncPlan plan = new SyncPlan(state);
-                  if (!plan.grantNext(key)) {
-                    return new WriteDecision.Return<>(false);
-                  }
-                  return submit(plan, done -> true);
+                  return plan.grantNext(key)
+                      ? submit(plan, done -> true)
+                      : new WriteDecision.Return<>(false);
                 })
             .whenComplete(
                 (granted, failure) -> {

@@ -30,11 +30,7 @@ public final class FencedStore implements ReplicatedStore {
     this.fences = List.copyOf(fences);
   }
 
-  /**
-   * Proposes a command with the fence guards.
-   *
-   * @throws IllegalArgumentException if the command cannot have guards
-   */
+  /** Proposes a command with the fence guards. Throws if the command cannot have guards. */
   @Override
   public CompletableFuture<Applied> propose(Command command) {
     List<Guard> guards;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -232,29 +233,16 @@ final class SyncPlan {
   private boolean grant(SyncKey key, Contender next) {
     long session = next.session();
     Set<SyncKey> keys = claimedKeys(key, next);
-    for (SyncKey member : keys) {
-      if (!draft(member).hasPermitsFor(session)) {
-        return false;
-      }
+    if (!keys.stream().allMatch(member -> draft(member).hasPermitsFor(session))
+        || !keys.stream().allMatch(member -> isNext(member, session))) {
+      return false;
     }
     for (SyncKey member : keys) {
-      if (!isNext(member, session)) {
-        return false;
-      }
+      Contender waiter = Objects.requireNonNull(draft(member).waiter(session));
+      draft(member).dequeued.add(session);
+      changes.add(new Change.Delete(member.waiterPath(session)));
+      grant(member, session, waiter);
     }
-    Map<SyncKey, Contender> waiting = new TreeMap<>();
-    for (SyncKey member : keys) {
-      Contender waiter = draft(member).waiter(session);
-      if (waiter != null) {
-        waiting.put(member, waiter);
-      }
-    }
-    waiting.forEach(
-        (member, waiter) -> {
-          draft(member).dequeued.add(session);
-          changes.add(new Change.Delete(member.waiterPath(session)));
-          grant(member, session, waiter);
-        });
     return true;
   }
 

@@ -14,38 +14,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of a lock, an election or a semaphore: its holders, waiters and lock delays.
+ * A snapshot of a lock, an election or a semaphore: its holders, waiters and lock delays. Its node
+ * is null while it is unused.
  *
  * <p>Permits are granted in order of arrival. A waiter that cannot be served blocks those behind
  * it, so readers cannot starve a writer.
  */
-public final class Synchronizer {
+public record Synchronizer(SyncKey key, @Nullable Node node) {
   private static final Comparator<Contender> BY_AGE =
       Comparator.comparingLong(Contender::revision).thenComparingLong(Contender::session);
 
   /** The number of holders that are reported as blocking a waiter. */
   private static final int BLOCKERS_MAX = 100;
 
-  private final SyncKey key;
-  private final @Nullable Node node;
-
-  private Synchronizer(SyncKey key, @Nullable Node node) {
-    this.key = key;
-    this.node = node;
-  }
-
   /** Reads a synchronizer, or fails if the namespace does not exist. An unused one is free. */
   public static Synchronizer of(State state, SyncKey key) {
     return new Synchronizer(key, key.primitiveKey().find(state));
-  }
-
-  public SyncKey key() {
-    return key;
-  }
-
-  /** Returns the synchronizer's node, or null if it is unused. */
-  public @Nullable Node node() {
-    return node;
   }
 
   public SyncSettings settings() {
@@ -124,16 +108,10 @@ public final class Synchronizer {
 
   /** Returns the first waiter, or null. */
   public @Nullable Contender head() {
-    String oldest = null;
-    Node found = null;
-    for (Map.Entry<String, Node> child : Primitives.children(node, SyncKey.WAITER).entrySet()) {
-      long revision = child.getValue().stat().createdRevision();
-      if (found == null || revision < found.stat().createdRevision()) {
-        oldest = child.getKey();
-        found = child.getValue();
-      }
-    }
-    return oldest == null || found == null ? null : Contender.of(oldest, found);
+    return Primitives.children(node, SyncKey.WAITER).entrySet().stream()
+        .min(Comparator.comparingLong(child -> child.getValue().stat().createdRevision()))
+        .map(child -> Contender.of(child.getKey(), child.getValue()))
+        .orElse(null);
   }
 
   /**
@@ -174,14 +152,10 @@ public final class Synchronizer {
 
   /** Returns the active lock delays, which are the markers whose holders no longer exist. */
   public List<LockDelayMarker> lockDelays() {
-    List<LockDelayMarker> active = new ArrayList<>();
-    for (Map.Entry<String, Node> child : Primitives.children(node, SyncKey.LOCK_DELAY).entrySet()) {
-      LockDelayMarker marker = LockDelayMarker.of(child.getKey(), child.getValue());
-      if (holder(marker.session()) == null) {
-        active.add(marker);
-      }
-    }
-    return active;
+    return Primitives.children(node, SyncKey.LOCK_DELAY).entrySet().stream()
+        .map(child -> LockDelayMarker.of(child.getKey(), child.getValue()))
+        .filter(marker -> holder(marker.session()) == null)
+        .toList();
   }
 
   private List<Contender> contenders(String prefix) {

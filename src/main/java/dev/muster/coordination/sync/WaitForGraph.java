@@ -44,11 +44,7 @@ final class WaitForGraph {
     this.drafts = drafts;
   }
 
-  /**
-   * Builds the graph that starts at a session.
-   *
-   * @param drafts returns a synchronizer's current state
-   */
+  /** Builds the graph that starts at a session. The function returns each synchronizer's state. */
   static WaitForGraph of(long session, State state, Function<SyncKey, SyncDraft> drafts) {
     WaitForGraph graph = new WaitForGraph(state, drafts);
     graph.add(session);

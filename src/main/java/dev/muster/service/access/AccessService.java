@@ -43,12 +43,7 @@ public class AccessService {
     this.queries = queries;
   }
 
-  /**
-   * An identity and the grants of all its roles.
-   *
-   * @param lets this node's authentication mode: {@code tokens}, {@code this-machine} or {@code
-   *     everybody}
-   */
+  /** An identity, the grants of its roles and, in {@code lets}, the node's authentication mode. */
   public record CallerInfo(
       String name, String kind, List<String> roles, String lets, List<GrantInfo> grants) {}
 

@@ -4,7 +4,7 @@ import dev.muster.access.permission.Grant;
 import dev.muster.access.permission.Verb;
 import java.util.List;
 
-/** Verbs that are granted on an address and everything below it. */
+/** A {@link Grant} as clients see it. */
 public record GrantInfo(List<String> verbs, String on) {
   static GrantInfo of(Grant grant) {
     return new GrantInfo(grant.verbs().stream().map(Verb::text).toList(), grant.on().toString());

@@ -39,7 +39,6 @@ public class RoleService {
     this.queries = queries;
   }
 
-  /** A role. The revision of a built-in role is 0. */
   public record RoleInfo(
       String name,
       String description,

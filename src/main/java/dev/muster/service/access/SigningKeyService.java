@@ -1,6 +1,7 @@
 package dev.muster.service.access;
 
 import dev.muster.access.identity.Identity;
+import dev.muster.access.token.BearerSecret;
 import dev.muster.access.token.Tokens;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -15,9 +16,6 @@ import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -82,12 +80,6 @@ public class SigningKeyService {
   }
 
   private static String tokenName(byte[] key) {
-    try {
-      return "key-"
-          + HexFormat.of()
-              .formatHex(MessageDigest.getInstance("SHA-256").digest(key), 0, FINGERPRINT_BYTES);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return "key-" + BearerSecret.sha256Hex(key).substring(0, 2 * FINGERPRINT_BYTES);
   }
 }

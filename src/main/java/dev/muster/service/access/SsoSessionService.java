@@ -48,12 +48,12 @@ public class SsoSessionService {
 
   private static final String PREFIX = "muster-sso_";
 
-  private final OptimisticWriter steps;
+  private final OptimisticWriter writer;
   private final SecureRandom random = new SecureRandom();
   private final BlockingQueries queries;
 
-  SsoSessionService(OptimisticWriter steps, BlockingQueries queries) {
-    this.steps = steps;
+  SsoSessionService(OptimisticWriter writer, BlockingQueries queries) {
+    this.writer = writer;
     this.queries = queries;
   }
 
@@ -71,7 +71,7 @@ public class SsoSessionService {
     Path path = Objects.requireNonNull(path(secret));
     Path user = path.parent();
     return await(
-        steps.run(
+        writer.run(
             user,
             state -> {
               Node sessions = state.tree().find(user);
@@ -119,7 +119,7 @@ public class SsoSessionService {
     var delete =
         new Command.Transact(List.of(new Guard.Exists(path)), List.of(new Change.Delete(path)));
     CompletableFuture<Boolean> deleted =
-        steps.run(
+        writer.run(
             path.parent(),
             state ->
                 state.tree().find(path) == null

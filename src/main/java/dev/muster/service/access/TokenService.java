@@ -32,7 +32,6 @@ public class TokenService {
     this.queries = queries;
   }
 
-  /** A token without its secret. {@code lastUsed} is accurate to an hour. */
   public record TokenInfo(
       String name,
       List<String> roles,
@@ -43,7 +42,6 @@ public class TokenService {
 
   public record TokenPage(List<TokenInfo> tokens, @Nullable String next) {}
 
-  /** A new token with its secret, which cannot be read again. */
   public record NewToken(String name, String token, long revision) {}
 
   public Uni<Versioned<TokenPage>> list(Call call, Cursor cursor, ReadOptions options) {

@@ -46,7 +46,6 @@ public class UserService {
 
   public record UserPage(List<UserInfo> users, @Nullable String next) {}
 
-  /** The result of a write, with the password if one was generated. */
   public record WrittenUser(String name, @Nullable String password, long revision) {}
 
   public Uni<Versioned<UserPage>> list(Call call, Cursor cursor, ReadOptions options) {

@@ -43,9 +43,6 @@ public class AuditService {
       @Schema(description = "Nodes that did not respond, whose records are missing")
           List<String> silentNodes) {}
 
-  /**
-   * The integrity of one node's log, whose records are numbered from {@code first} to {@code last}.
-   */
   @Schema(name = "CheckedJournal")
   public record VerifiedLog(
       String node, long first, long last, boolean intact, @Nullable String fault) {}

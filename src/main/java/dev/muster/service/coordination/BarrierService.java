@@ -1,5 +1,7 @@
 package dev.muster.service.coordination;
 
+import static dev.muster.service.coordination.CoordinationCalls.address;
+
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.Primitives;
@@ -15,6 +17,7 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -36,17 +39,16 @@ public class BarrierService {
   /** The child node that exists while the barrier is raised. */
   private static final String RAISED = "raised";
 
-  private final OptimisticWriter steps;
+  private final OptimisticWriter writer;
   private final CoordinationCalls calls;
   private final BlockingQueries queries;
 
   BarrierService(ReplicatedStore store, CoordinationCalls calls, BlockingQueries queries) {
-    this.steps = new OptimisticWriter(store, new WriteQueues());
+    this.writer = new OptimisticWriter(store, new WriteQueues());
     this.calls = calls;
     this.queries = queries;
   }
 
-  /** A barrier. The revision is the one that raised it, or 0 if it is not raised. */
   public record BarrierStatus(
       String name, boolean raised, long revision, @Nullable Long sinceMillis) {}
 
@@ -81,7 +83,7 @@ public class BarrierService {
       Call call, PrimitiveKey key, ReadOptions options) {
     Predicate<State> lifted = state -> !status(key.name(), key.find(state)).raised();
     List<WatchPoint> points = List.of(WatchPoint.node(key.path().child(RAISED)));
-    return call.perform(Action.READ, CoordinationCalls.address(key))
+    return call.perform(Action.READ, address(key))
         .run(
             () ->
                 queries
@@ -103,6 +105,10 @@ public class BarrierService {
 
   public Uni<Versioned<BarrierStatus>> raise(Call call, PrimitiveKey key) {
     Change create = Change.Create.persistent(key.path().child(RAISED), Bytes.EMPTY);
+    Function<Reply.Done, Versioned<BarrierStatus>> created =
+        done ->
+            versioned(done.revision(), raised(key.name(), Primitives.lastStat(done)))
+                .createdIf(true);
     return write(
         call,
         Action.BARRIER_PUT,
@@ -111,13 +117,7 @@ public class BarrierService {
           Versioned<BarrierStatus> before = current(state, key);
           return before.get().raised()
               ? new WriteDecision.Return<>(before)
-              : Primitives.submit(
-                  state,
-                  key,
-                  List.of(create),
-                  done ->
-                      versioned(done.revision(), raised(key.name(), Primitives.lastStat(done)))
-                          .createdIf(true));
+              : Primitives.submit(state, key, List.of(create), created);
         });
   }
 
@@ -144,9 +144,9 @@ public class BarrierService {
       Action action,
       PrimitiveKey key,
       Function<State, WriteDecision<Versioned<T>>> decide) {
-    return call.perform(action, CoordinationCalls.address(key))
+    return call.perform(action, address(key))
         .submit(
-            () -> call.fenced(steps, steps::withStore).run(key.path(), decide), result -> result);
+            () -> call.fenced(writer, writer::withStore).run(key.path(), decide), result -> result);
   }
 
   private static @Nullable BarrierStatus ifRaised(String name, Node barrier) {

@@ -1,5 +1,7 @@
 package dev.muster.service.coordination;
 
+import static dev.muster.service.coordination.CoordinationCalls.address;
+
 import dev.muster.audit.AuditEvents;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.coordination.CoordinationLimits;
@@ -141,8 +143,7 @@ public class ClaimService {
   private static ServiceOperation operation(Call call, Action action, List<SyncKey> keys) {
     Limits.atMost("locks.together", keys.size(), CoordinationLimits.LOCKS_TOGETHER_MAX, "locks");
     ServiceOperation operation = call.perform(action);
-    keys.forEach(
-        key -> operation.requiring(action.verb(), CoordinationCalls.address(key.primitiveKey())));
+    keys.forEach(key -> operation.requiring(action.verb(), address(key.primitiveKey())));
     return operation;
   }
 

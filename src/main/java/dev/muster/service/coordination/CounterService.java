@@ -1,5 +1,7 @@
 package dev.muster.service.coordination;
 
+import static dev.muster.service.coordination.CoordinationCalls.address;
+
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.Counters;
 import dev.muster.service.Action;
@@ -28,7 +30,6 @@ public class CounterService {
     this.calls = calls;
   }
 
-  /** A counter. Its value and revision are 0 while it is not set. */
   public record CounterValue(String name, long value, long revision) {}
 
   public record CounterPage(List<CounterValue> counters, @Nullable String next) {}
@@ -57,13 +58,13 @@ public class CounterService {
   }
 
   public Uni<Versioned<CounterChanged>> add(Call call, PrimitiveKey key, long amount) {
-    return call.perform(Action.COUNTER_CREATE, CoordinationCalls.address(key))
+    return call.perform(Action.COUNTER_CREATE, address(key))
         .submit(() -> fenced(call).add(key, amount), change -> changed(key, change));
   }
 
   public Uni<Versioned<CounterChanged>> set(
       Call call, PrimitiveKey key, long value, Precondition precondition) {
-    return call.perform(Action.COUNTER_PUT, CoordinationCalls.address(key))
+    return call.perform(Action.COUNTER_PUT, address(key))
         .submit(
             () -> fenced(call).set(key, value, precondition),
             change -> changed(key, change).createdIf(change.created()));
@@ -71,14 +72,14 @@ public class CounterService {
 
   public Uni<Versioned<CounterDeleted>> delete(
       Call call, PrimitiveKey key, Precondition precondition) {
-    return call.perform(Action.COUNTER_DELETE, CoordinationCalls.address(key))
+    return call.perform(Action.COUNTER_DELETE, address(key))
         .submit(
             () -> fenced(call).delete(key, precondition),
             revision -> Versioned.at(revision, new CounterDeleted(key.name(), revision)));
   }
 
   private Counters fenced(Call call) {
-    return call.fenced(counters, counters::over);
+    return call.fenced(counters, counters::withStore);
   }
 
   private static @Nullable CounterValue ifSet(String name, Node node) {

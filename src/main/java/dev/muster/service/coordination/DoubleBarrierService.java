@@ -1,5 +1,7 @@
 package dev.muster.service.coordination;
 
+import static dev.muster.service.coordination.CoordinationCalls.address;
+
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.DoubleBarrier;
 import dev.muster.coordination.recipe.DoubleBarriers;
@@ -42,10 +44,8 @@ public class DoubleBarrierService {
   public record DoubleBarrierPage(
       List<DoubleBarrierSummary> doubleBarriers, @Nullable String next) {}
 
-  /** A member, which is either inside the open round or waiting for the next one. */
   public record BarrierMember(String session, boolean inside, long enteredMillis) {}
 
-  /** A double barrier. A round is identified by the revision that opened it. */
   public record DoubleBarrierDetail(
       String name, boolean open, int needed, @Nullable Long round, List<BarrierMember> members) {}
 
@@ -57,7 +57,6 @@ public class DoubleBarrierService {
       int needed,
       @Nullable Long round) {}
 
-  /** The result of leaving. It has no round if the member was still waiting for one. */
   public record BarrierLeft(String session, boolean left, int remaining, @Nullable Long round) {}
 
   public Uni<Versioned<DoubleBarrierPage>> list(
@@ -74,7 +73,7 @@ public class DoubleBarrierService {
     StateQuery<DoubleBarrierDetail> query =
         state -> {
           Node node = key.find(state);
-          Supplier<DoubleBarrierDetail> detail = () -> detail(key, DoubleBarrier.of(node));
+          Supplier<DoubleBarrierDetail> detail = () -> detail(key, new DoubleBarrier(node));
           return Observation.ofSubtree(node, detail)
               .withFingerprint(() -> Bytes.utf8(detail.get().toString()).array());
         };
@@ -84,7 +83,7 @@ public class DoubleBarrierService {
   /** Enters, then waits until the round has {@code needed} members or the timeout has passed. */
   public Uni<Versioned<BarrierEntered>> enter(
       Call call, PrimitiveKey key, Participant participant, long needed, Duration timeout) {
-    return call.perform(Action.DOUBLE_BARRIER_PUT, CoordinationCalls.address(key))
+    return call.perform(Action.DOUBLE_BARRIER_PUT, address(key))
         .run(
             () ->
                 calls
@@ -127,7 +126,7 @@ public class DoubleBarrierService {
   /** Leaves, then waits for the rest of the round to leave. Round 0 means the open round. */
   public Uni<Versioned<BarrierLeft>> leave(
       Call call, PrimitiveKey key, Participant participant, long round, Duration timeout) {
-    return call.perform(Action.DOUBLE_BARRIER_DELETE, CoordinationCalls.address(key))
+    return call.perform(Action.DOUBLE_BARRIER_DELETE, address(key))
         .run(
             () ->
                 calls
@@ -177,7 +176,7 @@ public class DoubleBarrierService {
   }
 
   private static @Nullable DoubleBarrierSummary ifUsed(String name, Node node) {
-    DoubleBarrier barrier = DoubleBarrier.of(node);
+    DoubleBarrier barrier = new DoubleBarrier(node);
     return barrier.members() == 0
         ? null
         : new DoubleBarrierSummary(name, barrier.isOpen(), barrier.members(), barrier.needed());

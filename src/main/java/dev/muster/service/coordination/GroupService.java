@@ -1,5 +1,7 @@
 package dev.muster.service.coordination;
 
+import static dev.muster.service.coordination.CoordinationCalls.address;
+
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.Groups;
@@ -95,8 +97,7 @@ public class GroupService {
     var point = new WatchPoint(Scope.CHILDREN, key.path());
     var stream = new ChangeStream(queries, call, point, event -> describe(event, point.path()));
     Consumer<State> check = state -> NamespaceChecks.requireExists(state, key.namespace());
-    return call.perform(Action.READ, CoordinationCalls.address(key))
-        .run(() -> stream.open(options, after, check));
+    return call.perform(Action.READ, address(key)).run(() -> stream.open(options, after, check));
   }
 
   public Uni<Versioned<GroupMember>> getMember(
@@ -115,7 +116,7 @@ public class GroupService {
   public Uni<Versioned<MemberJoined>> join(
       Call call, PrimitiveKey key, String id, Participant participant, String json) {
     Groups.memberPath(key, id); // Validates the id.
-    return call.perform(Action.GROUP_PUT, CoordinationCalls.address(key))
+    return call.perform(Action.GROUP_PUT, address(key))
         .run(
             () ->
                 calls
@@ -128,7 +129,7 @@ public class GroupService {
   /** Removes a member. The secret must belong to the session that joined. */
   public Uni<Versioned<MemberLeft>> leave(Call call, PrimitiveKey key, String id, String secret) {
     Groups.memberPath(key, id); // Validates the id.
-    return call.perform(Action.GROUP_DELETE, CoordinationCalls.address(key))
+    return call.perform(Action.GROUP_DELETE, address(key))
         .run(
             () ->
                 calls

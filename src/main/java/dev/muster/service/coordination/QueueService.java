@@ -1,5 +1,7 @@
 package dev.muster.service.coordination;
 
+import static dev.muster.service.coordination.CoordinationCalls.address;
+
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.ItemQueue;
 import dev.muster.coordination.recipe.Queues;
@@ -26,12 +28,12 @@ import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,10 +63,8 @@ public class QueueService {
   public record QueueDetail(
       String name, int length, int held, List<QueueItemSummary> items, @Nullable String next) {}
 
-  /** An item's id is the revision that added it. */
   public record ItemAdded(long id) {}
 
-  /** An item with its content: as text if it is UTF-8, otherwise in base64. */
   public record QueueItem(
       long id,
       String contentType,
@@ -91,7 +91,7 @@ public class QueueService {
     StateQuery<QueueDetail> query =
         state -> {
           Node node = key.find(state);
-          ItemQueue queue = ItemQueue.of(node);
+          ItemQueue queue = new ItemQueue(node);
           return CoordinationCalls.stableIfEmpty(
               cursor.after().isEmpty() && queue.length() == 0,
               Observation.ofSubtree(node, () -> detail(key, queue, cursor))
@@ -102,16 +102,16 @@ public class QueueService {
 
   public Uni<Versioned<ItemAdded>> add(
       Call call, PrimitiveKey key, Bytes content, String contentType) {
-    return call.perform(Action.QUEUE_CREATE, CoordinationCalls.address(key))
+    return call.perform(Action.QUEUE_CREATE, address(key))
         .submit(
-            () -> call.fenced(queues, queues::over).add(key, content, contentType),
+            () -> call.fenced(queues, queues::withStore).add(key, content, contentType),
             id -> Versioned.at(id, new ItemAdded(id)).createdIf(true));
   }
 
   /** Claims the oldest free item. Fails if there is none by the timeout. */
   public Uni<Versioned<ItemTaken>> take(
       Call call, PrimitiveKey key, Participant participant, Duration timeout) {
-    return call.perform(Action.QUEUE_PUT, CoordinationCalls.address(key))
+    return call.perform(Action.QUEUE_PUT, address(key))
         .run(
             () ->
                 calls
@@ -131,16 +131,11 @@ public class QueueService {
             requeue
                 ? queues.requeue(key, participant.session(), token)
                 : queues.acknowledge(key, participant.session(), token);
-    return call.perform(Action.QUEUE_DELETE, CoordinationCalls.address(key))
-        .run(
-            () ->
-                calls
-                    .withSession(participant, write)
-                    .map(
-                        revision ->
-                            Versioned.at(
-                                revision,
-                                new ItemReturned(participant.id(), token, requeue, revision))));
+    Function<Long, Versioned<ItemReturned>> returned =
+        revision ->
+            Versioned.at(revision, new ItemReturned(participant.id(), token, requeue, revision));
+    return call.perform(Action.QUEUE_DELETE, address(key))
+        .run(() -> calls.withSession(participant, write).map(returned));
   }
 
   /**
@@ -221,32 +216,27 @@ public class QueueService {
   }
 
   private static @Nullable QueueSummary ifUsed(String name, Node node) {
-    ItemQueue queue = ItemQueue.of(node);
+    ItemQueue queue = new ItemQueue(node);
     return queue.length() == 0 ? null : new QueueSummary(name, queue.length(), queue.held());
   }
 
   private static QueueDetail detail(PrimitiveKey key, ItemQueue queue, Cursor cursor) {
     Map<String, ItemQueue.Claim> claims = queue.claims();
-    List<QueueItemSummary> page = new ArrayList<>();
-    String last = "";
-    String next = null;
-    for (Map.Entry<String, Node> entry : queue.itemsAfter(cursor.after())) {
-      if (page.size() == cursor.limit()) {
-        next = cursor.next(last);
-        break;
-      }
-      ItemQueue.Item item = ItemQueue.item(entry);
-      ItemQueue.Claim claim = claims.get(item.key());
-      ItemHolder holder =
-          claim == null
-              ? null
-              : new ItemHolder(
-                  SessionId.format(claim.session()), claim.token(), claim.sinceMillis());
-      page.add(
-          new QueueItemSummary(
-              item.id(), item.contentType(), item.content().length(), item.addedMillis(), holder));
-      last = item.key();
-    }
+    List<ItemQueue.Item> found = queue.itemsAfter(cursor.after(), cursor.limit() + 1);
+    List<QueueItemSummary> page =
+        found.stream().limit(cursor.limit()).map(item -> summary(item, claims)).toList();
+    String next = cursor.next(found, cursor.limit(), ItemQueue.Item::key);
     return new QueueDetail(key.name(), queue.length(), queue.held(), page, next);
+  }
+
+  private static QueueItemSummary summary(
+      ItemQueue.Item item, Map<String, ItemQueue.Claim> claims) {
+    ItemQueue.Claim claim = claims.get(item.key());
+    ItemHolder holder =
+        claim == null
+            ? null
+            : new ItemHolder(SessionId.format(claim.session()), claim.token(), claim.sinceMillis());
+    return new QueueItemSummary(
+        item.id(), item.contentType(), item.content().length(), item.addedMillis(), holder);
   }
 }

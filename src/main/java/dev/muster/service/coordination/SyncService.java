@@ -1,5 +1,7 @@
 package dev.muster.service.coordination;
 
+import static dev.muster.service.coordination.CoordinationCalls.address;
+
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Claims;
 import dev.muster.coordination.sync.SyncKey;
@@ -101,7 +103,7 @@ public class SyncService {
     WatchPoint point = WatchPoint.subtree(key.path());
     var stream =
         new ChangeStream(queries, call, point, event -> SyncEvent.describe(key.kind(), event));
-    return call.perform(Action.READ, CoordinationCalls.address(key.primitiveKey()))
+    return call.perform(Action.READ, address(key.primitiveKey()))
         .run(() -> stream.open(options, after, state -> find(state, key)));
   }
 
@@ -113,7 +115,7 @@ public class SyncService {
         new SyncSettings(
             permits == null ? null : clampPermits(permits),
             Seconds.toMillis("lock.delay", delay, 0, CoordinationLimits.LOCK_DELAY_MILLIS_MAX));
-    return call.perform(SyncActions.of(key).put(), CoordinationCalls.address(key.primitiveKey()))
+    return call.perform(SyncActions.of(key).put(), address(key.primitiveKey()))
         .submit(
             () -> claims.configure(key, settings),
             revision ->
@@ -122,7 +124,7 @@ public class SyncService {
 
   /** Deletes the settings. Fails while the object is in use. */
   public Uni<Versioned<SyncDeleted>> delete(Call call, SyncKey key) {
-    return call.perform(SyncActions.of(key).delete(), CoordinationCalls.address(key.primitiveKey()))
+    return call.perform(SyncActions.of(key).delete(), address(key.primitiveKey()))
         .submit(
             () -> claims.delete(key),
             revision -> Versioned.at(revision, new SyncDeleted(key.name(), revision)));

@@ -261,7 +261,7 @@ class ClaimsRandomTest {
       long request = request();
       int count = 1 + random.nextInt(3);
       for (int i = 0; i < count; i++) {
-        Claim claim = flip() ? Claim.exclusive() : Claim.shared();
+        Claim claim = flip() ? Claim.of(Claim.ALL) : Claim.of(Claim.SHARED);
         requested.put(KEYS.get(random.nextInt(3)), claim.withRequest(request));
       }
       return requested;

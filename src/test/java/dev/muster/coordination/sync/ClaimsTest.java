@@ -101,7 +101,7 @@ class ClaimsTest {
 
     MusterException error =
         assertRejected(
-            ErrorCode.NOT_ACQUIRED, claims.claim(single(A, Claim.exclusive()), two, false));
+            ErrorCode.NOT_ACQUIRED, claims.claim(single(A, Claim.of(Claim.ALL)), two, false));
 
     assertTrue(error.members().get("holders").toString().contains("session " + one));
     assertEquals(before, fixture.store.local().revision());
@@ -118,7 +118,7 @@ class ClaimsTest {
     fixture.expire(dead); // The lock has no holder, but it still has a waiter.
 
     assertRejected(
-        ErrorCode.NOT_ACQUIRED, claims.claim(single(A, Claim.exclusive()), trying, false));
+        ErrorCode.NOT_ACQUIRED, claims.claim(single(A, Claim.of(Claim.ALL)), trying, false));
   }
 
   @Test
@@ -205,7 +205,7 @@ class ClaimsTest {
     SyncKey nowhere = new SyncKey("nowhere", SyncKind.LOCK, "a");
 
     assertRejected(
-        ErrorCode.UNKNOWN_NAMESPACE, claims.claim(single(nowhere, Claim.exclusive()), one, true));
+        ErrorCode.UNKNOWN_NAMESPACE, claims.claim(single(nowhere, Claim.of(Claim.ALL)), one, true));
     assertNull(fixture.store.local().tree().find(Path.of("/muster/coordination/nowhere")));
   }
 
@@ -274,7 +274,8 @@ class ClaimsTest {
     get(claims.release(List.of(A), one, null));
 
     fixture.read(A, one);
-    assertRejected(ErrorCode.CLAIM_DIFFERS, claims.claim(single(A, Claim.exclusive()), one, true));
+    assertRejected(
+        ErrorCode.CLAIM_DIFFERS, claims.claim(single(A, Claim.of(Claim.ALL)), one, true));
   }
 
   // ---- Several nodes
@@ -286,8 +287,8 @@ class ClaimsTest {
     Claims other = fixture.claimsOfAnotherNode();
 
     fixture.store.holdBack();
-    CompletableFuture<ClaimStatus> first = claims.claim(single(A, Claim.exclusive()), one, true);
-    CompletableFuture<ClaimStatus> second = other.claim(single(A, Claim.exclusive()), two, true);
+    CompletableFuture<ClaimStatus> first = claims.claim(single(A, Claim.of(Claim.ALL)), one, true);
+    CompletableFuture<ClaimStatus> second = other.claim(single(A, Claim.of(Claim.ALL)), two, true);
     fixture.store.catchUp();
 
     assertTrue(get(first).isHeld());
@@ -304,7 +305,7 @@ class ClaimsTest {
 
     fixture.store.holdBack();
     CompletableFuture<ReleasedKeys> released = claims.release(List.of(A), one, null);
-    CompletableFuture<ClaimStatus> arrived = other.claim(single(A, Claim.exclusive()), two, true);
+    CompletableFuture<ClaimStatus> arrived = other.claim(single(A, Claim.of(Claim.ALL)), two, true);
     fixture.store.catchUp();
 
     get(released);
@@ -321,7 +322,7 @@ class ClaimsTest {
     fixture.store.holdBack();
     CompletableFuture<ReleasedKeys> released = claims.release(List.of(A), one, null);
     CompletableFuture<ClaimStatus> tried =
-        fixture.claimsOfAnotherNode().claim(single(A, Claim.exclusive()), two, false);
+        fixture.claimsOfAnotherNode().claim(single(A, Claim.of(Claim.ALL)), two, false);
     assertFalse(tried.isDone(), "the lagging node waits for a linearizable read");
     fixture.store.catchUp();
 

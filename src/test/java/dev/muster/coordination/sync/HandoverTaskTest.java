@@ -113,7 +113,7 @@ class HandoverTaskTest {
     assertEquals(List.of(), fixture.holders(A));
     assertRejected(
         ErrorCode.NOT_ACQUIRED,
-        claims.claim(single(A, Claim.exclusive()), fixture.openSession(), false));
+        claims.claim(single(A, Claim.of(Claim.ALL)), fixture.openSession(), false));
     tick(1);
     assertEquals(List.of(waiting), fixture.holders(A));
   }
@@ -128,9 +128,10 @@ class HandoverTaskTest {
     tick(0);
 
     long late = fixture.openSession();
-    assertRejected(ErrorCode.NOT_ACQUIRED, claims.claim(single(A, Claim.exclusive()), late, false));
+    assertRejected(
+        ErrorCode.NOT_ACQUIRED, claims.claim(single(A, Claim.of(Claim.ALL)), late, false));
     tick(5_000);
-    assertEquals(true, get(claims.claim(single(A, Claim.exclusive()), late, false)).isHeld());
+    assertEquals(true, get(claims.claim(single(A, Claim.of(Claim.ALL)), late, false)).isHeld());
   }
 
   @Test

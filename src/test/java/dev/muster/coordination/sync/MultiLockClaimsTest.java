@@ -73,7 +73,7 @@ class MultiLockClaimsTest {
             + " requests lock 'a' in read mode. Release the existing claim first.",
         assertRejected(
                 ErrorCode.CLAIM_DIFFERS,
-                claims.claim(SyncFixture.single(A, Claim.shared()), one, true))
+                claims.claim(SyncFixture.single(A, Claim.of(Claim.SHARED)), one, true))
             .getMessage());
     assertEquals(
         "The session holds lock 'a', has no claim on lock 'b'. Release the locks, then acquire"
@@ -142,7 +142,7 @@ class MultiLockClaimsTest {
     MusterException error =
         assertRejected(
             ErrorCode.NOT_ACQUIRED,
-            claims.claim(single(B, Claim.exclusive()), fixture.openSession(), false));
+            claims.claim(single(B, Claim.of(Claim.ALL)), fixture.openSession(), false));
 
     assertEquals("The lock 'b' has no holder, with 1 waiter.", error.getMessage());
   }

@@ -38,7 +38,7 @@ class RepeatedClaimsTest {
 
   private ClaimStatus claim(Claims node, long request) {
     return get(
-        node.claim(SyncFixture.single(A, Claim.exclusive().withRequest(request)), waiter, true));
+        node.claim(SyncFixture.single(A, Claim.of(Claim.ALL).withRequest(request)), waiter, true));
   }
 
   private void handOver() {
@@ -92,7 +92,7 @@ class RepeatedClaimsTest {
   @Test
   void tryLockDoesNotTakeOverQueuedClaim() {
     claim(claims, FIRST);
-    var tried = SyncFixture.single(A, Claim.exclusive().withRequest(SECOND));
+    var tried = SyncFixture.single(A, Claim.of(Claim.ALL).withRequest(SECOND));
     assertEquals(1, get(claims.claim(tried, waiter, false)).position());
 
     get(claims.abandon(ONLY_A, waiter, SECOND));

@@ -103,11 +103,11 @@ final class SyncFixture implements AutoCloseable {
   }
 
   ClaimStatus lock(SyncKey key, long session) {
-    return claim(key, session, Claim.exclusive());
+    return claim(key, session, Claim.of(Claim.ALL));
   }
 
   ClaimStatus read(SyncKey key, long session) {
-    return claim(key, session, Claim.shared());
+    return claim(key, session, Claim.of(Claim.SHARED));
   }
 
   static SortedMap<SyncKey, Claim> single(SyncKey key, Claim claim) {
@@ -117,7 +117,7 @@ final class SyncFixture implements AutoCloseable {
   static SortedMap<SyncKey, Claim> exclusive(SyncKey... keys) {
     SortedMap<SyncKey, Claim> claims = new TreeMap<>();
     for (SyncKey key : keys) {
-      claims.put(key, Claim.exclusive());
+      claims.put(key, Claim.of(Claim.ALL));
     }
     return claims;
   }

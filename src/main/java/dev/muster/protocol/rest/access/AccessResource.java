@@ -51,7 +51,6 @@ public class AccessResource {
     this.singleSignOn = singleSignOn;
   }
 
-  /** Either a token, or a user's name and password. */
   public record SignIn(@Nullable String token, @Nullable String name, @Nullable String password) {
     @Override
     public String toString() {

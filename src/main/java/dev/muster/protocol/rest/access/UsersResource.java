@@ -38,10 +38,6 @@ public class UsersResource {
     this.users = users;
   }
 
-  /**
-   * Omitted fields keep their values. A password is generated for a new user without one, or with
-   * {@code drawPassword}.
-   */
   public record UserBody(
       List<@Nullable String> roles,
       @Nullable Boolean disabled,

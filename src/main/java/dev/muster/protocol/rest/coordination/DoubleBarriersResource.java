@@ -54,7 +54,6 @@ public class DoubleBarriersResource {
     }
   }
 
-  /** The size of a round, including the caller. */
   public record EnterBody(
       @Schema(
               format = "int32",

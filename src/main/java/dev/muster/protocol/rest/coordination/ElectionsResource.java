@@ -80,8 +80,7 @@ public class ElectionsResource {
 
   /** What a leader publishes to the election's observers. */
   public record Proclamation(
-      @Nullable String address,
-      @Schema(implementation = Object.class, description = "Any JSON") @Nullable JsonText data) {
+      @Nullable String address, @Schema(implementation = Object.class) @Nullable JsonText data) {
     Claim claim() {
       Map<String, Object> json = new LinkedHashMap<>();
       if (address != null) {

@@ -89,7 +89,6 @@ public class LocksResource {
     }
   }
 
-  /** A request for locks. {@code modes} overrides {@code mode} for individual locks. */
   public record LockClaim(
       @Schema(enumeration = {SyncViews.READ, SyncViews.WRITE}) @Nullable String mode,
       @Nullable Map<String, String> modes,
