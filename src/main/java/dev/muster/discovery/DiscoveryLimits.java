@@ -65,7 +65,10 @@ public final class DiscoveryLimits {
   /** The failure of a single service does not count as the failure of its zone. */
   public static final int ZONE_SERVICES_MIN = 2;
 
-  /** The longest protection of a zone. It is short, because other zones can take the traffic. */
+  /**
+   * The maximum duration of a zone's protection. It is short, because other zones can take the
+   * traffic.
+   */
   public static final long ZONE_PROTECTION_MILLIS = 15L * 60 * 1_000;
 
   /** The stored output of a heartbeat or check, in UTF-8. Longer output is truncated. */

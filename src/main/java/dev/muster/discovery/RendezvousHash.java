@@ -25,7 +25,6 @@ public final class RendezvousHash {
     return weight == 0 ? 0 : weight / -StrictMath.log(unit);
   }
 
-  /** Returns the unweighted score of two hashes. */
   public static long pair(long key, long candidate) {
     return mix(key ^ candidate);
   }

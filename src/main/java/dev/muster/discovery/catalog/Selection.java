@@ -42,6 +42,9 @@ public record Selection(
   public static final Selection ALL =
       new Selection(null, Collections.emptySortedSet(), Selector.all(), null, null, 0, 0, "");
 
+  private static final Comparator<SelectedInstance> NEAREST_FIRST =
+      Comparator.comparingInt(SelectedInstance::distance);
+
   /** A consumer's location. Without a region, all other zones are equally distant. */
   public record Locality(@Nullable String zone, @Nullable String region) {
     int distance(Instance instance) {
@@ -107,9 +110,8 @@ public record Selection(
       }
     }
     if (near != null) {
-      selected.sort(
-          Comparator.comparingInt(
-              SelectedInstance::distance)); // The sort is stable, so ids stay in order.
+      // The sort is stable, so ids stay in order.
+      selected.sort(NEAREST_FIRST);
       selected = dropDistant(selected);
     }
     return subset == 0 ? selected : subset(selected);
@@ -117,19 +119,11 @@ public record Selection(
 
   /** Cuts the list only between distances, so that equally distant instances share the load. */
   private List<SelectedInstance> dropDistant(List<SelectedInstance> nearestFirst) {
-    if (spillBelow == 0) {
+    if (spillBelow == 0 || nearestFirst.size() <= spillBelow) {
       return nearestFirst;
     }
-    int end = 0;
-    while (end < nearestFirst.size()) {
-      boolean farther =
-          end > 0 && nearestFirst.get(end).distance() != nearestFirst.get(end - 1).distance();
-      if (farther && end >= spillBelow) {
-        break;
-      }
-      end++;
-    }
-    return nearestFirst.subList(0, end);
+    int farthest = nearestFirst.get(spillBelow - 1).distance();
+    return nearestFirst.stream().takeWhile(each -> each.distance() <= farthest).toList();
   }
 
   /**
@@ -140,17 +134,12 @@ public record Selection(
     if (all.size() <= subset) {
       return all;
     }
-    List<SelectedInstance> ranked = new ArrayList<>(all);
-    ranked.sort(
-        Comparator.comparingInt(SelectedInstance::distance)
-            .thenComparing(
-                Comparator.<SelectedInstance>comparingDouble(
-                        selected -> RendezvousHash.score(client, selected.id(), selected.weight()))
-                    .reversed())
-            .thenComparing(SelectedInstance::id));
-    List<SelectedInstance> best = new ArrayList<>(ranked.subList(0, subset));
-    best.sort(
-        Comparator.comparingInt(SelectedInstance::distance).thenComparing(SelectedInstance::id));
-    return best;
+    Comparator<SelectedInstance> byScore =
+        Comparator.comparingDouble(each -> RendezvousHash.score(client, each.id(), each.weight()));
+    return all.stream()
+        .sorted(NEAREST_FIRST.thenComparing(byScore.reversed()).thenComparing(SelectedInstance::id))
+        .limit(subset)
+        .sorted(NEAREST_FIRST.thenComparing(SelectedInstance::id))
+        .toList();
   }
 }

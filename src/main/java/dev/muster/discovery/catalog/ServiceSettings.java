@@ -59,12 +59,6 @@ public record ServiceSettings(
           .weigher((Node node, ServiceSettings parsed) -> node.data().length())
           .build();
 
-  /**
-   * Validates the settings.
-   *
-   * @throws InvalidInstanceException naming the invalid field
-   * @throws dev.muster.store.core.LimitExceededException naming the limit
-   */
   public ServiceSettings {
     TextRules.checkPlain("owner", owner);
     Limits.atMost(
@@ -99,18 +93,15 @@ public record ServiceSettings(
 
   /** The settings that service lists show. An unset value is empty. */
   public record SettingsSummary(String owner, String description) {
-    private static final SettingsSummary NONE = new SettingsSummary("", "");
-
     /** Reads the summary from a service's node without decoding the other settings. */
     public static SettingsSummary of(Node service) {
       Node node = service.child(NODE);
-      return node == null ? NONE : decode(node.data());
+      return new SettingsSummary(field(node, "owner"), field(node, "description"));
     }
 
-    private static SettingsSummary decode(Bytes stored) {
-      return new SettingsSummary(
-          Objects.requireNonNullElse(StoredJson.findField(stored, "owner", "metadata"), ""),
-          Objects.requireNonNullElse(StoredJson.findField(stored, "description", "metadata"), ""));
+    private static String field(@Nullable Node node, String name) {
+      String value = node == null ? null : StoredJson.findField(node.data(), name, "metadata");
+      return value == null ? "" : value;
     }
   }
 
@@ -121,16 +112,14 @@ public record ServiceSettings(
 
   /** Returns the settings of a service's node, or the defaults if it has none. */
   public static ServiceSettings of(@Nullable Node service) {
-    Node node = service == null ? null : service.child(NODE);
+    Node node = node(service);
     return node == null ? DEFAULT : PARSED.get(node, stored -> decode(stored.data()));
   }
 
-  /** Returns the node that stores a service's settings, or null if it has none. */
   public static @Nullable Node node(@Nullable Node service) {
     return service == null ? null : service.child(NODE);
   }
 
-  /** Returns an instance's effective weight. */
   public int weight(String id, Instance instance) {
     if (!weights.isEmpty()) {
       InstanceLabels labels = new InstanceLabels(id, instance);

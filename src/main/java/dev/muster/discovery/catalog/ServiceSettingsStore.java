@@ -38,13 +38,7 @@ public final class ServiceSettingsStore {
     return new ServiceSettingsStore(other);
   }
 
-  /**
-   * The result of a write.
-   *
-   * @param created whether the service had no settings before
-   * @param modifiedRevision the revision that last changed the settings
-   * @param revision the store's revision after the write
-   */
+  /** The result of a write. It is {@code created} if the service had no settings before. */
   public record SettingsWritten(
       ServiceSettings settings, boolean created, long modifiedRevision, long revision) {}
 

@@ -31,7 +31,6 @@ public final class HealthReports {
     this.clockMillis = clockMillis;
   }
 
-  /** The health that an instance reports. */
   public record HealthReport(Health health, String output) {
     /**
      * Parses a report. Long output is truncated later rather than rejected, so that it cannot make
@@ -40,16 +39,15 @@ public final class HealthReports {
      * @throws InvalidInstanceException if the status is unknown
      */
     public static HealthReport of(@Nullable String status, @Nullable String output) {
-      return new HealthReport(health(status), output == null ? "" : output);
-    }
-
-    private static Health health(@Nullable String status) {
-      return switch (status == null ? "" : status) {
-        case "pass" -> Health.PASSING;
-        case "warn" -> Health.WARNING;
-        case "fail" -> Health.CRITICAL;
-        default -> throw new InvalidInstanceException("status", "must be 'pass', 'warn' or 'fail'");
-      };
+      Health health =
+          switch (status == null ? "" : status) {
+            case "pass" -> Health.PASSING;
+            case "warn" -> Health.WARNING;
+            case "fail" -> Health.CRITICAL;
+            default ->
+                throw new InvalidInstanceException("status", "must be 'pass', 'warn' or 'fail'");
+          };
+      return new HealthReport(health, output == null ? "" : output);
     }
   }
 

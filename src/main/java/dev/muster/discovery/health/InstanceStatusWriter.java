@@ -37,7 +37,6 @@ public final class InstanceStatusWriter {
     this.clockMillis = clockMillis;
   }
 
-  /** The outcome of a status update. */
   public enum UpdateOutcome {
     WRITTEN,
     UNCHANGED,

@@ -69,10 +69,6 @@ public final class DiscoveryErrors {
         ErrorCode.NO_LEASE, "instance '" + key.id() + "' has no lease of its own: " + reason);
   }
 
-  public static MusterException conflict(InstanceKey key, long expected, long actual) {
-    return conflict("instance '" + key.id() + "'", expected, actual);
-  }
-
   /** Returns a revision conflict. An actual revision of 0 means that the target does not exist. */
   public static MusterException conflict(String target, long expected, long actual) {
     return new MusterException(

@@ -22,7 +22,6 @@ public enum Health {
     return text;
   }
 
-  /** Returns the worse of the two. */
   public Health worse(Health other) {
     return compareTo(other) >= 0 ? this : other;
   }

@@ -15,15 +15,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data that an instance registers. The constructor validates it.
+ * The data that an instance registers. The constructor throws {@link InvalidInstanceException} or
+ * {@link LimitExceededException} if it is invalid.
  *
  * @param address an IPv4 or IPv6 address, or a host name
  * @param port the main port, or 0 if the instance listens on none
  * @param ports named ports in registration order, which may include the main port
  * @param weight the relative amount of traffic; 0 receives none
- * @param zone a rack, data center or availability zone
- * @param region a group of zones that are close to each other
- * @param version the version of the instance's software
  * @param tags sorted, so that a different order is not a change
  */
 public record Instance(
@@ -40,12 +38,6 @@ public record Instance(
   private static final Pattern LOCALITY =
       Pattern.compile("[A-Za-z0-9]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?");
 
-  /**
-   * Validates the instance.
-   *
-   * @throws InvalidInstanceException naming the invalid field
-   * @throws LimitExceededException naming the limit
-   */
   public Instance {
     InstanceAddresses.check(address);
     Limits.between("instance.port", port, 0, DiscoveryLimits.PORT_MAX, "");
@@ -70,7 +62,6 @@ public record Instance(
     metadata = TextRules.checkInstanceMetadata(metadata);
   }
 
-  /** Returns whether the text is a valid name for a zone or a region. */
   public static boolean isLocality(String text) {
     return LOCALITY.matcher(text).matches();
   }
@@ -90,7 +81,6 @@ public record Instance(
     return "unknown.invalid";
   }
 
-  /** Returns whether the text is a valid version. */
   public static boolean isVersion(String text) {
     return !text.isEmpty()
         && TextRules.utf8Length(text) <= DiscoveryLimits.VERSION_BYTES_MAX

@@ -80,10 +80,10 @@ public final class InstanceAddresses {
         }
         return address;
       } catch (UnknownHostException malformed) {
-        throw invalidIpv6();
+        // Rejected below, like invalid characters.
       }
     }
-    throw invalidIpv6();
+    throw invalid("is not an IPv6 address such as 2001:db8::7. Omit brackets, zone and port");
   }
 
   private static String checkHostName(String address) {
@@ -93,10 +93,6 @@ public final class InstanceAddresses {
               + "letters, digits, inner hyphens or inner underscores");
     }
     return address;
-  }
-
-  private static InvalidInstanceException invalidIpv6() {
-    return invalid("is not an IPv6 address such as 2001:db8::7. Omit brackets, zone and port");
   }
 
   private static InvalidInstanceException unspecified(String address) {

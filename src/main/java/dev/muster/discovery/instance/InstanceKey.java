@@ -3,6 +3,9 @@ package dev.muster.discovery.instance;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SortedMap;
 
 /** Identifies an instance and its node in the tree. The constructor validates the names. */
@@ -29,7 +32,6 @@ public record InstanceKey(String namespace, String service, String id) {
     DiscoveryLimits.checkName("id", id);
   }
 
-  /** Returns the key of the instance at a path. */
   public static InstanceKey of(Path node) {
     return new InstanceKey(node.segment(1), node.segment(2), node.name());
   }
@@ -37,6 +39,19 @@ public record InstanceKey(String namespace, String service, String id) {
   /** Returns the parent of a namespace's services, which exists as long as the namespace does. */
   public static Path namespacePath(String namespace) {
     return SERVICES.child(DiscoveryLimits.checkNamespace(namespace));
+  }
+
+  /** Returns the services of all namespaces by path, sorted by namespace and name. */
+  public static Map<Path, Node> allServices(State state) {
+    Map<Path, Node> all = new LinkedHashMap<>();
+    Node root = state.tree().find(SERVICES);
+    if (root != null) {
+      for (var namespace : root.children().entrySet()) {
+        Path parent = SERVICES.child(namespace.getKey());
+        namespace.getValue().children().forEach((name, node) -> all.put(parent.child(name), node));
+      }
+    }
+    return all;
   }
 
   public static Path servicePath(String namespace, String service) {
@@ -54,7 +69,6 @@ public record InstanceKey(String namespace, String service, String id) {
     return service.children().tailMap(after, false);
   }
 
-  /** Returns the number of a service's instances. */
   public static int count(Node service) {
     return service.children().size() - service.children().headMap(FIRST_ID).size();
   }

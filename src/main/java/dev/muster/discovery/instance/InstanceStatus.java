@@ -5,6 +5,7 @@ import dev.muster.store.core.Node;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -60,27 +61,17 @@ public record InstanceStatus(
     history = List.copyOf(history);
   }
 
-  /** The current health of one component. */
   public record Component(Health health, long sinceMillis, String output) {}
 
-  /**
-   * A change of the overall health.
-   *
-   * @param component the component that caused the change
-   * @param reason that component's output
-   */
+  /** A change of the overall health, with the component that caused it and its output. */
   public record HealthChange(long atMillis, Health health, String component, String reason) {}
 
   /** The kind of failure domain whose protection keeps an instance in traffic. */
   public enum ProtectionScope {
-    SERVICE("service"),
-    ZONE("zone");
+    SERVICE,
+    ZONE;
 
-    private final String text;
-
-    ProtectionScope(String text) {
-      this.text = text;
-    }
+    private final String text = name().toLowerCase(Locale.ROOT);
 
     public String text() {
       return text;

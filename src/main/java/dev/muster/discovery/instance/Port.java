@@ -22,12 +22,6 @@ public record Port(String name, int number, @Nullable String protocol) {
   private static final Pattern NAME = Pattern.compile(NAME_PATTERN);
   private static final Pattern PROTOCOL = Pattern.compile(PROTOCOL_PATTERN);
 
-  /**
-   * Validates the port.
-   *
-   * @throws InvalidInstanceException if the name or protocol is invalid
-   * @throws dev.muster.store.core.LimitExceededException if the number is out of range
-   */
   public Port {
     if (!NAME.matcher(name).matches()) {
       throw new InvalidInstanceException(

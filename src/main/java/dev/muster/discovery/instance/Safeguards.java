@@ -4,8 +4,8 @@ import dev.muster.store.core.Node;
 import org.pcollections.PSortedMap;
 
 /**
- * Which of Muster's own health rules apply to an instance. They make it look healthier or less
- * healthy than it is, so an adapter turns off those that the original server does not have.
+ * Selects which of Muster's own health rules apply to an instance. They override its reported
+ * health, so an adapter turns off those that the emulated product does not have.
  */
 public record Safeguards(boolean flapDamping, boolean massFailureProtection) {
   public static final Safeguards ALL = new Safeguards(true, true);

@@ -4,7 +4,6 @@ import dev.muster.discovery.instance.InstanceLifetime;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -42,7 +41,6 @@ final class DomainFailures {
   /** Until when a write of the protection may still commit. */
   private long lateCommitUntilMillis = Long.MIN_VALUE;
 
-  /** The result of the last count of the domain's instances. */
   private int countedTotal;
 
   private long countedMillis = Long.MIN_VALUE / 2;
@@ -68,13 +66,10 @@ final class DomainFailures {
 
   /** Forgets unprotected failures that are older than their TTL. */
   void prune(long nowMillis) {
-    Iterator<ExpiredLease> leases = recent.values().iterator();
-    while (leases.hasNext()) {
-      ExpiredLease lease = leases.next();
-      if (nowMillis - lease.expiredAtMillis > lease.ttlMillis && !lease.isProtected()) {
-        leases.remove();
-      }
-    }
+    recent
+        .values()
+        .removeIf(
+            lease -> nowMillis - lease.expiredAtMillis > lease.ttlMillis && !lease.isProtected());
   }
 
   /** Returns false if a recent count already shows that the failures are within the threshold. */
@@ -108,7 +103,6 @@ final class DomainFailures {
     return recent.keySet();
   }
 
-  /** Returns whether this tracker can be discarded. */
   boolean isIdle(long nowMillis) {
     return recent.isEmpty() && protection == null && nowMillis > lateCommitUntilMillis;
   }
@@ -117,11 +111,7 @@ final class DomainFailures {
     return protection;
   }
 
-  /**
-   * Takes over a protection that an earlier leader stored.
-   *
-   * @param remainingMillis its remaining duration
-   */
+  /** Takes over a protection that an earlier leader stored. */
   void resume(Protection newProtection, long remainingMillis, long nowMillis) {
     protection = newProtection;
     wasStored = true;
@@ -138,12 +128,10 @@ final class DomainFailures {
     return Set.copyOf(protectedLeases);
   }
 
-  /** Replaces the protection with one that has newer counts. */
   void update(Protection updated) {
     protection = updated;
   }
 
-  /** Records that a write of the protection was submitted. */
   void onWriteSubmitted(long nowMillis) {
     lateCommitUntilMillis = nowMillis + LeaseStatusWriter.LATE_COMMIT_MILLIS;
   }
@@ -163,7 +151,6 @@ final class DomainFailures {
     return nowMillis > deadlineMillis;
   }
 
-  /** Adds a lease to the active protection. */
   void addProtected(ExpiredLease lease) {
     protectedLeases.add(lease);
   }

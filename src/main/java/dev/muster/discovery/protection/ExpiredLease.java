@@ -65,7 +65,6 @@ final class ExpiredLease {
    */
   final Map<Path, FailureDomain> protectedBy = new HashMap<>();
 
-  /** Whether the session has been closed. */
   boolean closed;
 
   /** The time since the last heartbeat when the grace period began, or negative if it has not. */

@@ -16,13 +16,11 @@ import java.util.List;
  * A group of instances that can fail together, and that mass-failure protection covers as a unit.
  */
 sealed interface FailureDomain {
-  /** Returns the path of the node that stores the domain's protection. */
   Path protectionPath();
 
   ProtectionPolicy policy(State state);
 
-  /** Counts the domain's instances in a state. */
-  InstanceCounts count(State state, ZoneCounter census);
+  InstanceCounts count(State state, ZoneCounter zoneCounter);
 
   /** Returns the mark for the instances that this domain's protection keeps in traffic. */
   InstanceStatus.ProtectionScope scope();
@@ -75,7 +73,7 @@ sealed interface FailureDomain {
     }
 
     @Override
-    public InstanceCounts count(State state, ZoneCounter census) {
+    public InstanceCounts count(State state, ZoneCounter zoneCounter) {
       Node service = state.tree().find(path);
       int serving = 0;
       int protectedCount = 0;
@@ -126,8 +124,8 @@ sealed interface FailureDomain {
     }
 
     @Override
-    public InstanceCounts count(State state, ZoneCounter census) {
-      ZoneCounter.ZoneCounts count = census.countZone(name, state);
+    public InstanceCounts count(State state, ZoneCounter zoneCounter) {
+      ZoneCounter.ZoneCounts count = zoneCounter.countZone(name, state);
       return new InstanceCounts(count.eligible(), count.eligibleProtected());
     }
 

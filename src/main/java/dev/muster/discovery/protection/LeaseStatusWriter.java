@@ -67,10 +67,7 @@ final class LeaseStatusWriter {
   private boolean writing;
   private int writesLeft;
 
-  /**
-   * Creates a writer. {@code guarded} runs a task under the lock, because writes complete on other
-   * threads.
-   */
+  /** Creates a writer. Writes complete on other threads, which must use {@code withLock}. */
   LeaseStatusWriter(
       ReplicatedStore store,
       InstanceStatusWriter statusWriter,
@@ -103,7 +100,6 @@ final class LeaseStatusWriter {
     expired.add(lease);
   }
 
-  /** Removes a lease that is no longer expired from the queue. */
   void dequeue(ExpiredLease lease) {
     expired.remove(lease);
   }
@@ -238,8 +234,7 @@ final class LeaseStatusWriter {
     }
     // A protection that is not stored yet commits with the first instances that it covers.
     List<Change> protections = protector.unstoredProtections(domains, state, nowMillis);
-    for (Map.Entry<InstanceStatus.ProtectionScope, List<InstanceStatusWriter.HealthResult>> each :
-        byScope.entrySet()) {
+    for (var each : byScope.entrySet()) {
       writes.add(report(protections, each.getValue(), each.getKey()));
       protections = List.of();
     }

@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ final class MassFailureProtector {
 
   private final ReplicatedStore store;
   private final LongSupplier clockMillis;
-  private final ZoneCounter census = new ZoneCounter();
+  private final ZoneCounter zoneCounter = new ZoneCounter();
   private final Map<FailureDomain, DomainFailures> domains = new HashMap<>();
   private LeaderTerm leaderTerm = new LeaderTerm(0);
 
@@ -53,18 +54,9 @@ final class MassFailureProtector {
     if (zones != null) {
       zones.children().keySet().forEach(zone -> begin(new FailureDomain.ZoneDomain(zone), state));
     }
-    Node all = state.tree().find(InstanceKey.SERVICES);
-    if (all == null) {
-      return;
-    }
-    for (Map.Entry<String, Node> namespace : all.children().entrySet()) {
-      for (Map.Entry<String, Node> service : namespace.getValue().children().entrySet()) {
-        if (Protection.stored(service.getValue()) != null) {
-          begin(
-              new FailureDomain.ServiceDomain(
-                  InstanceKey.servicePath(namespace.getKey(), service.getKey())),
-              state);
-        }
+    for (var service : InstanceKey.allServices(state).entrySet()) {
+      if (Protection.stored(service.getValue()) != null) {
+        begin(new FailureDomain.ServiceDomain(service.getKey()), state);
       }
     }
   }
@@ -80,14 +72,13 @@ final class MassFailureProtector {
 
   void end() {
     domains.clear();
-    census.clear();
+    zoneCounter.clear();
   }
 
   private DomainFailures failuresOf(FailureDomain domain) {
     return domains.computeIfAbsent(domain, key -> new DomainFailures());
   }
 
-  /** Returns the domain's protection as stored in the tree, if any. */
   private static @Nullable Protection storedProtection(FailureDomain domain, State state) {
     Node node = state.tree().find(domain.protectionPath());
     return node == null ? null : Protection.decode(node.data());
@@ -154,11 +145,7 @@ final class MassFailureProtector {
     forEachDomain(lease, (instance, failures) -> failures.onClosed(lease));
   }
 
-  private interface FailuresAction {
-    void accept(Path instance, DomainFailures failures);
-  }
-
-  private void forEachDomain(ExpiredLease lease, FailuresAction action) {
+  private void forEachDomain(ExpiredLease lease, BiConsumer<Path, DomainFailures> action) {
     for (ExpiredLease.OwnedInstance instance : lease.instances) {
       for (FailureDomain domain : instance.domains()) {
         DomainFailures failures = domains.get(domain);
@@ -177,9 +164,8 @@ final class MassFailureProtector {
         continue;
       }
       for (FailureDomain domain : instance.domains()) {
-        DomainFailures failures = domains.get(domain);
-        if (failures != null && failures.protection() != null) {
-          failures.addProtected(lease);
+        if (isProtected(domain)) {
+          failuresOf(domain).addProtected(lease);
           lease.protectedBy.putIfAbsent(instance.path(), domain);
         }
       }
@@ -197,7 +183,7 @@ final class MassFailureProtector {
     }
     failures.forgetReplaced(state);
     int lost = failures.recent().size();
-    int total = domain.count(state, census).serving() + countNotServing(failures, state);
+    int total = domain.count(state, zoneCounter).serving() + countNotServing(failures, state);
     failures.recordCount(total, nowMillis);
     if (!policy.isTriggered(lost, failures.countServices(policy.servicesMin()), total)) {
       return null;
@@ -237,7 +223,7 @@ final class MassFailureProtector {
       Protection protection = failures.protection();
       if (protection != null) {
         FailureDomain.InstanceCounts counts =
-            pending.contains(domain) ? null : domain.count(state, census);
+            pending.contains(domain) ? null : domain.count(state, zoneCounter);
         String reason = endReason(failures, protection, stored != null, counts, nowMillis);
         if (reason != null) {
           LOG.infof("%s is no longer protected: %s", domain, reason);
@@ -314,7 +300,7 @@ final class MassFailureProtector {
     var unused = store.submit(new Command.Transact(guards, changes));
   }
 
-  /** Returns the changes that store those of the domains' protections that were never stored. */
+  /** Returns the changes that store the domains' protections, for those that were never stored. */
   List<Change> unstoredProtections(
       Collection<FailureDomain> candidates, State state, long nowMillis) {
     List<Change> changes = new ArrayList<>();
@@ -333,8 +319,6 @@ final class MassFailureProtector {
 
   int countProtected(Class<? extends FailureDomain> type) {
     return (int)
-        domains.entrySet().stream()
-            .filter(each -> type.isInstance(each.getKey()) && each.getValue().protection() != null)
-            .count();
+        domains.keySet().stream().filter(type::isInstance).filter(this::isProtected).count();
   }
 }

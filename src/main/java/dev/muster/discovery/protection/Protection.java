@@ -52,7 +52,6 @@ public record Protection(long sinceMillis, int lost, int of, double threshold, l
             json.untilMillis);
   }
 
-  /** Returns the change that stores this protection at a path. */
   Change putAt(Path path) {
     return new Change.Put(path, encode(), Change.attributes(Map.of()));
   }

@@ -71,19 +71,8 @@ final class ZoneCounter {
 
   private void count(State state) {
     Map<Path, ServiceCounts> updated = new HashMap<>();
-    Node services = state.tree().find(InstanceKey.SERVICES);
-    if (services != null) {
-      services
-          .children()
-          .forEach(
-              (namespace, all) ->
-                  all.children()
-                      .forEach(
-                          (name, service) -> {
-                            Path path = InstanceKey.SERVICES.child(namespace).child(name);
-                            updated.put(path, countIfChanged(path, service));
-                          }));
-    }
+    InstanceKey.allServices(state)
+        .forEach((path, service) -> updated.put(path, countIfChanged(path, service)));
     byService = updated;
   }
 

@@ -6,7 +6,6 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,13 +16,7 @@ public final class Zones {
 
   private final ZoneCounter counter = new ZoneCounter();
 
-  /**
-   * A zone with its instance counts across all services.
-   *
-   * @param serving the instances that receive traffic
-   * @param kept the expired instances that a protection keeps in traffic
-   * @param protection null unless the zone is protected
-   */
+  /** A zone with its instance counts across all services. */
   public record Zone(
       String zone,
       int instances,
@@ -45,17 +38,13 @@ public final class Zones {
           .forEach(zone -> counts.putIfAbsent(zone, ZoneCounter.ZoneCounts.NONE));
     }
     List<Zone> zones = new ArrayList<>();
-    for (Map.Entry<String, ZoneCounter.ZoneCounts> zone : counts.entrySet()) {
-      Node protectionNode = protectedZones == null ? null : protectedZones.child(zone.getKey());
-      ZoneCounter.ZoneCounts count = zone.getValue();
-      zones.add(
-          new Zone(
-              zone.getKey(),
-              count.all(),
-              count.serving(),
-              count.protectedCount(),
-              protectionNode == null ? null : Protection.decode(protectionNode.data())));
-    }
+    counts.forEach(
+        (zone, count) -> {
+          Node node = protectedZones == null ? null : protectedZones.child(zone);
+          Protection protection = node == null ? null : Protection.decode(node.data());
+          zones.add(
+              new Zone(zone, count.all(), count.serving(), count.protectedCount(), protection));
+        });
     return zones;
   }
 }

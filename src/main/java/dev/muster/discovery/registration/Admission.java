@@ -29,12 +29,10 @@ public record Admission(Guard guard, PSortedMap<String, String> attributes) {
   public static Admission admit(InstanceKey key, Instance instance, State state) {
     InstanceLimits.requireReadable(key, instance, state);
     Node node = state.tree().find(key.path());
-    if (node == null) {
-      checkQuota(key, state);
-    }
     String maintenance = HostMaintenance.maintenanceReason(state, instance.address());
     Guard guard = HostMaintenance.unchangedGuard(state, instance.address());
     if (node == null) {
+      checkQuota(key, state);
       return new Admission(guard, InstanceStatus.none().withMaintenance(maintenance).attributes());
     }
     // The instance has no checks, so the results of earlier ones are dropped.

@@ -24,7 +24,6 @@ import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -57,13 +56,7 @@ public final class HostMaintenance {
     this.workers = workers;
   }
 
-  /**
-   * The result of beginning or ending a maintenance.
-   *
-   * @param address the host's canonical address
-   * @param instances the number of affected instances
-   * @param revision a revision at which all of them are updated
-   */
+  /** The number of affected instances, and a revision at which all of them are updated. */
   public record MaintenanceChanged(String address, int instances, long revision) {}
 
   /**
@@ -74,17 +67,17 @@ public final class HostMaintenance {
    */
   public CompletableFuture<MaintenanceChanged> begin(String address, String reason) {
     Path path = path(address);
-    String validReason = TextRules.checkPlain("reason", reason);
+    TextRules.checkPlain("reason", reason);
     Limits.between(
         "host.reason",
-        TextRules.utf8Length(validReason),
+        TextRules.utf8Length(reason),
         1,
         DiscoveryLimits.MAINTENANCE_BYTES_MAX,
         "bytes");
     List<Change> changes =
         List.of(
             new Change.Ensure(ALL, NodeLifetime.persistent()),
-            new Change.Put(path, Bytes.utf8(validReason), TreePMap.empty()));
+            new Change.Put(path, Bytes.utf8(reason), TreePMap.empty()));
     return store
         .submit(new Command.Transact(List.of(), changes))
         .thenCompose(
@@ -94,7 +87,7 @@ public final class HostMaintenance {
                 throw new IllegalStateException(rejected.detail());
               }
               Guard guard = new Guard.Modified(path, ((Reply.Done) reply).revision());
-              return updateInstances(path.name(), validReason, guard);
+              return updateInstances(path.name(), reason, guard);
             });
   }
 
@@ -103,16 +96,15 @@ public final class HostMaintenance {
     Path path = path(address);
     return GuardedWrites.commit(store, List.of(), List.of(new Change.Delete(path)))
         .thenCompose(
-            revision -> {
-              return updateInstances(path.name(), null, new Guard.Absent(path))
-                  .thenApply(
-                      result -> {
-                        if (revision == null && result.instances() == 0) {
-                          throw DiscoveryErrors.unknownHost(address);
-                        }
-                        return result;
-                      });
-            });
+            revision ->
+                updateInstances(path.name(), null, new Guard.Absent(path))
+                    .thenApply(
+                        result -> {
+                          if (revision == null && result.instances() == 0) {
+                            throw DiscoveryErrors.unknownHost(address);
+                          }
+                          return result;
+                        }));
   }
 
   /**
@@ -160,28 +152,20 @@ public final class HostMaintenance {
   private static List<HostedInstance> findInstances(
       String host, boolean onlyInMaintenance, State state) {
     List<HostedInstance> found = new ArrayList<>();
-    Node all = state.tree().find(InstanceKey.SERVICES);
-    if (all == null) {
-      return found;
-    }
-    for (Map.Entry<String, Node> namespace : all.children().entrySet()) {
-      for (Map.Entry<String, Node> service : namespace.getValue().children().entrySet()) {
-        for (Map.Entry<String, Node> instance :
-            InstanceKey.instances(service.getValue()).entrySet()) {
-          if (onlyInMaintenance && !InstanceStatus.isInMaintenance(instance.getValue())) {
-            continue;
-          }
-          String address = StoredInstance.address(instance.getValue().data());
-          String agent = AgentOptions.agentHost(instance.getValue());
-          boolean advertised = InstanceAddresses.canonical(address).equals(host);
-          if (advertised || host.equals(agent)) {
-            String other = advertised ? agent : address;
-            found.add(
-                new HostedInstance(
-                    new InstanceKey(namespace.getKey(), service.getKey(), instance.getKey()),
-                    instance.getValue().stat().createdRevision(),
-                    other == null ? null : maintenanceReason(state, other)));
-          }
+    for (var service : InstanceKey.allServices(state).entrySet()) {
+      for (var instance : InstanceKey.instances(service.getValue()).entrySet()) {
+        Node node = instance.getValue();
+        if (onlyInMaintenance && !InstanceStatus.isInMaintenance(node)) {
+          continue;
+        }
+        String address = StoredInstance.address(node.data());
+        String agent = AgentOptions.agentHost(node);
+        boolean advertised = InstanceAddresses.canonical(address).equals(host);
+        if (advertised || host.equals(agent)) {
+          String other = advertised ? agent : address;
+          String otherReason = other == null ? null : maintenanceReason(state, other);
+          InstanceKey key = InstanceKey.of(service.getKey().child(instance.getKey()));
+          found.add(new HostedInstance(key, node.stat().createdRevision(), otherReason));
         }
       }
     }

@@ -57,7 +57,6 @@ public final class InstanceDrains {
         key, status -> status.drainingSinceMillis() == null ? status.withDraining(now) : status);
   }
 
-  /** Cancels a drain. */
   public CompletableFuture<Drain> end(InstanceKey key) {
     return update(key, status -> status.withDraining(null));
   }

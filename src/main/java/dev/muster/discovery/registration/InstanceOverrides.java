@@ -41,7 +41,6 @@ public final class InstanceOverrides {
 
   /** A change of an override. Its methods may be called several times. */
   public interface Edit {
-    /** Returns the new override. */
     Map<String, String> change(Map<String, String> previous);
 
     /** Returns the instance with the previous override replaced by the new one. */

@@ -50,12 +50,7 @@ public final class InstanceRegistry {
     this(store, sessions, heartbeats, policy, InstanceLimits.DEFAULT, clockMillis);
   }
 
-  /**
-   * Creates a registry.
-   *
-   * @param policy decides which addresses active checks may probe
-   * @param clockMillis the wall clock for timestamps in the status
-   */
+  /** Creates a registry. {@code clockMillis} is the wall clock for timestamps in the status. */
   public InstanceRegistry(
       ReplicatedStore store,
       Sessions sessions,
@@ -213,7 +208,8 @@ public final class InstanceRegistry {
             reply -> {
               if (reply instanceof Reply.Rejected rejected) {
                 if (modifiedRevision != null && rejected.index() == guards.size() - 1) {
-                  throw DiscoveryErrors.conflict(key, modifiedRevision, rejected.actual());
+                  throw DiscoveryErrors.conflict(
+                      "instance '" + key.id() + "'", modifiedRevision, rejected.actual());
                 }
                 DiscoveryErrors.throwUnlessConflict(rejected);
                 return null;

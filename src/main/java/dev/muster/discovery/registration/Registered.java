@@ -24,12 +24,8 @@ public record Registered(
       @Nullable Session session,
       long modifiedRevision,
       long revision) {
-    return new Registered(
-        key,
-        created,
-        session == null ? null : session.id(),
-        session == null ? null : session.ttlMillis(),
-        modifiedRevision,
-        revision);
+    Long id = session == null ? null : session.id();
+    Long ttlMillis = session == null ? null : session.ttlMillis();
+    return new Registered(key, created, id, ttlMillis, modifiedRevision, revision);
   }
 }

@@ -70,7 +70,6 @@ public record Registration(
     this(instance, checks, presence, null);
   }
 
-  /** Creates a registration without active checks. */
   public Registration(Instance instance, Presence presence) {
     this(instance, List.of(), presence);
   }

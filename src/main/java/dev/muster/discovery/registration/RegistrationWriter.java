@@ -70,11 +70,7 @@ final class RegistrationWriter {
         : create(creation, bound);
   }
 
-  /**
-   * A registration that creates a new node.
-   *
-   * @param before the node that it replaces, if any
-   */
+  /** A registration that creates a new node, which replaces {@code before} if that exists. */
   private record Creation(
       InstanceKey key,
       @Nullable Node before,

@@ -22,7 +22,6 @@ import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
@@ -154,7 +153,7 @@ final class ConsulZone implements AuthoritativeZone {
     matching.keySet().removeIf(target -> target.address != null);
     return matching.isEmpty()
         ? LookupResult.NO_DATA
-        : alias(name, WeightedSample.of(matching, 1, random).get(0).host);
+        : common.alias(name, WeightedSample.of(matching, 1, random).get(0).host);
   }
 
   private LookupResult srv(List<Target> sampled, Name name) {
@@ -222,7 +221,7 @@ final class ConsulZone implements AuthoritativeZone {
     }
     InetAddress address = DnsSettings.parseAddress(entry.nodeAddress());
     return address == null
-        ? alias(name, DnsEndpoint.parseName(entry.nodeAddress(), Name.root))
+        ? common.alias(name, DnsEndpoint.parseName(entry.nodeAddress(), Name.root))
         : common.host(name, address, type);
   }
 
@@ -241,11 +240,5 @@ final class ConsulZone implements AuthoritativeZone {
         .findFirst()
         .flatMap(id -> ServiceEntry.find(records, id))
         .or(registered::findFirst);
-  }
-
-  private LookupResult alias(Name name, @Nullable Name host) {
-    return host == null
-        ? LookupResult.NO_DATA
-        : LookupResult.of(List.of(new CNAMERecord(name, DClass.IN, settings.ttlSeconds(), host)));
   }
 }

@@ -32,11 +32,7 @@ public final class DnsServer implements AutoCloseable {
   private DatagramSocket udp;
   private NetServer tcp;
 
-  /**
-   * Creates a server that is not listening yet.
-   *
-   * @param random a thread-safe source of uniform random numbers in [0, 1)
-   */
+  /** Creates a server. {@code random} is thread-safe and uniform in [0, 1). */
   public DnsServer(
       Vertx vertx,
       PublicCatalog catalog,
@@ -46,7 +42,6 @@ public final class DnsServer implements AutoCloseable {
     this(vertx, catalog, settings, random, listener, DnsLimits.IDLE_SECONDS);
   }
 
-  /** Creates a server with a custom TCP idle timeout. */
   DnsServer(
       Vertx vertx,
       PublicCatalog catalog,
@@ -62,11 +57,7 @@ public final class DnsServer implements AutoCloseable {
     this.tcp = createTcpServer();
   }
 
-  /**
-   * Starts serving queries.
-   *
-   * @return the bound port, or a failure such as {@link BindException} if it is in use
-   */
+  /** Starts serving, and yields the port. Fails with {@link BindException} if it is in use. */
   public Future<Integer> listen() {
     handler.catchUp();
     return listen(ATTEMPTS_MAX);

@@ -33,11 +33,7 @@ public record DnsSettings(
   /** Leaves space for the service, instance and port labels. */
   private static final int DOMAIN_BYTES_MAX = 64;
 
-  /**
-   * Validates the settings.
-   *
-   * @throws IllegalArgumentException naming the invalid setting
-   */
+  /** Validates the settings, and throws {@link IllegalArgumentException} naming an invalid one. */
   public DnsSettings {
     if (parseAddress(address) == null) {
       throw invalid("address", "must be an IP address such as 127.0.0.1, not " + address);

@@ -53,11 +53,7 @@ final class MusterZone implements AuthoritativeZone {
   private final Name hostmaster;
   private final AddressNames addressNames;
 
-  /**
-   * Creates the zone.
-   *
-   * @param random a thread-safe source of uniform random numbers in [0, 1)
-   */
+  /** Creates the zone. {@code random} is thread-safe and uniform in [0, 1). */
   MusterZone(DnsSettings settings, DoubleSupplier random) {
     this.settings = settings;
     this.random = random;
@@ -157,6 +153,12 @@ final class MusterZone implements AuthoritativeZone {
     };
   }
 
+  LookupResult alias(Name name, @Nullable Name host) {
+    return host == null
+        ? LookupResult.NO_DATA
+        : LookupResult.of(List.of(new CNAMERecord(name, DClass.IN, settings.ttlSeconds(), host)));
+  }
+
   LookupResult host(Name name, @Nullable InetAddress inet, int type) {
     List<Record> address = addressOf(name, inet);
     return type == Type.ANY
@@ -223,12 +225,10 @@ final class MusterZone implements AuthoritativeZone {
     if (type == Type.ANY) {
       return minimalAny(name);
     }
-    if (matching.size() == 1 && isSingleInstance(resolved.query)) {
-      Name host = matching.get(0).address() == null ? matching.get(0).target() : null;
-      if (host != null) {
-        return LookupResult.of(
-            List.of(new CNAMERecord(name, DClass.IN, settings.ttlSeconds(), host)));
-      }
+    DnsEndpoint only =
+        matching.size() == 1 && isSingleInstance(resolved.query) ? matching.get(0) : null;
+    if (only != null && only.address() == null && only.target() != null) {
+      return alias(name, only.target());
     }
     return switch (type) {
       case Type.A, Type.AAAA -> addressRecords(resolved.query, matching, name, type);

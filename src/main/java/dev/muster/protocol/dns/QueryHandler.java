@@ -67,8 +67,13 @@ final class QueryHandler {
       listener.onDrop(transport);
       return false;
     }
+    Consumer<Responder.Reply> send =
+        response -> {
+          listener.onResponse(transport, query.type(), response.rcode());
+          reply.accept(response.bytes().array());
+        };
     if (query.rcode() == Rcode.NOERROR && !caughtUp) {
-      send(query, responder.reject(query, Rcode.SERVFAIL), transport, reply);
+      send.accept(responder.reject(query, Rcode.SERVFAIL));
       return true;
     }
     Snapshot snapshot = catalog.snapshot();
@@ -76,11 +81,11 @@ final class QueryHandler {
     try {
       isSlow = responder.isSlow(query, snapshot);
     } catch (RuntimeException bug) {
-      send(query, serverFailure(query, bug), transport, reply);
+      send.accept(serverFailure(query, bug));
       return true;
     }
     if (!isSlow) {
-      send(query, respond(query, snapshot), transport, reply);
+      send.accept(respond(query, snapshot));
       return true;
     }
     if (inFlight.incrementAndGet() > DnsLimits.IN_FLIGHT_MAX) {
@@ -89,7 +94,7 @@ final class QueryHandler {
         listener.onDrop(transport);
         return false;
       }
-      send(query, responder.reject(query, Rcode.SERVFAIL), transport, reply);
+      send.accept(responder.reject(query, Rcode.SERVFAIL));
       return true;
     }
     vertx
@@ -97,11 +102,8 @@ final class QueryHandler {
         .onComplete(
             done -> {
               inFlight.decrementAndGet();
-              send(
-                  query,
-                  done.succeeded() ? done.result() : responder.reject(query, Rcode.SERVFAIL),
-                  transport,
-                  reply);
+              send.accept(
+                  done.succeeded() ? done.result() : responder.reject(query, Rcode.SERVFAIL));
             });
     return true;
   }
@@ -122,11 +124,5 @@ final class QueryHandler {
       LOG.error("Failed to resolve a DNS query", bug);
     }
     return responder.reject(query, Rcode.SERVFAIL);
-  }
-
-  private void send(
-      Responder.Query query, Responder.Reply response, String transport, Consumer<byte[]> reply) {
-    listener.onResponse(transport, query.type(), response.rcode());
-    reply.accept(response.bytes().array());
   }
 }

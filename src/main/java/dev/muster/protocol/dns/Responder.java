@@ -128,7 +128,6 @@ final class Responder {
         : Rcode.REFUSED;
   }
 
-  /** Returns whether the lookup takes more than about two milliseconds. */
   boolean isSlow(Query query, Snapshot snapshot) {
     Record question = query.question;
     return question != null

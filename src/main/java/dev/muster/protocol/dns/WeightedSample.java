@@ -16,11 +16,7 @@ final class WeightedSample {
 
   private record Candidate<T>(T item, double time) {}
 
-  /**
-   * Returns up to {@code max} items in weighted random order.
-   *
-   * @param random a source of uniform random numbers in [0, 1)
-   */
+  /** Returns up to {@code max} items in weighted order. {@code random} is uniform in [0, 1). */
   static <T> List<T> of(Map<T, Integer> weights, int max, DoubleSupplier random) {
     boolean allZero = weights.values().stream().allMatch(weight -> weight == 0);
     // A max-heap, so that the latest time is evicted first.

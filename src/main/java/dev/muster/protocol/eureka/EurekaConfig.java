@@ -7,7 +7,7 @@ import io.smallrye.config.WithDefault;
 /** Settings of the Eureka adapter. */
 @ConfigMapping(prefix = "muster.eureka")
 public interface EurekaConfig extends SafeguardsConfig {
-  /** Stands for Eureka's self-preservation. */
+  /** The equivalent of Eureka's self-preservation. */
   @Override
   @WithDefault("true")
   boolean massFailureProtection();

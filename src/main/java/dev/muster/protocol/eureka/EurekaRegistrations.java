@@ -240,7 +240,7 @@ class EurekaRegistrations {
     String path =
         Objects.requireNonNullElse(uri.getRawPath(), "").replaceFirst("^/?", "/")
             + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
-    var terms =
+    var settings =
         new CheckSettings(
             CHECK_ID,
             target,
@@ -253,7 +253,7 @@ class EurekaRegistrations {
     // The probe sends no credentials, and the certificate rarely names the IP address.
     return Optional.of(
         new CheckSpec.Http(
-            terms,
+            settings,
             path,
             "GET",
             Collections.emptySortedMap(),

@@ -6,11 +6,7 @@ import dev.muster.service.discovery.InstanceView;
 import dev.muster.store.core.Stat;
 import java.util.List;
 
-/**
- * An instance as consumers see it, encoded once for all responses.
- *
- * @param revision the revision that last changed it
- */
+/** An instance as consumers see it, encoded once for all responses. */
 record ListedInstance(
     AppAndId key,
     long revision,

@@ -111,7 +111,10 @@ public class AgentService {
             done -> Versioned.at(done.revision(), key).createdIf(done.created()));
   }
 
-  /** Creates or changes a record. The caller needs permission for its old and its new owner. */
+  /**
+   * Creates or changes one of the {@link NodeRecords}. The caller needs permission for its old and
+   * its new owner.
+   */
   public Uni<Versioned<InstanceKey>> upsertRecord(
       Call call, InstanceKey key, Function<@Nullable Registration, Registration> update) {
     Function<@Nullable Registration, Registration> authorized =

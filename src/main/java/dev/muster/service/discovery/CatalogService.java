@@ -120,8 +120,7 @@ public class CatalogService {
     StateQuery<T> query =
         state -> {
           NamespaceChecks.requireExists(state, key.namespace());
-          return render.apply(
-              new ServiceView(state, key.namespace(), key.name(), state.tree().find(path)));
+          return render.apply(ServiceView.at(state, key.namespace(), key.name()));
         };
     return call.perform(Action.READ, key.address())
         .run(

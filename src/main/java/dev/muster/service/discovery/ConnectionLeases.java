@@ -150,7 +150,7 @@ public class ConnectionLeases {
               });
     }
 
-    /** Adds before it removes, so that consumers never see an empty service in between. */
+    /** Registers before it deregisters, so that consumers never see an empty service in between. */
     private CompletableFuture<Void> write(
         Presence.Bound presence, ServiceKey service, Map<InstanceKey, Overridable> instances) {
       Set<InstanceKey> keys =

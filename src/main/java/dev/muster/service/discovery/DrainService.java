@@ -119,12 +119,12 @@ public class DrainService {
   }
 
   private Uni<DrainProgress> progress(Drain drain, Duration timeout, BooleanSupplier stopped) {
-    var claim =
+    var check =
         new ClusterSubscriptions.DrainCheck(
             drain.key().servicePath(), drain.createdRevision(), drain.revision());
     BooleanSupplier abandoned = () -> stopped.getAsBoolean() || !drain.isInEffect(store.local());
     return Uni.createFrom()
-        .completionStage(() -> subscribers.awaitConfirmations(claim, timeout.toMillis(), abandoned))
+        .completionStage(() -> subscribers.awaitConfirmations(check, timeout.toMillis(), abandoned))
         .map(DrainProgress::of);
   }
 

@@ -30,21 +30,20 @@ import org.jspecify.annotations.Nullable;
 public class InstanceUpdateService {
   private final ReplicatedStore store;
   private final InstanceRegistry registry;
-  private final InstanceDrains draining;
+  private final InstanceDrains drains;
   private final AddressPolicy policy;
 
   InstanceUpdateService(
       ReplicatedStore store,
       InstanceRegistry registry,
-      InstanceDrains draining,
+      InstanceDrains drains,
       AddressPolicy policy) {
     this.store = store;
     this.registry = registry;
-    this.draining = draining;
+    this.drains = drains;
     this.policy = policy;
   }
 
-  /** What to do with an instance. */
   public sealed interface Update {
     /** Stores a leased or persistent registration and its status in one revision. */
     record Store(Registration registration, DeclaredStatus status) implements Update {}
@@ -65,9 +64,7 @@ public class InstanceUpdateService {
             () ->
                 RetryLoop.<Long>run(
                     DiscoveryLimits.ATTEMPTS_MAX,
-                    () ->
-                        new MusterException(
-                            ErrorCode.CONTENTION, "The instance keeps changing. Try again."),
+                    InstanceUpdateService::contention,
                     () ->
                         store
                             .confirmed()
@@ -101,9 +98,7 @@ public class InstanceUpdateService {
         .run(
             () -> {
               State state = store.local();
-              var service =
-                  new ServiceView(
-                      state, key.namespace(), key.name(), state.tree().find(key.path()));
+              var service = ServiceView.at(state, key.namespace(), key.name());
               return Uni.createFrom()
                   .item(Versioned.at(state.revision(), service.withIdPrefix(idPrefix).toList()));
             });
@@ -126,8 +121,12 @@ public class InstanceUpdateService {
           .tryRegister(key, store.registration.with(store.status), state)
           .thenApply(done -> done == null ? null : done.revision());
     }
-    return (((Update.Drain) update).draining ? draining.begin(key) : draining.end(key))
+    return (((Update.Drain) update).draining ? drains.begin(key) : drains.end(key))
         .thenApply(InstanceDrains.Drain::revision);
+  }
+
+  static MusterException contention() {
+    return new MusterException(ErrorCode.CONTENTION, "The instance keeps changing. Try again.");
   }
 
   private static @Nullable InstanceView find(State state, InstanceKey key) {

@@ -9,8 +9,6 @@ import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registered;
 import dev.muster.discovery.registration.Registration;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.ServiceOperation;
@@ -92,7 +90,7 @@ public class OverrideService {
   CompletableFuture<Registered> store(InstanceKey key, Overridable instance, Presence presence) {
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
-        () -> new MusterException(ErrorCode.CONTENTION, "The instance keeps changing. Try again."),
+        InstanceUpdateService::contention,
         () -> {
           Map<String, String> override = InstanceOverrides.find(store.local(), key);
           return registry

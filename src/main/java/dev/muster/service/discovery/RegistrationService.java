@@ -29,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Registers, renews and deregisters instances. */
@@ -58,15 +57,10 @@ public class RegistrationService {
       String id, long revision, @Nullable String session, @Nullable Number ttlSeconds) {}
 
   public record LeaseRenewed(
-      String id,
-      String session,
-      Number ttlSeconds,
-      @Schema(description = "How long flap damping still delays a reported recovery")
-          @Nullable Long heldBackSeconds) {}
+      String id, String session, Number ttlSeconds, @Nullable Long heldBackSeconds) {}
 
   public record InstanceRemoved(String id, long revision) {}
 
-  /** One entry of a bulk request. */
   public sealed interface BulkEntry {
     String service();
 

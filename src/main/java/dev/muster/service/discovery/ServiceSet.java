@@ -30,11 +30,7 @@ public final class ServiceSet extends CatalogView {
     this.path = path;
   }
 
-  /**
-   * Narrows a list of services.
-   *
-   * @param search a case-insensitive substring of the name
-   */
+  /** Filters a list of services. {@code search} is a case-insensitive substring of the name. */
   public record ServiceFilter(boolean failing, @Nullable String search) {
     public ServiceFilter {
       if (search != null
@@ -55,19 +51,14 @@ public final class ServiceSet extends CatalogView {
   public record NamespacedService(String namespace, @JsonUnwrapped ServiceSummary summary) {}
 
   public record AllServicesPage(
-      List<NamespacedService> services,
-      @Schema(description = "The total count before filtering") long total,
-      @Nullable String next) {
+      List<NamespacedService> services, long total, @Nullable String next) {
     public ServicePage withoutNamespaces() {
       return new ServicePage(
           services.stream().map(NamespacedService::summary).toList(), total, next);
     }
   }
 
-  public record ServicePage(
-      List<ServiceSummary> services,
-      @Schema(description = "The total count before filtering") long total,
-      @Nullable String next) {}
+  public record ServicePage(List<ServiceSummary> services, long total, @Nullable String next) {}
 
   /** Returns the services that clients discover, sorted by namespace and name. */
   public List<ServiceView> services() {

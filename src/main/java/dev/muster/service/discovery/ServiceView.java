@@ -99,7 +99,6 @@ public final class ServiceView extends CatalogView {
     return node == null ? 0 : node.stat().childrenMillis();
   }
 
-  /** Returns the mass-failure protection that is in effect, if any. */
   public @Nullable Protection protection() {
     return node == null ? null : Protection.of(node);
   }

@@ -26,9 +26,6 @@ public record CheckSettings(
   private static final Pattern ID =
       Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0," + (CheckLimits.ID_LENGTH_MAX - 1) + "}");
 
-  /**
-   * Validates the settings, and throws {@link InvalidInstanceException} naming an invalid field.
-   */
   public CheckSettings {
     if (!ID.matcher(id).matches()) {
       throw new InvalidInstanceException(

@@ -81,7 +81,6 @@ public sealed interface CheckSpec {
             "upgrade",
             "http2-settings");
 
-    /** Validates the check, and throws {@link InvalidInstanceException} naming an invalid field. */
     public Http {
       CheckFields.checkUtf8Length("path", path, 1, CheckLimits.PATH_BYTES_MAX);
       if (!PATH.matcher(path).matches()) {
@@ -105,7 +104,6 @@ public sealed interface CheckSpec {
       }
     }
 
-    /** Creates a check without a request body. */
     public Http(
         CheckSettings settings,
         String path,

@@ -26,9 +26,6 @@ public record CheckTlsSettings(boolean verify, @Nullable String serverName, @Nul
           "([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\\.)*"
               + "(?![0-9]+$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?");
 
-  /**
-   * Validates the settings, and throws {@link InvalidInstanceException} naming an invalid field.
-   */
   public CheckTlsSettings {
     if (serverName != null
         && (serverName.length() > CheckLimits.SERVER_NAME_LENGTH_MAX
@@ -62,13 +59,9 @@ public record CheckTlsSettings(boolean verify, @Nullable String serverName, @Nul
         return found;
       }
     } catch (CertificateException malformed) {
-      throw noCertificates();
+      // Rejected below, like text without certificates.
     }
-    throw noCertificates();
-  }
-
-  private static InvalidInstanceException noCertificates() {
-    return new InvalidInstanceException(
+    throw new InvalidInstanceException(
         "tls.ca", "must contain PEM certificates (-----BEGIN CERTIFICATE-----)");
   }
 }

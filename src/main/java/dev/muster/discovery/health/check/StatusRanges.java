@@ -34,11 +34,7 @@ public record StatusRanges(List<Range> ranges) {
     ranges = List.copyOf(ranges);
   }
 
-  /**
-   * Parses comma-separated codes and ranges.
-   *
-   * @throws InvalidInstanceException if the text is malformed
-   */
+  /** Parses comma-separated codes and ranges, or throws {@link InvalidInstanceException}. */
   public static StatusRanges parse(String text) {
     return new StatusRanges(
         Stream.of(text.split(",", CheckLimits.STATUS_RANGES_MAX + 1))

@@ -8,7 +8,6 @@ import java.util.regex.Pattern;
 
 /** The port that a check probes. */
 public sealed interface TargetPort {
-  /** The instance's main port. */
   record Main() implements TargetPort {}
 
   /** Any port at the instance's address, such as a management port that it did not register. */
@@ -26,7 +25,6 @@ public sealed interface TargetPort {
     }
   }
 
-  /** Returns the address to probe. */
   default String hostOr(String instanceAddress) {
     return this instanceof Remote remote ? remote.host() : instanceAddress;
   }
@@ -43,10 +41,8 @@ public sealed interface TargetPort {
   }
 
   /**
-   * Returns the port number.
+   * Returns the port number, given the instance's ports.
    *
-   * @param mainPort the instance's main port
-   * @param named the instance's named ports
    * @throws InvalidInstanceException if the instance has no port of this name
    */
   default int resolve(int mainPort, Map<String, Integer> named) {

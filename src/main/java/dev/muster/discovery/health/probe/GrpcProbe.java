@@ -40,16 +40,12 @@ final class GrpcProbe {
   /** Confined to one event loop. */
   private byte @Nullable [] responseMessage;
 
-  private GrpcProbe(RunningProbe probe, CheckSpec.Grpc spec) {
+  GrpcProbe(RunningProbe probe, CheckSpec.Grpc spec) {
     this.probe = probe;
     this.spec = spec;
   }
 
-  static void run(RunningProbe probe, CheckSpec.Grpc spec, InetAddress approved) {
-    new GrpcProbe(probe, spec).run(approved);
-  }
-
-  private void run(InetAddress approved) {
+  void run(InetAddress approved) {
     GrpcClient client =
         GrpcClient.client(
             probe.vertx(),

@@ -17,7 +17,6 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -99,9 +98,7 @@ final class HttpProbe {
     if (address.indexOf(':') >= 0) {
       request.putHeader("host", "[" + address + "]:" + probe.target().port()); // RFC 3986, 3.2.2
     }
-    for (Map.Entry<String, String> header : spec.headers().entrySet()) {
-      request.putHeader(header.getKey(), header.getValue());
-    }
+    spec.headers().forEach(request::putHeader);
     request.exceptionHandler(probe::fail);
     String body = method.equals(spec.method()) ? spec.body() : null;
     (body == null ? request.send() : request.send(body))

@@ -4,7 +4,6 @@ import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.TextRules;
 
-/** The result of a probe. */
 public sealed interface ProbeResult {
 
   /**

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -104,20 +105,14 @@ final class RunningProbe {
 
   /** Ends the probe after a network or protocol error. */
   void fail(Throwable failure) {
-    ProbeResult fallbackResult = fallback;
     finish(
-        fallbackResult != null
-            ? fallbackResult
-            : ProbeResult.critical(stage + ": " + describe(failure)));
+        Objects.requireNonNullElse(
+            fallback, ProbeResult.critical(stage + ": " + describe(failure))));
   }
 
   private void onTimeout() {
-    ProbeResult fallbackResult = fallback;
-    finish(
-        fallbackResult != null
-            ? fallbackResult
-            : ProbeResult.critical(
-                "no response within %d ms: %s".formatted(spec.settings().timeoutMillis(), stage)));
+    String output = "no response within %d ms: %s".formatted(timeoutMillis(), stage);
+    finish(Objects.requireNonNullElse(fallback, ProbeResult.critical(output)));
   }
 
   /**
@@ -134,7 +129,6 @@ final class RunningProbe {
     }
   }
 
-  /** Returns the check's TLS server name, or else the target's address. */
   String serverName() {
     CheckTlsSettings tls = spec.tls();
     String name = tls == null ? null : tls.serverName();

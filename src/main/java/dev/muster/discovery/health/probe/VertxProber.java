@@ -124,7 +124,7 @@ public final class VertxProber implements Prober, AutoCloseable {
     if (spec instanceof CheckSpec.Http http) {
       HttpProbe.run(probe, http, approved);
     } else if (spec instanceof CheckSpec.Grpc grpc) {
-      GrpcProbe.run(probe, grpc, approved);
+      new GrpcProbe(probe, grpc).run(approved);
     } else {
       TcpProbe.run(probe, approved);
     }

@@ -2,8 +2,6 @@ package dev.muster.discovery.health.runner;
 
 /** Receives this node's check events for metrics. Methods must not block or throw. */
 public interface CheckListener {
-  CheckListener NONE = new CheckListener() {};
-
   /**
    * Reports a finished probe.
    *

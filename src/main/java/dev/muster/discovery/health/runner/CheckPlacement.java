@@ -3,6 +3,7 @@ package dev.muster.discovery.health.runner;
 import dev.muster.discovery.RendezvousHash;
 import dev.muster.discovery.instance.InstanceKey;
 import java.util.Collection;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,17 +29,12 @@ final class CheckPlacement {
 
   private static @Nullable String best(
       Collection<String> nodes, long check, @Nullable String excluded) {
-    String best = null;
-    long bestScore = 0;
-    for (String node : nodes) {
-      long score = RendezvousHash.pair(check, RendezvousHash.hash(node));
-      boolean isHigher = best == null || Long.compareUnsigned(score, bestScore) > 0;
-      if (!node.equals(excluded)
-          && (isHigher || (score == bestScore && node.compareTo(best) > 0))) {
-        best = node;
-        bestScore = score;
-      }
-    }
-    return best;
+    Comparator<String> byScore =
+        Comparator.comparing(
+            node -> RendezvousHash.pair(check, RendezvousHash.hash(node)), Long::compareUnsigned);
+    return nodes.stream()
+        .filter(node -> !node.equals(excluded))
+        .max(byScore.thenComparing(Comparator.naturalOrder()))
+        .orElse(null);
   }
 }

@@ -121,7 +121,6 @@ public final class CheckRunner implements AutoCloseable {
     return ownedCount.get();
   }
 
-  /** Returns the number of this node's probes in flight. */
   public int inFlight() {
     return inFlight.get();
   }
@@ -169,9 +168,7 @@ public final class CheckRunner implements AutoCloseable {
     if (wasPartitioned) {
       resetResults();
     }
-    for (CheckedInstance instance : instances.all()) {
-      tryAssign(instance);
-    }
+    instances.all().forEach(this::tryAssign);
   }
 
   /** Logs an instance that cannot be checked, so that it does not affect the others. */
@@ -219,11 +216,7 @@ public final class CheckRunner implements AutoCloseable {
       }
       after.add(assigned);
     }
-    for (OwnedCheck check : before) {
-      if (!after.contains(check)) {
-        release(check);
-      }
-    }
+    before.stream().filter(check -> !after.contains(check)).forEach(this::release);
     ownedCount.addAndGet(after.size() - before.size());
     if (after.isEmpty()) {
       owned.remove(instance.key());
@@ -238,12 +231,7 @@ public final class CheckRunner implements AutoCloseable {
   }
 
   private static @Nullable OwnedCheck find(List<OwnedCheck> checks, long hash) {
-    for (OwnedCheck check : checks) {
-      if (check.hash == hash) {
-        return check;
-      }
-    }
-    return null;
+    return checks.stream().filter(check -> check.hash == hash).findFirst().orElse(null);
   }
 
   private OwnedCheck acquire(CheckedInstance instance, CheckSpec spec, long hash) {

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * and a critical result can require confirmation by another node. Confined to the runner's thread.
  */
 final class CheckStatusWriter {
-  /** The delay before a failed write is retried. */
   static final long RETRY_MILLIS = 1_000;
 
   private static final Logger LOG = Logger.getLogger(CheckStatusWriter.class);
@@ -40,7 +39,7 @@ final class CheckStatusWriter {
   private long nowMillis;
   private long retryMillis;
 
-  /** Creates a writer. {@code later} passes a task from any thread to the runner's thread. */
+  /** Creates a writer. {@code runnerThread} accepts tasks from any thread. */
   CheckStatusWriter(
       ReplicatedStore store,
       InstanceStatusWriter statusWriter,
@@ -219,10 +218,6 @@ final class CheckStatusWriter {
     checks.addAll(damped);
     failedWrites.clear();
     damped.clear();
-    for (OwnedCheck check : checks) {
-      if (!check.released) {
-        writeIfChanged(check);
-      }
-    }
+    checks.stream().filter(check -> !check.released).forEach(this::writeIfChanged);
   }
 }

@@ -9,10 +9,8 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.Port;
 import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Bytes;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * An instance with active checks, on any node. It holds only what is needed to assign the checks,
@@ -23,24 +21,18 @@ import java.util.Map;
 record CheckedInstance(InstanceKey key, long createdRevision, Bytes stored, List<Long> hashes) {
 
   static CheckedInstance of(InstanceKey key, long createdRevision, Bytes stored) {
-    List<Long> hashes = new ArrayList<>();
-    for (CheckSpec check : CheckJson.readStored(stored)) {
-      hashes.add(CheckPlacement.hash(key, check.id()));
-    }
-    return new CheckedInstance(key, createdRevision, stored, List.copyOf(hashes));
+    List<CheckSpec> checks = CheckJson.readStored(stored);
+    var hashes = checks.stream().map(check -> CheckPlacement.hash(key, check.id())).toList();
+    return new CheckedInstance(key, createdRevision, stored, hashes);
   }
 
   List<CheckSpec> checks() {
     return CheckJson.readStored(stored);
   }
 
-  /** Returns the address and port that a check probes. */
   Prober.Target target(CheckSpec check) {
     Instance instance = StoredInstance.decode(stored);
-    Map<String, Integer> named = new HashMap<>();
-    for (Port port : instance.ports()) {
-      named.put(port.name(), port.number());
-    }
+    var named = instance.ports().stream().collect(Collectors.toMap(Port::name, Port::number));
     TargetPort port = check.settings().port();
     return new Prober.Target(port.hostOr(instance.address()), port.resolve(instance.port(), named));
   }

@@ -5,7 +5,6 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.watch.Changes;
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * the start, and again if the watch falls behind compaction. Not thread-safe.
  */
 final class CheckedInstances implements AutoCloseable {
-  private static final int INSTANCE_DEPTH = 4;
   private static final long RETRY_MILLIS = 1_000;
   private static final Logger LOG = Logger.getLogger(CheckedInstances.class);
 
@@ -61,7 +59,6 @@ final class CheckedInstances implements AutoCloseable {
     return byKey.values();
   }
 
-  /** Starts a watch unless one is open. */
   void ensureWatching(long nowMillis) {
     if (watch != null || nowMillis < notBeforeMillis) {
       return;
@@ -90,29 +87,21 @@ final class CheckedInstances implements AutoCloseable {
   }
 
   private void apply(Event event) {
-    Path path = event.path();
-    if (path.depth() == INSTANCE_DEPTH && InstanceKey.isId(path.segment(INSTANCE_DEPTH - 1))) {
-      InstanceKey key =
-          new InstanceKey(path.segment(1), path.segment(2), path.segment(INSTANCE_DEPTH - 1));
-      set(key, event.type() == Event.Type.DELETED ? null : event.node());
+    if (InstanceKey.isInstance(event.path())) {
+      set(InstanceKey.of(event.path()), event.type() == Event.Type.DELETED ? null : event.node());
     }
   }
 
   private void readAll(State state) {
     revision = state.revision();
     Set<InstanceKey> removed = new HashSet<>(byKey.keySet());
-    Node services = state.tree().find(InstanceKey.SERVICES);
-    if (services != null) {
-      for (var namespace : services.children().entrySet()) {
-        for (var service : namespace.getValue().children().entrySet()) {
-          for (var instance : InstanceKey.instances(service.getValue()).entrySet()) {
-            // Validating a key costs more than this test, and most instances have no checks.
-            if (StoredInstance.mayHaveChecks(instance.getValue().data())) {
-              var key = new InstanceKey(namespace.getKey(), service.getKey(), instance.getKey());
-              set(key, instance.getValue());
-              removed.remove(key);
-            }
-          }
+    for (var service : InstanceKey.allServices(state).entrySet()) {
+      for (var instance : InstanceKey.instances(service.getValue()).entrySet()) {
+        // Validating a key costs more than this test, and most instances have no checks.
+        if (StoredInstance.mayHaveChecks(instance.getValue().data())) {
+          InstanceKey key = InstanceKey.of(service.getKey().child(instance.getKey()));
+          set(key, instance.getValue());
+          removed.remove(key);
         }
       }
     }
@@ -128,7 +117,7 @@ final class CheckedInstances implements AutoCloseable {
         && before.stored().equals(node.data())) {
       return; // The registration is unchanged.
     }
-    CheckedInstance after = node == null ? null : loaded(key, node);
+    CheckedInstance after = node == null ? null : decode(key, node);
     if (before != null) {
       byKey.remove(key);
       onRemoved.accept(before);
@@ -139,7 +128,7 @@ final class CheckedInstances implements AutoCloseable {
     }
   }
 
-  private static @Nullable CheckedInstance loaded(InstanceKey key, Node node) {
+  private static @Nullable CheckedInstance decode(InstanceKey key, Node node) {
     if (!StoredInstance.mayHaveChecks(node.data())) {
       return null;
     }

@@ -41,14 +41,12 @@ final class HealthThresholds {
   private final Level warning;
   private final Level critical;
 
-  /** Starts from the health before the first probe. */
   HealthThresholds(CheckSettings settings, Health initial) {
     this.settings = settings;
     this.warning = new Level(Health.WARNING, initial != Health.PASSING);
     this.critical = new Level(Health.CRITICAL, initial == Health.CRITICAL);
   }
 
-  /** Records a result and returns the resulting health. */
   Health observe(Health result) {
     warning.observe(result, settings);
     critical.observe(result, settings);

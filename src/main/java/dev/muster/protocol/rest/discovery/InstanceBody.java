@@ -27,13 +27,7 @@ import java.util.TreeSet;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A registration request.
- *
- * @param port defaults to the first of {@code ports}
- * @param graceSeconds the time from lease expiry to removal; defaults to the TTL
- * @param session the session to bind to, instead of a lease of its own
- */
+/** A registration request. */
 public record InstanceBody(
     @Schema(minLength = 1, maxLength = DiscoveryLimits.ADDRESS_LENGTH_MAX) String address,
     @Min(1) @Max(DiscoveryLimits.PORT_MAX) @Nullable Integer port,

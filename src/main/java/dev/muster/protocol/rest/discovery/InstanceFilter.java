@@ -18,7 +18,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters that include or exclude each instance by itself. */
+/** The query parameters that filter instances. */
 public record InstanceFilter(
     @Parameter(
             description =
@@ -60,7 +60,7 @@ public record InstanceFilter(
           int subset,
       @Parameter(description = "The consumer's name, which determines its `subset`") @RestQuery
           @Nullable String client) {
-    private Selection.@Nullable Locality place() {
+    private Selection.@Nullable Locality locality() {
       if (zone != null || region != null) {
         return new Selection.Locality(notEmpty("zone", zone), notEmpty("region", region));
       }
@@ -90,7 +90,7 @@ public record InstanceFilter(
         tags(),
         selector(),
         notEmpty("port", port),
-        preferences.place(),
+        preferences.locality(),
         preferences.spillBelow(),
         preferences.subset(),
         preferences.consumer());

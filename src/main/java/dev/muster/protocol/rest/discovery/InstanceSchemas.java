@@ -55,7 +55,7 @@ final class InstanceSchemas {
       @Nullable String session,
       @Nullable Number ttlSeconds,
       Health health,
-      @Schema(description = "Reported by the least healthy component") @Nullable String reason,
+      @Nullable String reason,
       @Nullable Boolean kept,
       @Schema(enumeration = {"service", "zone"}) @Nullable String keptBy,
       @Nullable Boolean draining,
@@ -116,10 +116,7 @@ final class InstanceSchemas {
   record CheckOptions(
       @Schema(minLength = 1, maxLength = CheckLimits.ID_LENGTH_MAX) String id,
       @Nullable String address,
-      @Schema(
-              description = "A port number, or the name of one of the instance's ports",
-              oneOf = {PortNumber.class, String.class})
-          @Nullable Object port,
+      @Schema(oneOf = {PortNumber.class, String.class}) @Nullable Object port,
       @Min(1) @Max(CheckLimits.INTERVAL_MILLIS_MAX / 1_000) @Nullable Integer intervalSeconds,
       @Min(CheckLimits.TIMEOUT_MILLIS_MIN) @Max(CheckLimits.TIMEOUT_MILLIS_MAX)
           @Nullable Integer timeoutMillis,
@@ -140,7 +137,7 @@ final class InstanceSchemas {
       @Schema(description = "Follows redirects that keep the scheme, host and port")
           @Nullable Boolean followRedirects,
       @Schema(maxProperties = CheckLimits.HEADERS_MAX) @Nullable Map<String, String> headers,
-      @Schema(description = "For example `200-299,304`") @Nullable String expectedStatus,
+      @Nullable String expectedStatus,
       @Schema(maxLength = CheckLimits.BODY_CONTAINS_BYTES_MAX) @Nullable String bodyContains,
       @Nullable CheckTls tls) {}
 
@@ -158,5 +155,5 @@ final class InstanceSchemas {
   record CheckTls(
       @Nullable Boolean verify,
       @Schema(maxLength = CheckLimits.SERVER_NAME_LENGTH_MAX) @Nullable String serverName,
-      @Schema(description = "PEM", maxLength = CheckLimits.CA_BYTES_MAX) @Nullable String ca) {}
+      @Schema(maxLength = CheckLimits.CA_BYTES_MAX) @Nullable String ca) {}
 }
