@@ -1,6 +1,7 @@
 package dev.muster.discovery.instance;
 
-import dev.muster.discovery.DiscoveryLimits;
+import static dev.muster.discovery.DiscoveryLimits.ADDRESS_LENGTH_MAX;
+
 import dev.muster.discovery.InvalidInstanceException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -26,13 +27,9 @@ public final class InstanceAddresses {
 
   /** Returns the address, or throws {@link InvalidInstanceException} if it is invalid. */
   public static String check(String address) {
-    if (address.isEmpty() || address.length() > DiscoveryLimits.ADDRESS_LENGTH_MAX) {
+    if (address.isEmpty() || address.length() > ADDRESS_LENGTH_MAX) {
       throw invalid(
-          "has "
-              + address.length()
-              + " characters; 1 to "
-              + DiscoveryLimits.ADDRESS_LENGTH_MAX
-              + " are allowed");
+          "has " + address.length() + " characters; 1 to " + ADDRESS_LENGTH_MAX + " are allowed");
     }
     if (address.indexOf(':') >= 0) {
       return checkIpv6(address);

@@ -39,9 +39,7 @@ public record InstanceLifetime(NodeLifetime life, PSortedMap<String, String> att
   /** Returns the owner text for an instance's lease, truncated to the limit. */
   public static String owner(InstanceKey key) {
     String owner = "instance " + key.service() + "/" + key.id();
-    return owner.length() <= Limits.SESSION_OWNER_BYTES_MAX
-        ? owner
-        : owner.substring(0, Limits.SESSION_OWNER_BYTES_MAX);
+    return owner.substring(0, Math.min(owner.length(), Limits.SESSION_OWNER_BYTES_MAX));
   }
 
   public static boolean belongsTo(Node node, long session) {

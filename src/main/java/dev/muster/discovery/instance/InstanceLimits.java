@@ -1,6 +1,9 @@
 package dev.muster.discovery.instance;
 
-import dev.muster.discovery.DiscoveryLimits;
+import static dev.muster.discovery.DiscoveryLimits.NAME_LENGTH_MAX;
+import static dev.muster.discovery.DiscoveryLimits.PORT_MAX;
+import static dev.muster.discovery.DiscoveryLimits.PORT_MIN;
+
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.LimitExceededException;
@@ -19,8 +22,7 @@ public record InstanceLimits(int nameLength, int metadataEntries, int metadataBy
   public static final int METADATA_BYTES_DEFAULT = 64 << 10;
 
   public static final InstanceLimits DEFAULT =
-      new InstanceLimits(
-          DiscoveryLimits.NAME_LENGTH_MAX, METADATA_ENTRIES_DEFAULT, METADATA_BYTES_DEFAULT);
+      new InstanceLimits(NAME_LENGTH_MAX, METADATA_ENTRIES_DEFAULT, METADATA_BYTES_DEFAULT);
 
   /** The longest name that members without {@link Feature#EXTENDED_CATALOG} can read. */
   public static final int BASELINE_NAME_LENGTH = 255;
@@ -40,12 +42,7 @@ public record InstanceLimits(int nameLength, int metadataEntries, int metadataBy
         () -> {
           checkName(key.service(), BASELINE_NAME_LENGTH);
           checkName(key.id(), BASELINE_NAME_LENGTH);
-          Limits.between(
-              "instance.port",
-              instance.port(),
-              DiscoveryLimits.PORT_MIN,
-              DiscoveryLimits.PORT_MAX,
-              "");
+          Limits.between("instance.port", instance.port(), PORT_MIN, PORT_MAX, "");
           TextRules.checkServiceMetadata(instance.metadata());
         });
   }

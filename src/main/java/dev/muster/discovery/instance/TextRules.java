@@ -1,6 +1,14 @@
 package dev.muster.discovery.instance;
 
-import dev.muster.discovery.DiscoveryLimits;
+import static dev.muster.discovery.DiscoveryLimits.INSTANCE_METADATA_BYTES_MAX;
+import static dev.muster.discovery.DiscoveryLimits.INSTANCE_METADATA_MAX;
+import static dev.muster.discovery.DiscoveryLimits.METADATA_BYTES_MAX;
+import static dev.muster.discovery.DiscoveryLimits.METADATA_KEY_BYTES_MAX;
+import static dev.muster.discovery.DiscoveryLimits.METADATA_MAX;
+import static dev.muster.discovery.DiscoveryLimits.METADATA_VALUE_BYTES_MAX;
+import static dev.muster.discovery.DiscoveryLimits.TAGS_MAX;
+import static dev.muster.discovery.DiscoveryLimits.TAG_BYTES_MAX;
+
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.PlainText;
@@ -35,11 +43,11 @@ public final class TextRules {
 
   /** Validates tags and sorts them, so that a different order is not a change. */
   static SortedSet<String> checkTags(Collection<String> tags) {
-    Limits.between("instance.tags", tags.size(), 0, DiscoveryLimits.TAGS_MAX, "tags");
+    Limits.between("instance.tags", tags.size(), 0, TAGS_MAX, "tags");
     int index = 0;
     for (String tag : tags) {
       checkPlain("tags[" + index + "]", tag);
-      Limits.between("instance.tag", utf8Length(tag), 1, DiscoveryLimits.TAG_BYTES_MAX, "bytes");
+      Limits.between("instance.tag", utf8Length(tag), 1, TAG_BYTES_MAX, "bytes");
       index++;
     }
     return Collections.unmodifiableSortedSet(new TreeSet<>(tags));
@@ -47,18 +55,11 @@ public final class TextRules {
 
   /** Allows values of several lines, and bounds only the total. */
   static SortedMap<String, String> checkInstanceMetadata(Map<String, String> metadata) {
-    checkMetadataSize(
-        metadata,
-        DiscoveryLimits.INSTANCE_METADATA_MAX,
-        DiscoveryLimits.INSTANCE_METADATA_BYTES_MAX);
+    checkMetadataSize(metadata, INSTANCE_METADATA_MAX, INSTANCE_METADATA_BYTES_MAX);
     metadata.forEach(
         (key, value) -> {
           Limits.between(
-              "instance.metadata.key",
-              key.length(),
-              1,
-              DiscoveryLimits.INSTANCE_METADATA_BYTES_MAX,
-              "bytes");
+              "instance.metadata.key", key.length(), 1, INSTANCE_METADATA_BYTES_MAX, "bytes");
           checkPlain("metadata", key);
           checkPlain(
               "metadata." + key, value.replace('\t', ' ').replace('\n', ' ').replace('\r', ' '));
@@ -76,20 +77,14 @@ public final class TextRules {
   }
 
   public static SortedMap<String, String> checkServiceMetadata(Map<String, String> metadata) {
-    checkMetadataSize(metadata, DiscoveryLimits.METADATA_MAX, DiscoveryLimits.METADATA_BYTES_MAX);
+    checkMetadataSize(metadata, METADATA_MAX, METADATA_BYTES_MAX);
     for (Map.Entry<String, String> entry : metadata.entrySet()) {
       checkPlain("metadata", entry.getKey());
       checkPlain("metadata." + entry.getKey(), entry.getValue());
       long keyBytes = utf8Length(entry.getKey());
       long valueBytes = utf8Length(entry.getValue());
-      Limits.between(
-          "instance.metadata.key", keyBytes, 1, DiscoveryLimits.METADATA_KEY_BYTES_MAX, "bytes");
-      Limits.between(
-          "instance.metadata.value",
-          valueBytes,
-          0,
-          DiscoveryLimits.METADATA_VALUE_BYTES_MAX,
-          "bytes");
+      Limits.between("instance.metadata.key", keyBytes, 1, METADATA_KEY_BYTES_MAX, "bytes");
+      Limits.between("instance.metadata.value", valueBytes, 0, METADATA_VALUE_BYTES_MAX, "bytes");
     }
     return Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
   }

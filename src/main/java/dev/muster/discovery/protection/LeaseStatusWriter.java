@@ -2,12 +2,15 @@ package dev.muster.discovery.protection;
 
 import dev.muster.discovery.health.FlapDamping;
 import dev.muster.discovery.health.InstanceStatusWriter;
+import dev.muster.discovery.health.InstanceStatusWriter.HealthResult;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLifetime;
 import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.InstanceStatus.ProtectionScope;
 import dev.muster.discovery.instance.Safeguards;
 import dev.muster.discovery.instance.StatusWording;
+import dev.muster.discovery.protection.ExpiredLease.OwnedInstance;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -196,24 +199,23 @@ final class LeaseStatusWriter {
 
   private void writeExpiries(
       State state, int max, List<CompletableFuture<Integer>> writes, Set<Long> sessions) {
-    List<InstanceStatusWriter.HealthResult> unprotected = new ArrayList<>();
-    Map<InstanceStatus.ProtectionScope, List<InstanceStatusWriter.HealthResult>> byScope =
-        new EnumMap<>(InstanceStatus.ProtectionScope.class);
+    List<HealthResult> unprotected = new ArrayList<>();
+    Map<ProtectionScope, List<HealthResult>> byScope = new EnumMap<>(ProtectionScope.class);
     Set<FailureDomain> domains = new LinkedHashSet<>();
     int count = 0;
     Iterator<ExpiredLease> leases = expired.iterator();
     while (leases.hasNext() && count < max) {
       ExpiredLease lease = leases.next();
       boolean done = true;
-      for (ExpiredLease.OwnedInstance instance : lease.instances) {
+      for (OwnedInstance instance : lease.instances) {
         Node node = ExpiredLease.findNode(instance, state);
-        InstanceStatus.ProtectionScope scope = lease.protectionScope(instance);
+        ProtectionScope scope = lease.protectionScope(instance);
         if (node == null
             || !InstanceLifetime.belongsTo(node, lease.session)
             || isMarked(node, scope)) {
           continue;
         }
-        InstanceStatusWriter.HealthResult result =
+        HealthResult result =
             leaseResult(
                 instance.key(),
                 node,
@@ -243,14 +245,14 @@ final class LeaseStatusWriter {
     }
   }
 
-  private static boolean isMarked(Node node, InstanceStatus.@Nullable ProtectionScope scope) {
+  private static boolean isMarked(Node node, @Nullable ProtectionScope scope) {
     return InstanceStatus.health(node) == Health.CRITICAL
         && InstanceStatus.protectedBy(node) == scope
         && InstanceStatus.of(node).isLeaseExpired();
   }
 
   private int writeRecoveries(State state, int max, List<CompletableFuture<Integer>> writes) {
-    List<InstanceStatusWriter.HealthResult> results = new ArrayList<>();
+    List<HealthResult> results = new ArrayList<>();
     int examined = 0;
     Iterator<Long> sessions = recovered.iterator();
     while (sessions.hasNext() && results.size() < max && examined++ < BATCH_SESSIONS_MAX) {
@@ -260,9 +262,16 @@ final class LeaseStatusWriter {
       boolean isDamped = false;
       if (session != null) {
         for (Path path : session.ephemerals()) {
-          isDamped |= isDamped(id, path, state);
-          if (!isDamped) {
-            addRecovery(path, state, results);
+          Node node = InstanceKey.isInstance(path) ? state.tree().find(path) : null;
+          if (node == null || InstanceStatus.health(node) == Health.PASSING) {
+            continue;
+          }
+          isDamped |= isDamped(id, node);
+          if (!isDamped
+              && (InstanceStatus.of(node).isLeaseExpired() || InstanceStatus.isProtected(node))) {
+            results.add(
+                leaseResult(
+                    InstanceKey.of(path), node, Health.PASSING, StatusWording.HEARTBEATS_RESUMED));
           }
         }
       }
@@ -279,25 +288,8 @@ final class LeaseStatusWriter {
     return results.size();
   }
 
-  private static void addRecovery(
-      Path path, State state, List<InstanceStatusWriter.HealthResult> results) {
-    Node node = InstanceKey.isInstance(path) ? state.tree().find(path) : null;
-    if (node == null || InstanceStatus.health(node) == Health.PASSING) {
-      return;
-    }
-    if (InstanceStatus.of(node).isLeaseExpired() || InstanceStatus.isProtected(node)) {
-      results.add(
-          leaseResult(
-              InstanceKey.of(path), node, Health.PASSING, StatusWording.HEARTBEATS_RESUMED));
-    }
-  }
-
   /** Returns whether flap damping still delays the recovery of an instance. */
-  private boolean isDamped(long session, Path path, State state) {
-    Node node = InstanceKey.isInstance(path) ? state.tree().find(path) : null;
-    if (node == null || InstanceStatus.health(node) == Health.PASSING) {
-      return false;
-    }
+  private boolean isDamped(long session, Node node) {
     InstanceStatus status = InstanceStatus.of(node);
     long hold = FlapDamping.holdMillis(status.history(), clockMillis.getAsLong());
     if (hold == 0
@@ -310,16 +302,14 @@ final class LeaseStatusWriter {
     return since == null || nowMillis - since < hold;
   }
 
-  private static InstanceStatusWriter.HealthResult leaseResult(
+  private static HealthResult leaseResult(
       InstanceKey key, Node node, Health health, String output) {
-    return new InstanceStatusWriter.HealthResult(
+    return new HealthResult(
         key, node.stat().createdRevision(), InstanceStatus.LEASE, health, output);
   }
 
   private CompletableFuture<Integer> report(
-      List<Change> protections,
-      List<InstanceStatusWriter.HealthResult> results,
-      InstanceStatus.@Nullable ProtectionScope scope) {
+      List<Change> protections, List<HealthResult> results, @Nullable ProtectionScope scope) {
     return statusWriter.reportAll(
         List.of(leaderTerm.fence()), protections, results, status -> status.withProtection(scope));
   }

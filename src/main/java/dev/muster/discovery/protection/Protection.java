@@ -1,6 +1,7 @@
 package dev.muster.discovery.protection;
 
-import dev.muster.discovery.DiscoveryLimits;
+import static dev.muster.discovery.DiscoveryLimits.PROTECTION_THRESHOLD_DEFAULT;
+
 import dev.muster.discovery.instance.StoredJson;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -45,11 +46,7 @@ public record Protection(long sinceMillis, int lost, int of, double threshold, l
     return json.threshold != 0
         ? json
         : new Protection(
-            json.sinceMillis,
-            json.lost,
-            json.of,
-            DiscoveryLimits.PROTECTION_THRESHOLD_DEFAULT,
-            json.untilMillis);
+            json.sinceMillis, json.lost, json.of, PROTECTION_THRESHOLD_DEFAULT, json.untilMillis);
   }
 
   Change putAt(Path path) {

@@ -50,30 +50,20 @@ final class ZoneCounter {
   }
 
   ZoneCounts countZone(String zone, State state) {
-    count(state);
-    ZoneCounts sum = ZoneCounts.NONE;
-    for (ServiceCounts service : byService.values()) {
-      ZoneCounts counts = service.zones.get(zone);
-      sum = counts == null ? sum : sum.plus(counts);
-    }
-    return sum;
+    return countAllZones(state).getOrDefault(zone, ZoneCounts.NONE);
   }
 
   /** Returns the counts of every zone that has instances. */
   SortedMap<String, ZoneCounts> countAllZones(State state) {
-    count(state);
+    Map<Path, ServiceCounts> updated = new HashMap<>();
+    InstanceKey.allServices(state)
+        .forEach((path, service) -> updated.put(path, countIfChanged(path, service)));
+    byService = updated;
     SortedMap<String, ZoneCounts> all = new TreeMap<>();
     for (ServiceCounts service : byService.values()) {
       service.zones.forEach((zone, count) -> all.merge(zone, count, ZoneCounts::plus));
     }
     return all;
-  }
-
-  private void count(State state) {
-    Map<Path, ServiceCounts> updated = new HashMap<>();
-    InstanceKey.allServices(state)
-        .forEach((path, service) -> updated.put(path, countIfChanged(path, service)));
-    byService = updated;
   }
 
   private ServiceCounts countIfChanged(Path path, Node service) {

@@ -1,6 +1,7 @@
 package dev.muster.discovery.protection;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.muster.discovery.protection.ZoneCounter.ZoneCounts;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -29,13 +30,10 @@ public final class Zones {
    * instances, and later ones recount only the services that changed.
    */
   public synchronized List<Zone> list(State state) {
-    SortedMap<String, ZoneCounter.ZoneCounts> counts = counter.countAllZones(state);
+    SortedMap<String, ZoneCounts> counts = counter.countAllZones(state);
     Node protectedZones = state.tree().find(PROTECTED);
     if (protectedZones != null) {
-      protectedZones
-          .children()
-          .keySet()
-          .forEach(zone -> counts.putIfAbsent(zone, ZoneCounter.ZoneCounts.NONE));
+      protectedZones.children().keySet().forEach(zone -> counts.putIfAbsent(zone, ZoneCounts.NONE));
     }
     List<Zone> zones = new ArrayList<>();
     counts.forEach(

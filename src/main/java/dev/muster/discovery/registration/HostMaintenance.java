@@ -1,6 +1,7 @@
 package dev.muster.discovery.registration;
 
-import dev.muster.discovery.DiscoveryLimits;
+import static dev.muster.discovery.DiscoveryLimits.MAINTENANCE_BYTES_MAX;
+
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.AgentOptions;
@@ -68,12 +69,7 @@ public final class HostMaintenance {
   public CompletableFuture<MaintenanceChanged> begin(String address, String reason) {
     Path path = path(address);
     TextRules.checkPlain("reason", reason);
-    Limits.between(
-        "host.reason",
-        TextRules.utf8Length(reason),
-        1,
-        DiscoveryLimits.MAINTENANCE_BYTES_MAX,
-        "bytes");
+    Limits.between("host.reason", TextRules.utf8Length(reason), 1, MAINTENANCE_BYTES_MAX, "bytes");
     List<Change> changes =
         List.of(
             new Change.Ensure(ALL, NodeLifetime.persistent()),

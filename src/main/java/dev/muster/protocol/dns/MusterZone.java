@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
@@ -63,11 +64,8 @@ final class MusterZone implements AuthoritativeZone {
   }
 
   private Name subdomain(String label) {
-    Name name = DnsEndpoint.parseName(label, settings.domain());
-    if (name == null) {
-      throw new IllegalArgumentException("muster.dns.domain is too long");
-    }
-    return name;
+    // DnsSettings limits the domain, so a label always fits.
+    return Objects.requireNonNull(DnsEndpoint.parseName(label, settings.domain()));
   }
 
   /**

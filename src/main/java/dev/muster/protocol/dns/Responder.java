@@ -150,9 +150,8 @@ final class Responder {
 
   /** Returns an error response without records. */
   Reply reject(Query query, int rcode) {
-    return new Reply(
-        Bytes.wrap(message(query, rcode, List.of(), List.of(), List.of(), false).toWire()),
-        Rcode.string(rcode));
+    byte[] bytes = encode(query, rcode, List.of(), List.of(), List.of(), false);
+    return new Reply(Bytes.wrap(bytes), Rcode.string(rcode));
   }
 
   /**
@@ -162,10 +161,9 @@ final class Responder {
   private Reply fit(Query query, MusterZone.LookupResult found, List<Record> authority) {
     String rcode = Rcode.string(found.rcode());
     List<Record> answers = found.answers();
-    byte[] bytes =
-        message(query, found.rcode(), answers, authority, found.additional(), false).toWire();
+    byte[] bytes = encode(query, found.rcode(), answers, authority, found.additional(), false);
     if (bytes.length > query.bytesMax) {
-      bytes = message(query, found.rcode(), answers, authority, List.of(), false).toWire();
+      bytes = encode(query, found.rcode(), answers, authority, List.of(), false);
     }
     if (bytes.length > query.bytesMax) {
       int fitting = 0;
@@ -185,10 +183,10 @@ final class Responder {
 
   private byte[] truncated(Query query, MusterZone.LookupResult found, int count) {
     List<Record> prefix = found.answers().subList(0, count);
-    return message(query, found.rcode(), prefix, List.of(), List.of(), true).toWire();
+    return encode(query, found.rcode(), prefix, List.of(), List.of(), true);
   }
 
-  private Message message(
+  private byte[] encode(
       Query query,
       int rcode,
       List<Record> answers,
@@ -220,6 +218,6 @@ final class Responder {
       message.addRecord(
           new OPTRecord(settings.udpPayloadMax(), rcode >> 4, EDNS_VERSION), Section.ADDITIONAL);
     }
-    return message;
+    return message.toWire();
   }
 }

@@ -219,9 +219,7 @@ public final class ServiceEntry {
     if (hasAgent()) {
       checks.add(HealthCheck.SERF);
     }
-    records()
-        .filter(ServiceEntry::belongsToNode)
-        .forEach(record -> checks.addAll(record.ownChecks()));
+    checksOf(ServiceEntry::belongsToNode).forEach(checks::add);
     checks.sort(Comparator.comparing(HealthCheck::id));
     return checks;
   }

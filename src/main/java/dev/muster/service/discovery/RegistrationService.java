@@ -2,6 +2,7 @@ package dev.muster.service.discovery;
 
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.health.HealthReports;
+import dev.muster.discovery.health.HealthReports.HealthReport;
 import dev.muster.discovery.health.check.CheckHeaders;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
@@ -68,8 +69,7 @@ public class RegistrationService {
 
     record Register(String service, String id, Registration registration) implements BulkEntry {}
 
-    record Renew(String service, String id, HealthReports.@Nullable HealthReport health)
-        implements BulkEntry {}
+    record Renew(String service, String id, @Nullable HealthReport health) implements BulkEntry {}
 
     record Deregister(String service, String id) implements BulkEntry {}
   }
@@ -99,7 +99,7 @@ public class RegistrationService {
 
   /** Renews a lease, and records the health that the instance reports, if any. */
   public Uni<Versioned<LeaseRenewed>> renew(
-      Call call, InstanceKey key, HealthReports.@Nullable HealthReport health) {
+      Call call, InstanceKey key, @Nullable HealthReport health) {
     return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
         .submit(() -> heartbeat(key, health), Function.identity());
   }
@@ -186,7 +186,7 @@ public class RegistrationService {
   }
 
   private CompletableFuture<Versioned<LeaseRenewed>> heartbeat(
-      InstanceKey key, HealthReports.@Nullable HealthReport health) {
+      InstanceKey key, @Nullable HealthReport health) {
     var renewal = registry.renew(key);
     return health == null
         ? renewal.thenApply(lease -> renewed(lease, 0))

@@ -9,6 +9,7 @@ import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.TestChecks;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
 import dev.muster.store.core.Bytes;
@@ -177,7 +178,7 @@ class InstanceTest {
 
   @Test
   void checksAreStoredAndNotListed() {
-    List<CheckSpec> checks = List.of(CheckSpec.Http.get(CheckSettings.of("web"), "/health"));
+    List<CheckSpec> checks = List.of(TestChecks.httpGet(CheckSettings.of("web"), "/health"));
     Instance instance = with(3, tags("a"), new TreeMap<>());
     Bytes plain = new Registration(instance, new Presence.Lease(9_000, 3_000L)).encode();
     Bytes stored = new Registration(instance, checks, new Presence.Lease(9_000, 3_000L)).encode();

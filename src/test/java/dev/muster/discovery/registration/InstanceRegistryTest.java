@@ -14,6 +14,7 @@ import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.TestChecks;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
@@ -310,7 +311,7 @@ class InstanceRegistryTest extends RegistryFixture {
     InstanceRegistry checking =
         new InstanceRegistry(
             local, sessions, heartbeats, AddressPolicy.of(List.of("10.0.0.0/8")), () -> 5);
-    CheckSpec web = CheckSpec.Http.get(CheckSettings.of("web"), "/");
+    CheckSpec web = TestChecks.httpGet(CheckSettings.of("web"), "/");
     CheckSpec tcp = new CheckSpec.Tcp(CheckSettings.of("tcp"));
     get(checking.register(KEY, REGISTRATION.with(List.of(web))));
     assertEquals(Health.CRITICAL, InstanceStatus.health(node()));
@@ -333,7 +334,7 @@ class InstanceRegistryTest extends RegistryFixture {
   @Test
   void rejectsChecksOfDisallowedAddress() {
     Registration registration =
-        REGISTRATION.with(List.of(CheckSpec.Http.get(CheckSettings.of("web"), "/")));
+        REGISTRATION.with(List.of(TestChecks.httpGet(CheckSettings.of("web"), "/")));
     InvalidInstanceException rejected =
         assertThrows(InvalidInstanceException.class, () -> registry.register(KEY, registration));
     assertEquals("checks", rejected.field());

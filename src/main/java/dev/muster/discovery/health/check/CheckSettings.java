@@ -96,16 +96,4 @@ public record CheckSettings(
     return new CheckSettings(
         id, port, intervalMillis, timeoutMillis, healthy, unhealthy, initial, secondOpinion);
   }
-
-  public CheckSettings withSecondOpinion(boolean enabled) {
-    return new CheckSettings(
-        id,
-        port,
-        intervalMillis,
-        timeoutMillis,
-        healthyThreshold,
-        unhealthyThreshold,
-        initial,
-        enabled);
-  }
 }

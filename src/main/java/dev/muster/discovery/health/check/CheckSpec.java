@@ -115,12 +115,6 @@ public sealed interface CheckSpec {
       this(settings, path, method, headers, expectedStatus, bodyContains, tls, null, false);
     }
 
-    /** Returns a GET check that accepts any 2xx status. */
-    public static Http get(CheckSettings settings, String path) {
-      return new Http(
-          settings, path, "GET", Collections.emptySortedMap(), StatusRanges.SUCCESS, null, null);
-    }
-
     @Override
     public String type() {
       return "http";

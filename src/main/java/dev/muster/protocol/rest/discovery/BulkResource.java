@@ -8,7 +8,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.muster.discovery.health.HealthReports;
+import dev.muster.discovery.health.HealthReports.HealthReport;
 import dev.muster.protocol.http.Json;
 import dev.muster.protocol.http.ProblemDetails;
 import dev.muster.protocol.http.SurrogateCheck;
@@ -161,9 +161,7 @@ public class BulkResource {
     var entry = decode(json, BulkRenew.class);
     boolean reports = entry.status != null || entry.output != null;
     return new BulkEntry.Renew(
-        entry.service,
-        entry.id,
-        reports ? HealthReports.HealthReport.of(entry.status, entry.output) : null);
+        entry.service, entry.id, reports ? HealthReport.of(entry.status, entry.output) : null);
   }
 
   private static BulkEntry deregister(JsonNode json) {

@@ -1,8 +1,10 @@
 package dev.muster.protocol.rest.discovery;
 
+import static dev.muster.discovery.DiscoveryLimits.PORT_MAX;
+import static dev.muster.discovery.DiscoveryLimits.TAG_BYTES_MAX;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.instance.Health;
@@ -45,7 +47,7 @@ final class InstanceSchemas {
   @Schema(type = SchemaType.STRING, nullable = true)
   interface OptionalZone {}
 
-  @Schema(type = SchemaType.STRING, maxLength = DiscoveryLimits.TAG_BYTES_MAX, pattern = "^[^,]*$")
+  @Schema(type = SchemaType.STRING, maxLength = TAG_BYTES_MAX, pattern = "^[^,]*$")
   interface InstanceTag {}
 
   record ServiceInstance(
@@ -106,11 +108,7 @@ final class InstanceSchemas {
       })
   interface Check {}
 
-  @Schema(
-      type = SchemaType.INTEGER,
-      format = "int32",
-      minimum = "1",
-      maximum = "" + DiscoveryLimits.PORT_MAX)
+  @Schema(type = SchemaType.INTEGER, format = "int32", minimum = "1", maximum = "" + PORT_MAX)
   interface PortNumber {}
 
   record CheckOptions(

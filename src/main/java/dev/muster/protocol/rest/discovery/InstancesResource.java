@@ -6,7 +6,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.discovery.catalog.Selection;
-import dev.muster.discovery.health.HealthReports;
+import dev.muster.discovery.health.HealthReports.HealthReport;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.ErrorCode;
@@ -228,7 +228,7 @@ public class InstancesResource {
   @Produces(HttpResult.JSON)
   @APIResponseSchema(LeaseRenewed.class)
   public Uni<HttpResult> renew(@BeanParam InstancePath path, @Nullable Heartbeat body) {
-    var health = body == null ? null : HealthReports.HealthReport.of(body.status(), body.output());
+    var health = body == null ? null : HealthReport.of(body.status(), body.output());
     return registrations
         .renew(call(), path.key(), health)
         .map(result -> withLease(result, result.get().ttlSeconds()));

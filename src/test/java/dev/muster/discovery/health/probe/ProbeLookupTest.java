@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.TestChecks;
 import dev.muster.discovery.health.probe.Prober.Target;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -38,7 +39,7 @@ class ProbeLookupTest {
           get(
               prober.probe(
                   new Target("my_app_1", server.port()),
-                  CheckSpec.Http.get(settings(20_000), "/health"))));
+                  TestChecks.httpGet(settings(20_000), "/health"))));
     }
   }
 

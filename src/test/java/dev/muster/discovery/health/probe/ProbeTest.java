@@ -10,6 +10,7 @@ import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.CheckTlsSettings;
 import dev.muster.discovery.health.check.StatusRanges;
+import dev.muster.discovery.health.check.TestChecks;
 import dev.muster.discovery.health.probe.Prober.Target;
 import dev.muster.discovery.instance.Health;
 import dev.muster.store.raft.Await;
@@ -54,7 +55,7 @@ class ProbeTest {
   }
 
   private static CheckSpec.Http get() {
-    return CheckSpec.Http.get(settings(20_000), "/health?deep=1");
+    return TestChecks.httpGet(settings(20_000), "/health?deep=1");
   }
 
   private static CheckSpec.Http get(StatusRanges expected, String bodyContains) {
@@ -308,7 +309,7 @@ class ProbeTest {
             })) {
       assertTimesOut(
           "no response within %d ms: waiting for the response",
-          server, millis -> CheckSpec.Http.get(settings(millis), "/"));
+          server, millis -> TestChecks.httpGet(settings(millis), "/"));
       assertTimesOut(
           "no response within %d ms: connecting",
           server,

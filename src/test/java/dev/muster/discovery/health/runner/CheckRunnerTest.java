@@ -9,6 +9,7 @@ import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.TargetPort;
 import dev.muster.discovery.health.probe.ProbeResult;
 import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.instance.Health;
@@ -461,7 +462,17 @@ class CheckRunnerTest {
   @Test
   void confirmsFailureWithAnotherNode() {
     threeNodes();
-    CheckSpec spec = new CheckSpec.Tcp(CheckSettings.of("port").withSecondOpinion(true));
+    CheckSettings settings =
+        new CheckSettings(
+            "port",
+            new TargetPort.Main(),
+            CheckLimits.INTERVAL_MILLIS_DEFAULT,
+            CheckLimits.TIMEOUT_MILLIS_DEFAULT,
+            CheckLimits.HEALTHY_THRESHOLD_DEFAULT,
+            CheckLimits.UNHEALTHY_THRESHOLD_DEFAULT,
+            Health.CRITICAL,
+            /* secondOpinion= */ true);
+    CheckSpec spec = new CheckSpec.Tcp(settings);
     register("a", "10.0.0.1", spec);
     advance(INTERVAL);
     assertEquals(Health.PASSING, health("a", "port"));
