@@ -47,8 +47,11 @@ public record InstanceKey(String namespace, String service, String id) {
     Node root = state.tree().find(SERVICES);
     if (root != null) {
       for (var namespace : root.children().entrySet()) {
-        Path parent = SERVICES.child(namespace.getKey());
-        namespace.getValue().children().forEach((name, node) -> all.put(parent.child(name), node));
+        Path parent = SERVICES.trustedChild(namespace.getKey());
+        namespace
+            .getValue()
+            .children()
+            .forEach((name, node) -> all.put(parent.trustedChild(name), node));
       }
     }
     return all;
