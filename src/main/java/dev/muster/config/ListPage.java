@@ -7,11 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A page of a sorted list.
- *
- * @param more whether further entries follow
- */
+/** A page of a sorted list, and whether more entries follow. */
 public record ListPage<T>(List<T> entries, boolean more) {
   /** Takes up to {@code limit} entries. Reads at most one more from the stream. */
   public static <T> ListPage<T> of(Stream<T> entries, int limit) {

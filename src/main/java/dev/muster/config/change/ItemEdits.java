@@ -18,6 +18,7 @@ import dev.muster.store.core.State;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Factories for {@link ItemEdit}. */
@@ -179,7 +180,7 @@ public final class ItemEdits {
       String namespace,
       String name,
       int changeBytes,
-      Function<Format, Boolean> supportsFormat,
+      Predicate<Format> supportsFormat,
       Function<Documents, Optional<MergePatch.Patched>> change)
       implements ItemEdit {
 
@@ -190,7 +191,7 @@ public final class ItemEdits {
       }
       Content before = publisher.readPlaintext(state, namespace, name, item);
       Format format = before.format(name);
-      if (!supportsFormat.apply(format)) {
+      if (!supportsFormat.test(format)) {
         throw new Rejected(
                 ErrorCode.UNSUPPORTED_FORMAT,
                 "This edit is not supported for "

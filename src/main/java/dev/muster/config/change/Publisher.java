@@ -51,12 +51,7 @@ public final class Publisher {
   private final boolean mayReveal;
   private final ContentValidator validator;
 
-  /**
-   * Creates a publisher.
-   *
-   * @param mayReveal whether the caller has the reveal permission; see {@link
-   *     ItemWriter#withRevealPermission}
-   */
+  /** Creates a publisher. For {@code mayReveal}, see {@link ItemWriter#withRevealPermission}. */
   public Publisher(ReplicatedStore store, Secrets secrets, boolean mayReveal) {
     this(store, secrets, mayReveal, new ContentValidator());
   }
@@ -334,10 +329,7 @@ public final class Publisher {
     List<Guard> guards = new ArrayList<>(request.edit.guards());
     guards.add(new Guard.Exists(NamespaceNodes.path(request.namespace)));
     Rollout rollout = Rollouts.find(state, request.namespace, request.item);
-    guards.add(
-        rollout == null
-            ? new Guard.Absent(Rollouts.path(request.namespace, request.item))
-            : Rollouts.unchanged(request.namespace, request.item, rollout));
+    guards.add(Rollouts.unchanged(request.namespace, request.item, rollout));
     boolean conditional = !(request.precondition instanceof Precondition.None);
     if (node == null) {
       guards.add(new Guard.Absent(request.path));

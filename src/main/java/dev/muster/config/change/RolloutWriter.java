@@ -102,10 +102,7 @@ public class RolloutWriter {
     guards.add(
         new Guard.Modified(Configs.path(namespace, item), published.stat().modifiedRevision()));
     guards.add(Schemas.unchanged(state, namespace));
-    guards.add(
-        rollout == null
-            ? new Guard.Absent(Rollouts.path(namespace, item))
-            : Rollouts.unchanged(namespace, item, rollout));
+    guards.add(Rollouts.unchanged(namespace, item, rollout));
     NamespaceQuota.checkQuota(state, namespace, 0, guards);
     List<Change> changes = new ArrayList<>();
     Content stored =

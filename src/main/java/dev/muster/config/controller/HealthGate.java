@@ -19,11 +19,7 @@ public final class HealthGate {
 
   private HealthGate() {}
 
-  /**
-   * A registered instance.
-   *
-   * @param criticalSinceMillis null unless it is critical
-   */
+  /** A registered instance. The time is null unless the instance is critical. */
   public record InstanceHealth(String id, String address, @Nullable Long criticalSinceMillis) {}
 
   /** Lists a service's instances. */

@@ -132,11 +132,7 @@ public final class DeliveryRecorder implements AutoCloseable {
 
   private record Recipient(Item item, String client) {}
 
-  /**
-   * A queued record.
-   *
-   * @param reply completes with the write's result; null if no caller waits
-   */
+  /** A queued record, and the future for its write's result if a caller waits for it. */
   private record PendingRecord(
       DeliveryRecord record, @Nullable CompletableFuture<WriteResult> reply) {}
 
@@ -146,11 +142,7 @@ public final class DeliveryRecorder implements AutoCloseable {
     private boolean isWriting;
   }
 
-  /**
-   * Records that a revision was sent to a client.
-   *
-   * @param previous the revision that the client reported having, or 0
-   */
+  /** Records that a revision was sent to a client that reported having {@code previous}, or 0. */
   public void recordSent(
       String namespace, String item, String client, long previous, long revision) {
     Recipient recipient = new Recipient(new Item(namespace, item), client);

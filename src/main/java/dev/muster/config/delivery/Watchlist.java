@@ -38,12 +38,7 @@ public final class Watchlist {
     this.isShared = isShared;
   }
 
-  /**
-   * An item that differs from the client's version.
-   *
-   * @param item null if it does not exist
-   * @param isCanary whether it is a canary
-   */
+  /** An item that differs from the client's version. Its node is null if it does not exist. */
   public record Difference(String namespace, String name, @Nullable Node item, boolean isCanary) {
     /** Returns the item's modified revision, or {@link #ABSENT}. */
     public long revision() {
@@ -51,11 +46,7 @@ public final class Watchlist {
     }
   }
 
-  /**
-   * Creates an unshared watchlist.
-   *
-   * @param known the client's revisions by {@link Configs#path}
-   */
+  /** Creates an unshared watchlist from the client's revisions by {@link Configs#path}. */
   public static Watchlist of(SortedMap<Path, Long> known) {
     return new Watchlist(
         known.keySet().stream().map(Path::toString).toArray(String[]::new),
@@ -132,10 +123,9 @@ public final class Watchlist {
   }
 
   /**
-   * Returns the items that differ from the client's versions, oldest change first, so that none
-   * starves if responses are truncated. Takes about a microsecond per watched item.
-   *
-   * @param recipient the client, for canary selection
+   * Returns the items that differ from the client's versions, with the recipient's canaries
+   * applied. The oldest change comes first, so that none starves if responses are truncated. Takes
+   * about a microsecond per watched item.
    */
   public List<Difference> differences(State state, Recipient recipient) {
     List<Difference> found = new ArrayList<>();

@@ -49,11 +49,7 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
           "test",
           "uat");
 
-  /**
-   * An application with items of its own.
-   *
-   * @param profiles the profiles that its items or the namespace's defaults mention
-   */
+  /** An application with items of its own. */
   public record Application(String name, List<String> profiles, List<String> items) {
     /** Returns a client without a profile, and one for each profile. */
     Stream<ClientSpec> clients(String namespace) {

@@ -57,14 +57,7 @@ public final class KeySearch {
    */
   public record User(String key, String item, int line, String value) {}
 
-  /**
-   * A configuration that defines or references the key, for clients without labels.
-   *
-   * @param profile null for clients without a profile
-   * @param item the item with the effective definition; null if the key is only referenced
-   * @param through the keys whose values depend on it, directly or indirectly
-   * @param problem why the configuration cannot be computed; null if it can
-   */
+  /** A configuration that defines or references the key, for clients without labels. */
   public record AffectedApplication(
       String app,
       @Nullable String profile,

@@ -35,18 +35,10 @@ public final class Preview {
 
   private Preview() {}
 
-  /**
-   * A change to an item.
-   *
-   * @param content the new content, or null to delete the item
-   */
+  /** A change to an item. Null content deletes the item. */
   public record Edit(String item, @Nullable Content content) {}
 
-  /**
-   * The state after the changes, or the reason they would be rejected.
-   *
-   * @param missingItem an item to delete that does not exist, or null
-   */
+  /** The state after the changes, or else their rejection or a missing item to delete. */
   public record PreviewResult(
       State state, Reply.@Nullable Rejected rejection, @Nullable String missingItem) {}
 
@@ -56,8 +48,7 @@ public final class Preview {
     Set<Path> written = new HashSet<>();
     for (Edit edit : edits) {
       Path path = Configs.path(namespace, edit.item());
-      Node node = state.tree().find(path);
-      Node item = node != null && Configs.isItem(node) ? node : null;
+      Node item = Configs.asItem(state.tree().find(path));
       Content content = edit.content();
       if (content != null) {
         PSortedMap<String, String> attributes = item == null ? TreePMap.empty() : item.attributes();

@@ -28,11 +28,7 @@ public final class EvictingStore extends ForwardingStore {
   private final HistoryEviction eviction;
   private final AtomicLong publishingBytes = new AtomicLong();
 
-  /**
-   * Wraps a store.
-   *
-   * @param executor runs the scans of all histories
-   */
+  /** Wraps a store. The executor runs the scans of all histories. */
   public EvictingStore(ReplicatedStore delegate, Executor executor) {
     super(delegate);
     this.eviction = new HistoryEviction(delegate, executor);
@@ -103,7 +99,7 @@ public final class EvictingStore extends ForwardingStore {
   }
 
   private static boolean isFull(Applied applied) {
-    return applied.reply() instanceof Reply.Rejected refused
-        && refused.reason() == RejectionReason.DATA_BUDGET;
+    return applied.reply() instanceof Reply.Rejected rejected
+        && rejected.reason() == RejectionReason.DATA_BUDGET;
   }
 }

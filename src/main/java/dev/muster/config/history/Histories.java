@@ -18,22 +18,14 @@ import org.pcollections.PSortedMap;
 public final class Histories {
   private Histories() {}
 
-  /**
-   * The history of an existing or deleted item.
-   *
-   * @param content the newest release that it can be rolled back to
-   */
+  /** An existing or deleted item's newest release, and the newest that it can be restored from. */
   public record History(String item, Release newest, @Nullable Release content) {
     public boolean isDeleted() {
       return newest.action() == Releases.Action.DELETED;
     }
   }
 
-  /**
-   * A page of histories.
-   *
-   * @param next the item that the next page starts after; null on the last page
-   */
+  /** A page of histories, and the item that the next page starts after, if there is one. */
   public record Page(List<History> histories, @Nullable String next) {}
 
   /**

@@ -51,11 +51,7 @@ final class HistoryEviction {
    */
   private record Scan(long revision, long surplusBytes, long evictableBytes) {}
 
-  /**
-   * Creates an idle eviction.
-   *
-   * @param executor runs the scans
-   */
+  /** Creates an idle eviction whose scans run on the executor. */
   HistoryEviction(ReplicatedStore store, Executor executor) {
     this.store = store;
     this.executor = executor;

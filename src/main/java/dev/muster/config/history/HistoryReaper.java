@@ -57,11 +57,7 @@ public final class HistoryReaper implements LeaderTask {
   /** The namespaces' revision when no deleted namespace had histories left. */
   private long cleanRevision;
 
-  /**
-   * Creates the task.
-   *
-   * @param clockMillis the clock that log entries are stamped with
-   */
+  /** Creates the task with the clock that log entries are stamped with. */
   public HistoryReaper(ReplicatedStore store, LongSupplier clockMillis) {
     this.store = store;
     this.clockMillis = clockMillis;

@@ -1,5 +1,6 @@
 package dev.muster.config.history;
 
+import dev.muster.config.ListPage;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Publication;
 import dev.muster.store.core.Node;
@@ -63,11 +64,7 @@ public final class RecentChanges {
       int limit,
       int scanMax) {}
 
-  /**
-   * A page of changes, newest first.
-   *
-   * @param next the position that the next page starts after; null on the last page
-   */
+  /** Changes, newest first, and the position that the next page starts after, if there is one. */
   public record Page(List<Change> changes, @Nullable Position next) {}
 
   /** Returns the path of a namespace's releases, or of all releases for null. */
@@ -142,18 +139,11 @@ public final class RecentChanges {
 
   /** Returns the namespaces' history nodes, most recently changed first. */
   private static List<Map.Entry<String, Node>> namespaces(State state, @Nullable String only) {
-    Node all = state.tree().find(Releases.ALL);
-    List<Map.Entry<String, Node>> found = new ArrayList<>();
-    if (all != null) {
-      for (Map.Entry<String, Node> entry : all.children().entrySet()) {
-        if ((only == null || only.equals(entry.getKey()))
-            && NamespaceNodes.exists(state, entry.getKey())) {
-          found.add(entry);
-        }
-      }
-    }
-    found.sort(Comparator.comparingLong(entry -> -entry.getValue().stat().subtreeRevision()));
-    return found;
+    return ListPage.childrenAfter(state.tree().find(Releases.ALL), "")
+        .filter(entry -> only == null || only.equals(entry.getKey()))
+        .filter(entry -> NamespaceNodes.exists(state, entry.getKey()))
+        .sorted(Comparator.comparingLong(entry -> -entry.getValue().stat().subtreeRevision()))
+        .toList();
   }
 
   /**

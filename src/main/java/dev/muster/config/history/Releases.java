@@ -13,11 +13,10 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -121,20 +120,17 @@ public final class Releases {
 
   /** Returns the release that was current at a time, or null if none that old is retained. */
   public static @Nullable Release at(State state, String namespace, String item, long millis) {
-    for (Release release : newestFirst(state, namespace, item)) {
-      if (release.millis() <= millis) {
-        return release;
-      }
-    }
-    return null;
+    return newestFirst(state, namespace, item)
+        .filter(release -> release.millis() <= millis)
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns up to {@code limit} releases below a number, newest first. */
   public static ListPage<Release> page(
       State state, String namespace, String item, long below, int limit) {
     return ListPage.of(
-        newestFirst(state, namespace, item).stream().filter(release -> release.number() < below),
-        limit);
+        newestFirst(state, namespace, item).filter(release -> release.number() < below), limit);
   }
 
   /**
@@ -153,15 +149,12 @@ public final class Releases {
     return false;
   }
 
-  private static List<Release> newestFirst(State state, String namespace, String item) {
+  private static Stream<Release> newestFirst(State state, String namespace, String item) {
     Node history = state.tree().find(path(namespace, item));
-    if (history == null) {
-      return List.of();
-    }
-    List<Release> releases = new ArrayList<>(history.children().size());
-    history.children().forEach((name, node) -> releases.add(Release.of(name, node)));
-    Collections.reverse(releases);
-    return releases;
+    return history == null
+        ? Stream.empty()
+        : history.children().descendingMap().entrySet().stream()
+            .map(release -> Release.of(release.getKey(), release.getValue()));
   }
 
   /** Appends the changes that record a deletion and prune old releases. */
@@ -267,9 +260,9 @@ public final class Releases {
 
   /** Returns the number of the release that a transaction created, or 0. */
   public static long createdRelease(Reply.Done done) {
-    for (Reply.ChangeResult outcome : done.results()) {
-      Path path = outcome.path();
-      if (outcome.stat() != null && path.depth() == 4 && path.ancestor(1).equals(ALL)) {
+    for (Reply.ChangeResult result : done.results()) {
+      Path path = result.path();
+      if (result.stat() != null && path.depth() == 4 && path.ancestor(1).equals(ALL)) {
         return numberOf(path.name());
       }
     }

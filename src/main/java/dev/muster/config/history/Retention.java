@@ -43,11 +43,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   private static final String DAYS = "history.days";
   private static final String DELETED_DAYS = "history.deleted-days";
 
-  /**
-   * A partial update. Null fields are left unchanged.
-   *
-   * @param days 0 for no age limit
-   */
+  /** A partial update. Null fields are left unchanged, and 0 days means no age limit. */
   public record Update(
       @Nullable Integer releasesMax, @Nullable Integer days, @Nullable Integer deletedDays) {
     public static final Update NONE = new Update(null, null, null);
@@ -135,11 +131,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
     return bytes;
   }
 
-  /**
-   * Returns the names of the releases to prune, oldest first.
-   *
-   * @param firstRetained the first release that must be retained, or null
-   */
+  /** Returns the releases to prune, oldest first, stopping at {@code firstRetained} if given. */
   private List<String> selectPrunable(
       Node history, Surplus surplus, @Nullable String firstRetained, long nowMillis, int atMost) {
     long windowMillis = days == 0 ? Long.MIN_VALUE : nowMillis - TimeUnit.DAYS.toMillis(days);

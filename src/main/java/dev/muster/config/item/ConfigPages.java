@@ -60,11 +60,7 @@ public final class ConfigPages {
     return slash < 0 ? configs : configs.resolve(prefix.substring(0, slash));
   }
 
-  /**
-   * Returns a page without a size or scan limit.
-   *
-   * @param afterName must start with the prefix; {@code ""} for the first page
-   */
+  /** Returns a page without a size or scan limit; see {@link Selection} for the parameters. */
   public static Page page(
       State state, String namespace, String prefix, String afterName, int limit) {
     return page(

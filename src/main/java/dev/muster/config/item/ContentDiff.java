@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ContentDiff(
     boolean same, @Nullable TextDiff lines, @Nullable List<SemanticDiff.KeyChange> keys) {
+  private static final int CONTEXT_LINES = 3;
 
   /** Compares two contents, treating null as empty. Large ones can take many milliseconds. */
   public static ContentDiff between(
@@ -25,8 +26,19 @@ public record ContentDiff(
     return new ContentDiff(same, lines(before, after), keys(item, before, after));
   }
 
-  /** Like {@link #between}, but computes only the line diff. */
-  public static @Nullable TextDiff lines(@Nullable Content before, @Nullable Content after) {
+  /** Returns a unified diff, or null if either side is not text. A null side is /dev/null. */
+  public static @Nullable String unified(
+      String oldName, @Nullable Content before, String newName, @Nullable Content after) {
+    TextDiff lines = lines(before, after);
+    return lines == null
+        ? null
+        : lines.unified(
+            before == null ? "/dev/null" : oldName,
+            after == null ? "/dev/null" : newName,
+            CONTEXT_LINES);
+  }
+
+  private static @Nullable TextDiff lines(@Nullable Content before, @Nullable Content after) {
     String oldText = text(before);
     String newText = text(after);
     return oldText == null || newText == null ? null : TextDiff.between(oldText, newText);

@@ -1,11 +1,11 @@
 package dev.muster.config.item;
 
 import dev.muster.config.ConfigLimits;
+import dev.muster.config.DisplayText;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Limits;
-import dev.muster.store.core.PlainText;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -54,19 +54,17 @@ public record ItemMetadata(
     return attributes.containsKey(SECRET);
   }
 
-  /** Adds the secret flag if {@code sealed} is true. */
+  /** Adds the secret flag if the content is encrypted. */
   public static PSortedMap<String, String> withSecretFlag(
       PSortedMap<String, String> attributes, boolean encrypted) {
     return encrypted ? attributes.plus(SECRET, "true") : attributes;
   }
 
-  /** Removes the secret flag. */
   public static PSortedMap<String, String> withoutSecretFlag(
       PSortedMap<String, String> attributes) {
     return attributes.minus(SECRET);
   }
 
-  /** Returns a copy with the secret flag set or cleared. */
   public ItemMetadata withSecret(boolean secret) {
     return secret == isSecret ? this : new ItemMetadata(owner, description, labels, secret);
   }
@@ -98,11 +96,7 @@ public record ItemMetadata(
   }
 
   private static void checkText(String field, String text, int bytesMax) {
-    PlainText.firstInvalidIndex(text)
-        .ifPresent(
-            invalid -> {
-              throw MusterException.field(field, PlainText.describe(text, invalid));
-            });
+    DisplayText.requirePlain(field, text);
     Limits.atMost("item." + field, Bytes.utf8(text).length(), bytesMax, "bytes");
   }
 

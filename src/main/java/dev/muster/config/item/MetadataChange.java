@@ -3,11 +3,7 @@ package dev.muster.config.item;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A partial metadata update. Null fields are left unchanged.
- *
- * @param labels replaces all labels
- */
+/** A partial metadata update. Null fields are left unchanged; labels are replaced as a whole. */
 public record MetadataChange(
     @Nullable String owner,
     @Nullable String description,

@@ -1,9 +1,8 @@
 package dev.muster.config.item;
 
-import dev.muster.error.MusterException;
+import dev.muster.config.DisplayText;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
-import dev.muster.store.core.PlainText;
 
 /** The author and message stored with a release. Either may be empty. */
 public record Publication(String author, String message) {
@@ -30,16 +29,8 @@ public record Publication(String author, String message) {
    *     message
    */
   public Publication validated() {
-    requirePlain("author", author);
-    message.lines().forEach(line -> requirePlain("message", line));
+    DisplayText.requirePlain("author", author);
+    message.lines().forEach(line -> DisplayText.requirePlain("message", line));
     return this;
-  }
-
-  private static void requirePlain(String field, String text) {
-    PlainText.firstInvalidIndex(text)
-        .ifPresent(
-            invalid -> {
-              throw MusterException.field(field, PlainText.describe(text, invalid));
-            });
   }
 }

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -85,11 +86,7 @@ public class Namespaces {
     return enabled ? attributes.plus(APP_NAMED_LAYERS, "true") : attributes.minus(APP_NAMED_LAYERS);
   }
 
-  /**
-   * Returns up to {@code limit} namespaces whose names pass the filter.
-   *
-   * @param afterName {@code ""} for the first page
-   */
+  /** Returns the matching namespaces after a name, which is {@code ""} for the first page. */
   public static ListPage<Map.Entry<String, Node>> page(
       State state, String afterName, int limit, Predicate<String> filter) {
     return ListPage.of(
@@ -247,50 +244,31 @@ public class Namespaces {
         continue;
       }
       if (!force && !node.children().isEmpty()) {
-        throw new Rejected(
-                ErrorCode.NAMESPACE_NOT_EMPTY,
-                "Namespace '%s' is not empty: %s has %d nodes. Delete them first, or use ?force=true."
-                    .formatted(name, branch, node.subtreeNodes() - 1),
-                node.subtreeNodes() - 1)
-            .toException();
+        long contents = node.subtreeNodes() - 1;
+        throw notEmpty(
+            contents,
+            "Namespace '%s' is not empty: %s has %d nodes. Delete them first, or use ?force=true."
+                .formatted(name, branch, contents));
       }
       changes.add(force ? new Change.DeleteSubtree(branch) : new Change.Delete(branch));
     }
     long restorable = countChildren(state, Releases.path(name));
     if (!force && restorable > 0) {
-      throw new Rejected(
-              ErrorCode.NAMESPACE_NOT_EMPTY,
-              "Namespace '%s' has deleted items that can still be restored. Use ?force=true to delete their history too."
-                  .formatted(name),
-              restorable)
-          .toException();
+      throw notEmpty(
+          restorable,
+          "Namespace '%s' has deleted items that can still be restored. Use ?force=true to delete their history too."
+              .formatted(name));
     }
     long coordinated = countCoordinationObjects(state.tree().find(coordination(name)));
     if (!force && coordinated > 0) {
-      throw new Rejected(
-              ErrorCode.NAMESPACE_NOT_EMPTY,
-              "Namespace '%s' has %d locks, elections, counters or other coordination objects in use. Use ?force=true to delete them too."
-                  .formatted(name, coordinated),
-              coordinated)
-          .toException();
+      throw notEmpty(
+          coordinated,
+          "Namespace '%s' has %d locks, elections, counters or other coordination objects in use. Use ?force=true to delete them too."
+              .formatted(name, coordinated));
     }
     List<Guard> guards = new ArrayList<>();
     guards.add(new Guard.Modified(path, existing.stat().modifiedRevision()));
     deleteCoordination(state, name, force, guards, changes);
-    long nodes = 1;
-    for (Path branch :
-        List.of(
-            configs(name),
-            services(name),
-            Schemas.path(name),
-            Rollouts.path(name),
-            DataKeys.of(name),
-            ChangeRequest.path(name),
-            coordination(name))) {
-      nodes += countNodes(state, branch);
-    }
-    boolean includesHistories =
-        nodes + countNodes(state, Releases.path(name)) <= Limits.SUBTREE_DELETE_NODES_MAX;
     List<Path> relatedBranches =
         new ArrayList<>(
             List.of(
@@ -298,7 +276,13 @@ public class Namespaces {
                 Rollouts.path(name),
                 DataKeys.of(name),
                 ChangeRequest.path(name)));
-    if (includesHistories) {
+    long nodes =
+        Stream.concat(
+                relatedBranches.stream(),
+                Stream.of(configs(name), services(name), coordination(name), Releases.path(name)))
+            .mapToLong(branch -> countNodes(state, branch))
+            .sum();
+    if (1 + nodes <= Limits.SUBTREE_DELETE_NODES_MAX) {
       relatedBranches.add(Releases.path(name));
     }
     for (Path branch : relatedBranches) {
@@ -310,6 +294,10 @@ public class Namespaces {
     }
     changes.add(new Change.Delete(path));
     return PlannedWrite.deletion(guards, changes);
+  }
+
+  private static RuntimeException notEmpty(long count, String detail) {
+    return new Rejected(ErrorCode.NAMESPACE_NOT_EMPTY, detail, count).toException();
   }
 
   /** Counts the locks and other coordination objects, except empty ones that await removal. */

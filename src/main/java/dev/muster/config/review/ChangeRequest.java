@@ -204,17 +204,15 @@ public record ChangeRequest(
   public static ChangeRequest read(String name, Node node) {
     PSortedMap<String, String> attributes = node.attributes();
     SortedMap<String, Long> approvals = new TreeMap<>();
-    for (Map.Entry<String, String> entry : attributes.tailMap(APPROVAL).entrySet()) {
-      if (entry.getKey().startsWith(APPROVAL)) {
-        approvals.put(entry.getKey().substring(APPROVAL.length()), Long.valueOf(entry.getValue()));
-      }
-    }
     SortedSet<String> editors = new TreeSet<>();
-    for (String entry : attributes.tailMap(MADE_BY).keySet()) {
-      if (entry.startsWith(MADE_BY)) {
-        editors.add(entry.substring(MADE_BY.length()));
-      }
-    }
+    attributes.forEach(
+        (key, value) -> {
+          if (key.startsWith(APPROVAL)) {
+            approvals.put(key.substring(APPROVAL.length()), Long.valueOf(value));
+          } else if (key.startsWith(MADE_BY)) {
+            editors.add(key.substring(MADE_BY.length()));
+          }
+        });
     String stored = attributes.containsKey(REJECTED) ? REJECTED : attributes.get(ENDED);
     return new ChangeRequest(
         Long.parseLong(name.substring(PREFIX.length())),

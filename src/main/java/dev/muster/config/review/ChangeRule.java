@@ -1,6 +1,7 @@
 package dev.muster.config.review;
 
 import dev.muster.config.ConfigLimits;
+import dev.muster.config.DisplayText;
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.rollout.RolloutPlan;
@@ -13,7 +14,6 @@ import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.PlainText;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.time.Instant;
@@ -39,11 +39,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     freezes = List.copyOf(freezes);
   }
 
-  /**
-   * A period during which items cannot change.
-   *
-   * @param untilMillis exclusive
-   */
+  /** A period during which items cannot change. Its end is exclusive. */
   public record Freeze(long fromMillis, long untilMillis, String reason) {
 
     /**
@@ -55,11 +51,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
       if (untilMillis <= fromMillis) {
         throw MusterException.field("freezes", "a freeze must end after it starts");
       }
-      PlainText.firstInvalidIndex(reason)
-          .ifPresent(
-              invalid -> {
-                throw MusterException.field("freezes", PlainText.describe(reason, invalid));
-              });
+      DisplayText.requirePlain("freezes", reason);
       Limits.atMost(
           "freeze.reason",
           Bytes.utf8(reason).length(),
@@ -116,15 +108,17 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
         Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")), freezesIn(attributes));
   }
 
+  /** Reads a namespace's rule. One that is missing or still being created has no restrictions. */
+  public static ChangeRule of(State state, String namespace) {
+    Node node = NamespaceNodes.find(state, namespace);
+    return node == null ? new ChangeRule(0, List.of()) : of(node);
+  }
+
   private static List<Freeze> freezesIn(PSortedMap<String, String> attributes) {
-    List<Freeze> freezes = new ArrayList<>();
-    for (Map.Entry<String, String> entry : attributes.tailMap(FREEZE).entrySet()) {
-      if (!entry.getKey().startsWith(FREEZE)) {
-        break;
-      }
-      freezes.add(Freeze.decode(entry.getValue()));
-    }
-    return freezes;
+    return attributes.tailMap(FREEZE).entrySet().stream()
+        .takeWhile(entry -> entry.getKey().startsWith(FREEZE))
+        .map(entry -> Freeze.decode(entry.getValue()))
+        .toList();
   }
 
   /** Returns the error for a write at that time, or null if the namespace is not frozen then. */
@@ -161,7 +155,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   public static List<Guard> enforce(State state, List<Change> changes, ReviewStatus reviewStatus) {
     List<Guard> guards = new ArrayList<>();
     for (String namespace : affectedNamespaces(state, changes)) {
-      Rejected.throwIfPresent(rejection(state, namespace, reviewStatus));
+      Rejected.throwIfPresent(of(state, namespace).rejection(namespace, reviewStatus));
       guards.add(unchanged(state, namespace));
     }
     return guards;
@@ -169,19 +163,12 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
 
   /** Returns the error that a direct write would get now, or null if it is allowed. */
   public static @Nullable Rejected rejection(State state, String namespace) {
-    return rejection(state, namespace, ReviewStatus.NONE);
+    return of(state, namespace).rejection(namespace, ReviewStatus.NONE);
   }
 
   /** Returns the error that the next step of a rollout would get, or null if it is allowed. */
   public static @Nullable Rejected rejection(State state, String namespace, RolloutPlan plan) {
-    return rejection(state, namespace, reviewStatus(state, namespace, plan));
-  }
-
-  private static @Nullable Rejected rejection(
-      State state, String namespace, ReviewStatus reviewStatus) {
-    Node node =
-        NamespaceNodes.find(state, namespace); // The node is absent while it is being created.
-    return node == null ? null : of(node).rejection(namespace, reviewStatus);
+    return of(state, namespace).rejection(namespace, reviewStatus(state, namespace, plan));
   }
 
   /** Treats a rollout's steps as approved while it has as many approvals as the rule requires. */

@@ -9,12 +9,7 @@ import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.store.core.Node;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A canary rollout in progress. Immutable.
- *
- * @param node stores the plan
- * @param content stores the canary, in the same form as an item's node
- */
+/** An immutable rollout in progress, with the nodes that store its plan and its canary. */
 public record Rollout(String item, RolloutPlan plan, Node node, Node content) {
   /** Caches parsed plans, because many clients evaluate the same one after a change. */
   private static final NodeCache<RolloutPlan> PLANS =

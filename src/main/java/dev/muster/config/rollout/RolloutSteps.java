@@ -27,11 +27,7 @@ public record RolloutSteps(List<Step> steps) {
     Limits.atMost("rollout.steps", steps.size(), ConfigLimits.ROLLOUT_STEPS_MAX, "steps");
   }
 
-  /**
-   * A percentage and its duration.
-   *
-   * @param waitMillis the time until the next step; 0 for the last
-   */
+  /** A percentage and the time until the next step, which is 0 for the last step. */
   public record Step(int percent, long waitMillis) {
     @Override
     public String toString() {

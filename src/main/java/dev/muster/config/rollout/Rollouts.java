@@ -107,11 +107,7 @@ public final class Rollouts {
     return select(state.tree().find(path(namespace)), name, item, recipient);
   }
 
-  /**
-   * Selects the canary or the item without looking up the namespace again.
-   *
-   * @param all the node at {@link #path(String)}, or null if it does not exist
-   */
+  /** Selects the canary or the item, given the node at {@link #path(String)} if it exists. */
   public static Node select(@Nullable Node all, String name, Node item, Recipient recipient) {
     Rollout rollout = find(all, name);
     return rollout != null && rollout.evaluate(recipient).isTargeted() ? rollout.content() : item;
@@ -173,27 +169,21 @@ public final class Rollouts {
             "A rollout of '" + item + "' is in progress. Promote or abort it first.");
   }
 
-  /** Like {@link #findBlocker}, but returns only the message. */
-  public static @Nullable String blockerMessage(State state, String namespace, String item) {
-    Rejected blocker = findBlocker(state, namespace, item);
-    return blocker == null ? null : blocker.detail();
-  }
-
-  /** Returns a guard that the rollout has not changed since it was read. */
-  public static Guard unchanged(String namespace, String item, Rollout rollout) {
-    return new Guard.Unchanged(path(namespace, item), rollout.node().stat().subtreeRevision());
+  /** Returns a guard that the rollout is unchanged or, for null, that the item still has none. */
+  public static Guard unchanged(String namespace, String item, @Nullable Rollout rollout) {
+    Path path = path(namespace, item);
+    return rollout == null
+        ? new Guard.Absent(path)
+        : new Guard.Unchanged(path, rollout.node().stat().subtreeRevision());
   }
 
   /** Appends the deletion of a halted rollout, if any, and a guard that none starts or resumes. */
   public static void addEnd(
       State state, String namespace, String item, List<Guard> guards, List<Change> changes) {
-    Path path = path(namespace, item);
     Rollout halted = find(state, namespace, item);
-    if (halted == null) {
-      guards.add(new Guard.Absent(path));
-    } else {
-      guards.add(unchanged(namespace, item, halted));
-      changes.add(new Change.DeleteSubtree(path));
+    guards.add(unchanged(namespace, item, halted));
+    if (halted != null) {
+      changes.add(new Change.DeleteSubtree(path(namespace, item)));
     }
   }
 }

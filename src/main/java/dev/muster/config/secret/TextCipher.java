@@ -32,11 +32,7 @@ public final class TextCipher {
 
   private final @Nullable Locator locator;
 
-  /**
-   * Config Server's {@code encrypt.rsa} settings.
-   *
-   * @param salt hexadecimal, or else any text
-   */
+  /** Config Server's {@code encrypt.rsa} settings. The salt is hexadecimal, or else any text. */
   public record RsaOptions(boolean oaep, String salt, boolean gcm) {
     byte[] saltBytes() {
       return salt.matches("(?:\\p{XDigit}{2})+")

@@ -14,6 +14,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +30,10 @@ public class BundleImporter {
   /** The number of concurrent writes, which Raft batches into shared log entries. */
   private static final int IN_FLIGHT_MAX = 32;
 
-  private final ItemWriter configs;
+  private final ItemWriter writer;
 
-  BundleImporter(ItemWriter configs) {
-    this.configs = configs;
+  BundleImporter(ItemWriter writer) {
+    this.writer = writer;
   }
 
   /** A step and the result of its write. */
@@ -61,7 +62,7 @@ public class BundleImporter {
     TransferPlan plan = TransferPlan.of(state, namespace, prefix, items, mode);
     String encryptionError =
         plan.steps().stream().anyMatch(TransferPlan.Step::isSecret)
-            ? configs.encryptionError(state, namespace)
+            ? writer.encryptionError(state, namespace)
             : null;
     for (TransferPlan.Step step : plan.steps()) {
       String error =
@@ -82,14 +83,14 @@ public class BundleImporter {
     if (step.action() == TransferPlan.Action.UNCHANGED) {
       return null;
     }
-    String rollout = Rollouts.blockerMessage(state, namespace, step.name());
+    WriteResult.Rejected rollout = Rollouts.findBlocker(state, namespace, step.name());
     Bundle.Item item = step.after();
     if (rollout != null || item == null) {
-      return rollout;
+      return rollout == null ? null : rollout.detail();
     }
     try {
       WriteResult.Rejected rejected =
-          configs.validateImported(state, namespace, item.name(), item.content(), item.metadata());
+          writer.validateImported(state, namespace, item.name(), item.content(), item.metadata());
       if (rejected == null) {
         return null;
       }
@@ -119,50 +120,41 @@ public class BundleImporter {
         plan.steps().stream()
             .filter(step -> step.action() != TransferPlan.Action.UNCHANGED)
             .toList();
-    return new Run(namespace, steps, publication).runNextBatch();
+    return runBatches(steps, step -> write(namespace, step, publication), new ArrayList<>());
   }
 
-  /** Applies the steps of one plan in batches. */
-  private final class Run {
-    private final String namespace;
-    private final List<TransferPlan.Step> steps;
-    private final Publication publication;
-    private final List<StepResult> results = new ArrayList<>();
-
-    Run(String namespace, List<TransferPlan.Step> steps, Publication publication) {
-      this.namespace = namespace;
-      this.steps = steps;
-      this.publication = publication;
+  /** Writes the steps that have no result yet, one batch at a time. */
+  private static CompletableFuture<List<StepResult>> runBatches(
+      List<TransferPlan.Step> steps,
+      Function<TransferPlan.Step, CompletableFuture<WriteResult>> write,
+      List<StepResult> results) {
+    if (results.size() == steps.size()) {
+      return CompletableFuture.completedFuture(List.copyOf(results));
     }
+    var batch =
+        steps.subList(results.size(), Math.min(steps.size(), results.size() + IN_FLIGHT_MAX));
+    List<CompletableFuture<WriteResult>> writes = batch.stream().map(write).toList();
+    return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new))
+        .thenComposeAsync(
+            all -> {
+              for (int i = 0; i < batch.size(); i++) {
+                results.add(new StepResult(batch.get(i), writes.get(i).join()));
+              }
+              return runBatches(steps, write, results);
+            },
+            Infrastructure.getDefaultWorkerPool());
+  }
 
-    CompletableFuture<List<StepResult>> runNextBatch() {
-      if (results.size() == steps.size()) {
-        return CompletableFuture.completedFuture(List.copyOf(results));
-      }
-      List<TransferPlan.Step> batch =
-          steps.subList(results.size(), Math.min(steps.size(), results.size() + IN_FLIGHT_MAX));
-      List<CompletableFuture<WriteResult>> outcomes = batch.stream().map(this::write).toList();
-      return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
-          .thenComposeAsync(
-              all -> {
-                for (int i = 0; i < batch.size(); i++) {
-                  results.add(new StepResult(batch.get(i), outcomes.get(i).join()));
-                }
-                return runNextBatch();
-              },
-              Infrastructure.getDefaultWorkerPool());
-    }
-
-    private CompletableFuture<WriteResult> write(TransferPlan.Step step) {
-      Precondition precondition =
-          step.before() == null
-              ? new Precondition.Absent()
-              : new Precondition.Modified(step.before().stat().modifiedRevision());
-      Bundle.Item after = step.after();
-      return after == null
-          ? configs.delete(namespace, step.name(), publication, precondition)
-          : configs.putImported(
-              namespace, step.name(), after.content(), after.metadata(), publication, precondition);
-    }
+  private CompletableFuture<WriteResult> write(
+      String namespace, TransferPlan.Step step, Publication publication) {
+    Precondition precondition =
+        step.before() == null
+            ? new Precondition.Absent()
+            : new Precondition.Modified(step.before().stat().modifiedRevision());
+    Bundle.Item after = step.after();
+    return after == null
+        ? writer.delete(namespace, step.name(), publication, precondition)
+        : writer.putImported(
+            namespace, step.name(), after.content(), after.metadata(), publication, precondition);
   }
 }

@@ -8,11 +8,7 @@ import java.util.List;
 public final class TransferException extends MusterException {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * An error in an archive.
-   *
-   * @param file a file in the archive or an item name; empty for the whole archive
-   */
+  /** An error in a file or item of an archive. The name is empty for the archive as a whole. */
   public record FileError(String file, String message) {
     @Override
     public String toString() {

@@ -1,5 +1,5 @@
 /**
- * Plans and applies imports of item bundles. Only {@link dev.muster.config.transfer.Transfers}
+ * Plans and applies imports of item bundles. Only {@link dev.muster.config.transfer.BundleImporter}
  * writes to the store. The {@code archive} subpackage reads and writes the file formats.
  */
 @NullMarked

@@ -65,11 +65,7 @@ public class BatchPollService {
     this.tracker = tracker;
   }
 
-  /**
-   * An item that differs from the caller's copy.
-   *
-   * @param rollout true for canary content
-   */
+  /** An item that differs from the caller's copy. */
   public record ChangedItem(
       String namespace,
       String name,
@@ -81,11 +77,7 @@ public class BatchPollService {
       @Nullable String content,
       @Nullable String contentBase64) {}
 
-  /**
-   * The changed items, oldest change first.
-   *
-   * @param more whether items were left out to stay within the size limit
-   */
+  /** The changed items, oldest change first, and whether the size limit left any out. */
   public record Batch<R>(List<R> changed, boolean more) {}
 
   /**

@@ -43,11 +43,7 @@ public class ConfigStreamService {
     this.tracker = tracker;
   }
 
-  /**
-   * Where a stream starts and what its events contain.
-   *
-   * @param after the revision to resume after, or -1 to start now
-   */
+  /** A stream's settings. It resumes after the revision {@code after}, or starts now if -1. */
   public record StreamOptions(
       ReadOptions read, long after, boolean withContent, String view, Renderer<Item, ?> renderer) {}
 

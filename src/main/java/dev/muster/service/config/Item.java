@@ -8,12 +8,7 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An item in a list or a stream.
- *
- * @param secret true for a secret, whose content is never included
- * @param rollout true for canary content in a stream
- */
+/** An item in a list or a stream. The content of a secret is never included. */
 public record Item(
     String name,
     String contentType,

@@ -3,11 +3,7 @@ package dev.muster.service.config;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of a write to an item.
- *
- * @param inPlace whether a patch preserved comments and formatting
- */
+/** The result of a write to an item. */
 public record ItemWritten(
     String namespace,
     String name,

@@ -49,8 +49,6 @@ import org.pcollections.PSortedMap;
  */
 @Singleton
 public class ChangeRequests {
-  /** The audit action of a scheduled publication. */
-  static final String PUBLISH = "change-request.publish";
 
   private final ReplicatedStore store;
   private final Publisher publisher;
@@ -127,8 +125,7 @@ public class ChangeRequests {
     if (request.resolution() != null) {
       return alreadyClosed(request);
     }
-    Node node = NamespaceNodes.find(state, namespace);
-    int required = node == null ? 0 : ChangeRule.of(node).approvals();
+    int required = ChangeRule.of(state, namespace).approvals();
     int received = request.approvals().size();
     if (received < required) {
       return new Rejected(
@@ -147,23 +144,14 @@ public class ChangeRequests {
     return null;
   }
 
-  /** Returns the error for a namespace that is frozen now, or null. */
-  public static @Nullable Rejected findFreeze(State state, String namespace) {
-    Node node = NamespaceNodes.find(state, namespace);
-    return node == null
-        ? null
-        : ChangeRule.of(node).freezeRejection(namespace, System.currentTimeMillis());
-  }
-
   /** Returns what prevents publishing one item, or null. */
   public @Nullable Rejected findBlocker(State state, String namespace, Item item) {
     return contents.findBlocker(state, namespace, item);
   }
 
   /**
-   * Creates a request. Fails if a content is invalid or the namespace is full.
-   *
-   * @param author the authenticated name of the author, who cannot approve it
+   * Creates a request, which its authenticated {@code author} cannot approve. Fails if a content is
+   * invalid or the namespace is full.
    */
   public CompletableFuture<WriteResult> create(
       String namespace, List<Proposal> proposals, String author, Publication publication) {
@@ -280,10 +268,7 @@ public class ChangeRequests {
         number,
         actor,
         (state, request) ->
-            planUpdate(
-                number,
-                List.of(unchanged(namespace, request)),
-                request.close(namespace, Resolution.WITHDRAWN)));
+            planUpdate(namespace, request, request.close(namespace, Resolution.WITHDRAWN)));
   }
 
   /**
@@ -322,15 +307,14 @@ public class ChangeRequests {
         number,
         actor,
         (state, request) -> {
-          Node node = NamespaceNodes.find(state, namespace);
           Rejected.throwIfPresent(findBlocker(state, namespace, request));
-          if (node != null) {
-            Rejected.throwIfPresent(ChangeRule.of(node).freezeRejection(namespace, atMillis));
-          }
-          Change schedule =
-              new Change.SetAttributes(
-                  ChangeRequest.path(namespace, number), request.scheduled(atMillis));
-          return planUpdate(number, List.of(unchanged(namespace, request)), List.of(schedule));
+          Rejected.throwIfPresent(
+              ChangeRule.of(state, namespace).freezeRejection(namespace, atMillis));
+          Path path = ChangeRequest.path(namespace, number);
+          return planUpdate(
+              namespace,
+              request,
+              List.of(new Change.SetAttributes(path, request.scheduled(atMillis))));
         });
   }
 
@@ -373,6 +357,11 @@ public class ChangeRequests {
         ChangeRequest.path(namespace, request.number()), request.node().stat().subtreeRevision());
   }
 
+  /** Plans an update whose only guard is that the request is unchanged. */
+  static PlannedWrite planUpdate(String namespace, ChangeRequest request, List<Change> changes) {
+    return planUpdate(request.number(), List.of(unchanged(namespace, request)), changes);
+  }
+
   /** Plans a transaction whose last change is to the request's node. */
   static PlannedWrite planUpdate(long number, List<Guard> guards, List<Change> changes) {
     return new PlannedWrite(
@@ -402,7 +391,7 @@ public class ChangeRequests {
     guards.add(unchanged(namespace, request));
     List<Change> changes = new ArrayList<>();
     Rejected.throwIfPresent(findBlocker(state, namespace, request));
-    new RequestPublication(publisher, state, namespace, request, guards, changes).add();
+    new RequestPublication(publisher, state, namespace, request).addTo(guards, changes);
     changes.addAll(audit);
     changes.addAll(request.close(namespace, Resolution.PUBLISHED));
     return planUpdate(request.number(), guards, changes).withReviewStatus(reviewStatus);

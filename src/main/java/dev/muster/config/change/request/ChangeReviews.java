@@ -89,8 +89,7 @@ public class ChangeReviews {
               new Change.SetData(
                   ChangeRequest.path(namespace, number),
                   newComment(request, actor, "reject", reason).appendedTo(request.node())));
-          return ChangeRequests.planUpdate(
-              number, List.of(ChangeRequests.unchanged(namespace, request)), changes);
+          return ChangeRequests.planUpdate(namespace, request, changes);
         });
   }
 
@@ -137,8 +136,7 @@ public class ChangeReviews {
         comment.message().isBlank() || all.length() > ReviewComment.TOTAL_BYTES_MAX
             ? new Change.SetAttributes(path, attributes)
             : new Change.Put(path, all, attributes);
-    return ChangeRequests.planUpdate(
-        request.number(), List.of(ChangeRequests.unchanged(namespace, request)), List.of(change));
+    return ChangeRequests.planUpdate(namespace, request, List.of(change));
   }
 
   private static ReviewComment newComment(

@@ -29,41 +29,14 @@ import org.jspecify.annotations.Nullable;
  * Builds the transaction that publishes all items of a change request or starts their rollouts. The
  * contents must have been validated against the same state.
  */
-final class RequestPublication {
-  private final Publisher publisher;
-  private final State state;
-  private final String namespace;
-  private final List<Item> items;
-  private final Publication publication;
-  private final int approvals;
-  private final List<Guard> guards;
-  private final List<Change> changes;
+record RequestPublication(
+    Publisher publisher, State state, String namespace, ChangeRequest request) {
 
-  /** Creates a builder that appends to {@code guards} and {@code changes}. */
-  RequestPublication(
-      Publisher publisher,
-      State state,
-      String namespace,
-      ChangeRequest request,
-      List<Guard> guards,
-      List<Change> changes) {
-    this.publisher = publisher;
-    this.state = state;
-    this.namespace = namespace;
-    this.items = new ArrayList<>(request.items());
+  /** Appends the guards and changes of all items, deletions first. Throws if over the quota. */
+  void addTo(List<Guard> guards, List<Change> changes) {
+    List<Item> items = new ArrayList<>(request.items());
     Collections.reverse(items); // Children must be deleted before their folder.
-    String message = request.publication().message();
-    this.publication =
-        new Publication(
-            request.publication().author(),
-            (message.isEmpty() ? "" : message + "\n") + "change request " + request.number());
-    this.approvals = request.approvals().size();
-    this.guards = guards;
-    this.changes = changes;
-  }
-
-  /** Adds all items, deletions first. Throws if they exceed the quota. */
-  void add() {
+    Publication publication = publication();
     guards.add(Schemas.unchanged(state, namespace));
     for (Item item : items) {
       Path path = Configs.path(namespace, item.name());
@@ -89,9 +62,9 @@ final class RequestPublication {
         RolloutPlan plan = item.plan();
         if (plan == null) {
           created += Configs.asItem(current) == null ? 1 : 0;
-          put(path, current, content, item.metadata());
+          put(path, current, content, item.metadata(), changes);
         } else {
-          RolloutPlan approved = plan.approvedBy(approvals);
+          RolloutPlan approved = plan.approvedBy(request.approvals().size());
           Rollouts.add(namespace, item.name(), content, approved, publication, changes);
         }
       }
@@ -101,7 +74,20 @@ final class RequestPublication {
     }
   }
 
-  private void put(Path path, @Nullable Node node, Content content, ItemMetadata metadata) {
+  /** Returns the request's author and message, with its number appended. */
+  private Publication publication() {
+    String message = request.publication().message();
+    return new Publication(
+        request.publication().author(),
+        (message.isEmpty() ? "" : message + "\n") + "change request " + request.number());
+  }
+
+  private void put(
+      Path path,
+      @Nullable Node node,
+      Content content,
+      ItemMetadata metadata,
+      List<Change> changes) {
     ItemEdit.NewVersion version =
         new ItemEdit.NewVersion(
             content, metadata, Releases.Action.PUBLISHED, 0, ItemEdit.Validation.SCHEMAS, true);
@@ -115,6 +101,6 @@ final class RequestPublication {
       changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
     }
 
-    Publisher.addWrite(state, path, version, publication, changes);
+    Publisher.addWrite(state, path, version, publication(), changes);
   }
 }

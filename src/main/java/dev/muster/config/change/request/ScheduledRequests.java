@@ -155,7 +155,10 @@ public final class ScheduledRequests implements LeaderTask {
         state, due.namespace, request, ReviewStatus.APPROVED, List.of(fence), audit);
   }
 
-  /** Records the failure and unschedules the request. */
+  /**
+   * Records the failure and unschedules the request. If the data budget is full, it retries with a
+   * reason short enough to fit and no audit event.
+   */
   private CompletableFuture<WriteResult> recordFailure(Scheduled due, String reason, Guard fence) {
     String truncated =
         reason.length() <= REASON_CHARS_MAX ? reason : reason.substring(0, REASON_CHARS_MAX);
@@ -164,7 +167,10 @@ public final class ScheduledRequests implements LeaderTask {
             result ->
                 result instanceof Rejected rejected
                         && rejected.code() == ErrorCode.DATA_BUDGET_EXCEEDED
-                    ? update(due, (state, request) -> planFailureOverBudget(due, request, fence))
+                    ? update(
+                        due,
+                        (state, request) ->
+                            planUnschedule(due, request, "no space", fence, List.of()))
                     : CompletableFuture.completedFuture(result))
         .thenApply(
             result -> {
@@ -179,25 +185,18 @@ public final class ScheduledRequests implements LeaderTask {
 
   private static PlannedWrite planFailure(
       Scheduled due, ChangeRequest request, String reason, Guard fence) {
-    List<Change> changes =
-        new ArrayList<>(AuditOutbox.recordFailure(auditEvent(due, request, Map.of("why", reason))));
+    List<Change> audit = AuditOutbox.recordFailure(auditEvent(due, request, Map.of("why", reason)));
+    return planUnschedule(due, request, reason, fence, audit);
+  }
+
+  private static PlannedWrite planUnschedule(
+      Scheduled due, ChangeRequest request, String reason, Guard fence, List<Change> audit) {
+    List<Change> changes = new ArrayList<>(audit);
     changes.add(
         new Change.SetAttributes(
             ChangeRequest.path(due.namespace, due.number), request.withScheduleFailure(reason)));
     return ChangeRequests.planUpdate(
         due.number, List.of(fence, ChangeRequests.unchanged(due.namespace, request)), changes);
-  }
-
-  /** Unschedules the request with a reason short enough to fit into a full data budget. */
-  private static PlannedWrite planFailureOverBudget(
-      Scheduled due, ChangeRequest request, Guard fence) {
-    return ChangeRequests.planUpdate(
-        due.number,
-        List.of(fence, ChangeRequests.unchanged(due.namespace, request)),
-        List.of(
-            new Change.SetAttributes(
-                ChangeRequest.path(due.namespace, due.number),
-                request.withScheduleFailure("no space"))));
   }
 
   /** Runs the operation unless the request was rescheduled. */
@@ -223,7 +222,7 @@ public final class ScheduledRequests implements LeaderTask {
     Map<String, String> facts = new HashMap<>(extraFacts);
     facts.put("scheduled", Instant.ofEpochMilli(due.atMillis).toString());
     return new AuditedOperation(
-        ChangeRequests.PUBLISH,
+        "change-request.publish",
         ChangeRequests.subject(due.namespace, due.number),
         request.publication().author(),
         request.publication().message(),

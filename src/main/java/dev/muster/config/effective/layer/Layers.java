@@ -22,12 +22,7 @@ public record Layers(
     long revision,
     ConfigSize size) {
 
-  /**
-   * An item or document that does not apply.
-   *
-   * @param withheld true for a secret that the caller may not reveal
-   * @param optIn true if it would apply with the namespace setting {@code appNamedLayers}
-   */
+  /** An item or document that does not apply. */
   public record Ignored(
       String item, String reason, @Nullable Boolean withheld, @Nullable Boolean optIn) {
     public static Ignored because(String item, String reason) {

@@ -10,12 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class EffectiveDiff {
   private EffectiveDiff() {}
 
-  /**
-   * A key that differs.
-   *
-   * @param before null if the key was added
-   * @param after null if the key was removed
-   */
+  /** A changed key. {@code before} is null if it was added, {@code after} if it was removed. */
   public record KeyChange(String key, @Nullable Setting before, @Nullable Setting after) {}
 
   /** Returns the changes in key order. A value that only moved to another layer is not a change. */

@@ -21,11 +21,7 @@ import org.jspecify.annotations.Nullable;
  * replaces a list as a whole. {@code a} and {@code a.b} are independent keys.
  */
 public final class Merge {
-  /**
-   * A layer's value for a key.
-   *
-   * @param below the definition that this one overrides
-   */
+  /** A layer's value for a key, linked to the definition below that it overrides. */
   public record Definition(Layer layer, Property property, @Nullable Definition below) {
     /** Returns the definition in the highest layer that has the key, or null. */
     public static @Nullable Definition find(List<Layer> lowestFirst, String key) {

@@ -168,14 +168,14 @@ public final class ReferenceResolver {
   private EffectiveException cycle(String key) {
     List<String> keys = new ArrayList<>(path);
     List<String> cycle = new ArrayList<>(keys.subList(keys.indexOf(key), keys.size()));
-    List<ItemLine> places = new ArrayList<>();
+    List<ItemLine> locations = new ArrayList<>();
     for (String step : cycle) {
       @Nullable Definition definition = merged.apply(step);
       if (definition != null) {
-        places.add(new ItemLine(definition.layer().item(), definition.property().line()));
+        locations.add(new ItemLine(definition.layer().item(), definition.property().line()));
       }
     }
     cycle.add(key);
-    return EffectiveException.cycle("reference", cycle, places);
+    return EffectiveException.cycle("reference", cycle, locations);
   }
 }

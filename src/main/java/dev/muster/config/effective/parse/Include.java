@@ -9,11 +9,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * A reference to another item that becomes a layer.
- *
- * @param optional whether the item may be missing, written {@code name?}
- */
+/** A reference to another item that becomes a layer. {@code name?} makes it optional. */
 public record Include(String item, boolean optional, int line) {
   private static final String KEY = "muster.include";
 

@@ -57,7 +57,7 @@ final class SpringItems {
           "An item may have at most " + EffectiveLimits.LAYERS_MAX + " documents.");
     }
     List<Section> sections = new ArrayList<>();
-    ConfigSize extent = ConfigSize.of(bytes, List.of());
+    ConfigSize size = ConfigSize.of(bytes, List.of());
     for (Map<String, Property> document : documents) {
       Map<String, Property> properties = new LinkedHashMap<>();
       document.forEach(
@@ -71,9 +71,9 @@ final class SpringItems {
       Activation activation = Activation.extract(new LinkedHashMap<>(properties));
       sections.add(
           new Section(activation, List.of(), Collections.unmodifiableMap(properties), includes));
-      extent = extent.plus(ConfigSize.of(0, document.values()));
+      size = size.plus(ConfigSize.of(0, document.values()));
     }
     return new ParsedItem(
-        sections.isEmpty() ? List.of(Section.EMPTY) : List.copyOf(sections), null, extent);
+        sections.isEmpty() ? List.of(Section.EMPTY) : List.copyOf(sections), null, size);
   }
 }

@@ -33,7 +33,7 @@ final class LayerLoader {
   private final ParsedItemCache.Reader reader;
   private final Set<Ignored> ignored = new LinkedHashSet<>();
   private int itemsRead;
-  private ConfigSize extent = ConfigSize.NONE;
+  private ConfigSize size = ConfigSize.NONE;
 
   /** The version of an item that the viewer gets. */
   record LoadedItem(String item, Node node, boolean isCanary, ParsedItem parsed) {
@@ -80,7 +80,7 @@ final class LayerLoader {
   }
 
   Layers result(List<Layer> layers, List<String> profiles, long revision) {
-    return new Layers(List.copyOf(layers), List.copyOf(ignored), profiles, revision, extent);
+    return new Layers(List.copyOf(layers), List.copyOf(ignored), profiles, revision, size);
   }
 
   private static void checkNotCircular(String item, List<ItemLine> including) {
@@ -97,7 +97,7 @@ final class LayerLoader {
   private ParsedItem parse(String item, Node node) {
     checkLimit("layers", ++itemsRead, EffectiveLimits.LAYERS_MAX);
     checkLimit(
-        "bytes of layers", extent.bytes() + node.data().length(), EffectiveLimits.LAYERS_BYTES_MAX);
+        "bytes of layers", size.bytes() + node.data().length(), EffectiveLimits.LAYERS_BYTES_MAX);
     ParsedItem parsed = reader.read(item, node);
     if (parsed.error() != null) {
       throw new EffectiveException(
@@ -106,11 +106,11 @@ final class LayerLoader {
           .with("item", item)
           .with("line", parsed.error().line());
     }
-    extent = extent.plus(parsed.size().withItemName(item));
-    checkLimit("properties", extent.properties(), EffectiveLimits.PROPERTIES_MAX);
+    size = size.plus(parsed.size().withItemName(item));
+    checkLimit("properties", size.properties(), EffectiveLimits.PROPERTIES_MAX);
     checkLimit(
         "characters of keys, values and item names",
-        extent.chars(),
+        size.chars(),
         EffectiveLimits.LAYERS_CHARS_MAX);
     return parsed;
   }

@@ -33,11 +33,7 @@ import java.util.TreeMap;
 record Manifest(int muster, String namespace, long revision, List<Item> items) {
   static final int VERSION = 1;
 
-  /**
-   * An item and the file that holds its content.
-   *
-   * @param sha256 the content's checksum, which is informational and not verified
-   */
+  /** An item and the file that holds its content. The checksum is informational, not verified. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   record Item(
       String name,

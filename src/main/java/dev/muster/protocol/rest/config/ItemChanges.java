@@ -25,14 +25,9 @@ public final class ItemChanges {
 
   private ItemChanges() {}
 
-  /** Converts one change. */
+  /** Converts one change. {@code field} is its location in the body, for error messages. */
   @FunctionalInterface
   public interface Reader<C, T> {
-    /**
-     * Returns the converted change.
-     *
-     * @param field where the change is in the body
-     */
     T read(C change, String item, String field);
   }
 
@@ -62,11 +57,7 @@ public final class ItemChanges {
     return read;
   }
 
-  /**
-   * Returns content with a validated type.
-   *
-   * @param type null to derive it from the item name
-   */
+  /** Returns content with a validated type. A null type is inferred from the item name. */
   public static Content content(String item, @Nullable String type, Bytes data) {
     return Content.of(type == null ? MediaTypes.DEFAULT : MediaTypes.check(type), item, data);
   }

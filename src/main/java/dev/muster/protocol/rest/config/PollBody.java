@@ -13,11 +13,7 @@ import java.util.TreeMap;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The request of a batch poll.
- *
- * @param revision the revision of the previous response; no older state is returned
- */
+/** The request of a batch poll. */
 public record PollBody(
     @Schema(maxItems = Watchlist.ITEMS_MAX) List<@Nullable PolledItem> items,
     @Nullable Boolean content,

@@ -104,11 +104,7 @@ public class ListenerService {
   public record WatchedItemPage(
       List<WatchedItem> items, @Nullable String next, int notKept, Set<String> silentNodes) {}
 
-  /**
-   * A subscription to an item, a prefix or a service.
-   *
-   * @param sinceMillis when the revision that the client lacks was written, if known
-   */
+  /** A subscription to an item, a prefix or a service. */
   public record ClientSubscription(
       String namespace,
       @Nullable String item,

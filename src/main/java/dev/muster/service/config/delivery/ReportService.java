@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,18 +60,9 @@ public class ReportService {
           delivery.failure().isEmpty() ? null : delivery.failure(),
           Instant.ofEpochMilli(delivery.millis()).toString());
     }
-
-    private boolean isFailure() {
-      return result.equals(Result.FAILED.text());
-    }
   }
 
-  /**
-   * A client's latest delivery.
-   *
-   * @param behind whether it is neither the published revision nor the canary
-   * @param earlier previous deliveries, newest first
-   */
+  /** A client's latest delivery, followed by its earlier ones. */
   public record ClientReport(
       String client,
       long revision,
@@ -78,16 +70,7 @@ public class ReportService {
       @Nullable String failure,
       String reported,
       boolean behind,
-      List<DeliveryStatus> earlier) {
-
-    private DeliveryStatus last() {
-      return new DeliveryStatus(revision, result, failure, reported);
-    }
-
-    private Stream<DeliveryStatus> all() {
-      return Stream.concat(Stream.of(last()), earlier.stream());
-    }
-  }
+      List<DeliveryStatus> earlier) {}
 
   /** Client counts for one revision. {@code received} includes the other two. */
   public record RevisionCounts(long revision, int received, int applied, int failed) {
@@ -105,12 +88,7 @@ public class ReportService {
     }
   }
 
-  /**
-   * A page of reports, with counts over all clients.
-   *
-   * @param current the item's revision, or 0 if it does not exist
-   * @param ofRollout the canary's revision, even if the rollout is halted
-   */
+  /** A page of reports, with counts over all clients. */
   public record ReportPage(
       String name,
       long current,
@@ -125,12 +103,14 @@ public class ReportService {
 
   /** Selects reports. Without a revision, {@code failed} refers to a client's latest delivery. */
   public record ReportFilter(@Nullable Long revision, boolean failed, boolean behind) {
-    boolean matches(ClientReport report) {
-      Stream<DeliveryStatus> candidates =
+    boolean matches(Recipient recipient, boolean isBehind) {
+      Stream<DeliveryRecord> candidates =
           revision == null
-              ? Stream.of(report.last())
-              : report.all().filter(each -> Objects.equals(revision, each.revision));
-      return (!behind || report.behind) && candidates.anyMatch(each -> !failed || each.isFailure());
+              ? Stream.of(recipient.last())
+              : recipient.records().stream()
+                  .filter(each -> Objects.equals(revision, each.revision()));
+      return (!behind || isBehind)
+          && candidates.anyMatch(each -> !failed || each.result() == Result.FAILED);
     }
   }
 
@@ -189,27 +169,33 @@ public class ReportService {
     long current = Configs.revision(state, key.path());
     long canary = Rollouts.revision(state, key.path());
     List<Recipient> recipients = Deliveries.recipients(state, key.namespace(), key.name());
-    NavigableMap<String, ClientReport> reports = new TreeMap<>();
-    recipients.forEach(each -> reports.put(each.client(), describe(each, current, canary)));
+    NavigableMap<String, Recipient> byClient = new TreeMap<>();
+    recipients.forEach(each -> byClient.put(each.client(), each));
+    Predicate<DeliveryRecord> isBehind =
+        last -> last.revision() != current && last.revision() != canary;
+    List<DeliveryRecord> latest = recipients.stream().map(Recipient::last).toList();
     Rollout rollout = Rollouts.find(state, key.namespace(), key.name());
-    return cursor.<ClientReport, ClientReport, ReportPage>page(
-        reports,
-        (client, report) -> filter.matches(report) ? report : null,
+    return cursor.<Recipient, ClientReport, ReportPage>page(
+        byClient,
+        (client, each) ->
+            filter.matches(each, isBehind.test(each.last()))
+                ? describe(each, isBehind.test(each.last()))
+                : null,
         (page, next) ->
             new ReportPage(
                 key.name(),
                 current,
                 rollout == null ? null : rollout.revision(),
                 countByRevision(recipients),
-                reports.size(),
-                (int) reports.values().stream().filter(report -> report.last().isFailure()).count(),
-                (int) reports.values().stream().filter(ClientReport::behind).count(),
+                recipients.size(),
+                (int) latest.stream().filter(last -> last.result() == Result.FAILED).count(),
+                (int) latest.stream().filter(isBehind).count(),
                 page,
                 next,
                 version));
   }
 
-  private static ClientReport describe(Recipient recipient, long current, long canary) {
+  private static ClientReport describe(Recipient recipient, boolean isBehind) {
     DeliveryStatus last = DeliveryStatus.of(recipient.last());
     return new ClientReport(
         recipient.client(),
@@ -217,7 +203,7 @@ public class ReportService {
         last.result,
         last.failure,
         last.reported,
-        last.revision != current && last.revision != canary,
+        isBehind,
         recipient.records().stream().skip(1).map(DeliveryStatus::of).toList());
   }
 

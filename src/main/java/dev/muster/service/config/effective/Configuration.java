@@ -13,12 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An effective configuration with the origin of each property. Previewed layers have revision 0.
- *
- * @param changes the keys that a preview changes, if requested
- * @param problemBefore why a preview could not be compared with the current configuration
- */
+/** An effective configuration with each property's origin. Previewed layers have revision 0. */
 public record Configuration(
     String namespace,
     String app,

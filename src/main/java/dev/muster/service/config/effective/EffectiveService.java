@@ -180,12 +180,12 @@ public class EffectiveService {
       State state, String namespace, List<Preview.Edit> edits, @Nullable Boolean appNamedLayers) {
     NamespaceChecks.requireExists(state, namespace);
     for (Preview.Edit edit : edits) {
-      WriteResult.Rejected refused =
+      WriteResult.Rejected rejection =
           edit.content() == null
               ? null
               : items.validate(state, namespace, edit.item(), edit.content(), ItemMetadata.NONE);
-      if (refused != null) {
-        throw WriteResults.error(refused, edit.item()).at(state.revision());
+      if (rejection != null) {
+        throw WriteResults.error(rejection, edit.item()).at(state.revision());
       }
     }
     Preview.PreviewResult edited = Preview.of(state, namespace, edits);

@@ -8,11 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The differences between two versions of an item.
- *
- * @param problems why the new content cannot be published; null when releases are compared
- */
+/** The differences between two versions of an item. */
 public record Diff(
     String namespace,
     String name,

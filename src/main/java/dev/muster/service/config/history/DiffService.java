@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 /** Compares a release with another one or with unpublished content. Release 0 is empty. */
 @Singleton
 public class DiffService {
-  private final ItemWriter configs;
+  private final ItemWriter writer;
   private final BlockingQueries queries;
   private final SecretAccess secrets;
 
-  DiffService(ItemWriter configs, BlockingQueries queries, SecretAccess secrets) {
-    this.configs = configs;
+  DiffService(ItemWriter writer, BlockingQueries queries, SecretAccess secrets) {
+    this.writer = writer;
     this.queries = queries;
     this.secrets = secrets;
   }
@@ -131,7 +131,7 @@ public class DiffService {
         to.release != null || to.content == null
             ? null
             : ValidationError.allOf(
-                configs.validate(
+                writer.validate(
                     state, key.namespace(), key.name(), to.content, ItemMetadata.NONE)));
   }
 }

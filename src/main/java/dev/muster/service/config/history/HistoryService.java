@@ -37,28 +37,24 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class HistoryService {
 
-  private final ItemWriter configs;
+  private final ItemWriter writer;
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
   private final PublishWarnings warnings;
 
   HistoryService(
-      ItemWriter configs,
+      ItemWriter writer,
       BlockingQueries queries,
       NamespaceQueries lists,
       PublishWarnings warnings) {
 
-    this.configs = configs;
+    this.writer = writer;
     this.queries = queries;
     this.lists = lists;
     this.warnings = warnings;
   }
 
-  /**
-   * The latest release of an item.
-   *
-   * @param restorable the latest release that has content
-   */
+  /** The latest release of an item. */
   public record HistorySummary(
       String name,
       boolean deleted,
@@ -140,7 +136,7 @@ public class HistoryService {
         .run(
             () -> {
               var write =
-                  call.fenced(configs, configs::withStore)
+                  call.fenced(writer, writer::withStore)
                       .rollback(
                           key.namespace(), key.name(), release, call.publication(), precondition);
               return Uni.createFrom()
@@ -152,12 +148,9 @@ public class HistoryService {
   /** Permanently deletes all releases of an item except the current one. */
   public Uni<Versioned<Deleted>> purge(Call call, ItemKey key, Precondition precondition) {
     return call.perform(Action.HISTORY_PURGE, key.address())
-        .run(
-            () ->
-                Uni.createFrom()
-                    .completionStage(
-                        configs.purgeHistory(key.namespace(), key.name(), precondition))
-                    .map(result -> WriteResults.deleted(result, key.name())));
+        .submit(
+            () -> writer.purgeHistory(key.namespace(), key.name(), precondition),
+            result -> WriteResults.deleted(result, key.name()));
   }
 
   static MusterException noHistory(ItemKey key) {

@@ -122,8 +122,14 @@ public class RecentChangeService {
         .run(() -> lists.pollShared(call, options, namespace, branch, cursor, reader));
   }
 
-  private static String encode(RecentChanges.Position place) {
-    return place.revision() + "/" + place.release() + "/" + place.namespace() + "/" + place.item();
+  private static String encode(RecentChanges.Position position) {
+    return position.revision()
+        + "/"
+        + position.release()
+        + "/"
+        + position.namespace()
+        + "/"
+        + position.item();
   }
 
   private static RecentChanges.@Nullable Position decode(String position) {

@@ -4,6 +4,7 @@ import dev.muster.access.permission.Verb;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ReviewComment;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -52,13 +53,7 @@ public class ChangeRequestQueries {
 
   public record AllRequestsPage(List<NamespacedRequest> requests, @Nullable String next) {}
 
-  /**
-   * A request with its changes and comments.
-   *
-   * @param blocked the error code that publishing it now would return
-   * @param why the message of that error
-   * @param warnings the effective configurations that would fail after publishing it
-   */
+  /** A request with its changes, its comments and the error that blocks it, if any. */
   public record RequestDetail(
       String namespace,
       RequestSummary request,
@@ -135,7 +130,8 @@ public class ChangeRequestQueries {
     }
     Rejected blocked = open ? requests.findBlocker(state, namespace, request) : null;
     if (open && blocked == null) {
-      blocked = ChangeRequests.findFreeze(state, namespace);
+      blocked =
+          ChangeRule.of(state, namespace).freezeRejection(namespace, System.currentTimeMillis());
     }
     return new RequestDetail(
         namespace,

@@ -45,11 +45,7 @@ public class ChangeRequestService {
     this.reviews = reviews;
   }
 
-  /**
-   * Identifies a request.
-   *
-   * @param version the version that it must have, or 0 for any
-   */
+  /** Identifies a request and the version that it must have, or 0 for any version. */
   public record RequestRef(String namespace, long number, long version) {
     public RequestRef {
       NamespaceChecks.requireName(namespace);

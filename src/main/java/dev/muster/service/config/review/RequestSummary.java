@@ -5,14 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A change request without its contents.
- *
- * @param version the version to pass when approving or rejecting
- * @param makers the identities that created or edited it, which cannot review it
- * @param at the scheduled publication time
- * @param missed why the scheduled publication failed
- */
+/** A change request without its contents. */
 public record RequestSummary(
     long number,
     String state,

@@ -7,7 +7,6 @@ import dev.muster.config.item.ContentDiff;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.RolloutPlan;
-import dev.muster.format.diff.TextDiff;
 import dev.muster.service.Payload;
 import dev.muster.service.config.schema.ValidationError;
 import dev.muster.store.core.Node;
@@ -18,15 +17,7 @@ import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The proposed state of one item.
- *
- * @param secret whether the content is hidden because it or the item is secret
- * @param differs the names of the metadata fields that change
- * @param moved whether the item has changed since {@code base}, so that the request needs a rebase
- * @param unified the diff against the current item; null for secret or binary content
- * @param problem why the item cannot be published now
- */
+/** The proposed state of one item. */
 public record RequestedItem(
     String item,
     boolean delete,
@@ -44,16 +35,8 @@ public record RequestedItem(
     @Nullable String unified,
     @Nullable String problem,
     List<ValidationError> problems) {
-  private static final int CONTEXT_LINES = 3;
 
-  /**
-   * The rollout that publishing starts.
-   *
-   * @param steps such as {@code 5:10m,25:1h,100}; must end with 100
-   * @param where a label selector for the canary clients
-   * @param failures how many client failures are tolerated; 0 if omitted
-   * @param service the service whose canary instances must stay healthy
-   */
+  /** The rollout that publishing starts. */
   @Schema(requiredProperties = "steps")
   public record PlannedRollout(
       @Nullable String steps,
@@ -115,13 +98,8 @@ public record RequestedItem(
   }
 
   private static @Nullable String diff(@Nullable Content before, ChangeRequest.Item item) {
-    TextDiff lines =
-        before != null && before.isEncrypted() ? null : ContentDiff.lines(before, item.content());
-    return lines == null
+    return before != null && before.isEncrypted()
         ? null
-        : lines.unified(
-            before == null ? "/dev/null" : item.name(),
-            item.content() == null ? "/dev/null" : item.name() + " (requested)",
-            CONTEXT_LINES);
+        : ContentDiff.unified(item.name(), before, item.name() + " (requested)", item.content());
   }
 }

@@ -74,12 +74,7 @@ public class RolloutService {
     this.warnings = warnings;
   }
 
-  /**
-   * A rollout with its content, unless that is a secret that the caller may not reveal.
-   *
-   * @param applied how many clients reported that they applied the content
-   * @param given whether the rollout targets the tested client
-   */
+  /** A rollout with its content, unless that is a secret that the caller may not reveal. */
   public record RolloutDetail(
       String namespace,
       RolloutSummary rollout,
@@ -146,11 +141,7 @@ public class RolloutService {
         .run(() -> queries.poll(call, options, point, query));
   }
 
-  /**
-   * Starts a rollout, or replaces its content.
-   *
-   * @param base the revision that the item must have, or 0 for any
-   */
+  /** Starts or replaces a rollout. Fails if {@code base} is neither 0 nor the item's revision. */
   public Uni<Versioned<ItemWritten>> put(
       Call call,
       ItemKey key,

@@ -9,15 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A rollout without its content.
- *
- * @param revision the version of the new content that targeted clients receive
- * @param why why it is paused or halted
- * @param next the percentage of the next automatic step
- * @param failures how many client failures are tolerated
- * @param service the service whose canary instances must stay healthy
- */
+/** A rollout without its content. */
 public record RolloutSummary(
     String name,
     long revision,

@@ -6,11 +6,7 @@ import dev.muster.format.Problem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A reason why content cannot be published.
- *
- * @param schema the target of the violated schema, or null for a syntax error
- */
+/** A syntax error or schema violation that prevents publishing content. */
 public record ValidationError(
     @Nullable Integer line,
     @Nullable Integer column,

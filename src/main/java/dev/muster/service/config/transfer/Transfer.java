@@ -7,7 +7,6 @@ import dev.muster.config.item.ContentDiff;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleImporter;
 import dev.muster.config.transfer.TransferPlan;
-import dev.muster.format.diff.TextDiff;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.config.WriteResults;
 import java.util.ArrayList;
@@ -31,14 +30,8 @@ public record Transfer(
     List<TransferStep> steps,
     List<Bundle.SkippedFile> skipped,
     List<String> warnings) {
-  private static final int CONTEXT_LINES = 3;
 
-  /**
-   * The change to one item.
-   *
-   * @param result null in a dry run, and for an unchanged item
-   * @param secret true if the item is stored as a secret; its diff is never returned
-   */
+  /** The change to one item. The diff of a secret is never returned. */
   public record TransferStep(
       String name,
       String action,
@@ -58,9 +51,9 @@ public record Transfer(
       } else if (outcome instanceof WriteResult.Deleted deletion) {
         result = "deleted";
         revision = deletion.revision();
-      } else if (outcome instanceof WriteResult.Rejected refused) {
+      } else if (outcome instanceof WriteResult.Rejected rejected) {
         result = "refused";
-        problem = refused.detail();
+        problem = rejected.detail();
       }
       String action = step.action().name().toLowerCase(Locale.ROOT);
       return new TransferStep(
@@ -107,13 +100,7 @@ public record Transfer(
     }
     Content before = step.before() == null ? null : Content.of(step.before());
     Content after = step.after() == null ? null : step.after().content();
-    TextDiff lines = ContentDiff.lines(before, after);
-    return lines == null
-        ? null
-        : lines.unified(
-            before == null ? "/dev/null" : step.name(),
-            after == null ? "/dev/null" : step.name(),
-            CONTEXT_LINES);
+    return ContentDiff.unified(step.name(), before, step.name(), after);
   }
 
   private static List<String> misplaced(TransferPlan plan) {

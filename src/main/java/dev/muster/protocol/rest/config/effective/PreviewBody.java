@@ -15,12 +15,6 @@ public record PreviewBody(
         @Nullable List<@Nullable ItemChange> changes,
     @Nullable Boolean appNamedLayers) {
 
-  /**
-   * A change to an item.
-   *
-   * @param contentType as in a PUT; null to infer it from the name
-   * @param content the new content; null if the item is deleted
-   */
   public record ItemChange(
       String item,
       @Nullable String contentType,

@@ -30,14 +30,7 @@ public record ChangeRequestBody(
     @Schema(minItems = 1, maxItems = ConfigLimits.REQUEST_ITEMS_MAX)
         List<@Nullable ProposedChange> changes) {
 
-  /**
-   * A change to one item: exactly one of content, contentBase64, property and delete. Omitted
-   * metadata keeps its value.
-   *
-   * @param contentType derived from the item name if omitted
-   * @param base the revision that the change is based on; the current one if omitted
-   * @param rollout omitted to publish to all clients at once
-   */
+  /** A change to one item: exactly one of content, contentBase64, property and delete. */
   public record ProposedChange(
       String item,
       @Nullable String contentType,
@@ -52,11 +45,7 @@ public record ChangeRequestBody(
       @Nullable PlannedRollout rollout,
       @Nullable PropertyChange property) {}
 
-  /**
-   * Sets or deletes one property of an existing item, preserving the rest of its text.
-   *
-   * @param line a line of the document to edit in a multi-document file
-   */
+  /** Sets or deletes one property of an existing item, preserving the rest of its text. */
   @Schema(requiredProperties = "key")
   public record PropertyChange(
       @Nullable String key,
