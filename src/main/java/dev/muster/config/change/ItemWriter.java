@@ -163,11 +163,7 @@ public class ItemWriter {
     return publisher.publish(namespace, item, edit, publication, precondition);
   }
 
-  /**
-   * Applies a JSON merge patch (RFC 7396) to an item of JSON or YAML.
-   *
-   * @param line selects a document; see {@link dev.muster.format.parse.Documents}
-   */
+  /** Applies a JSON merge patch (RFC 7396) to the JSON or YAML document at {@code line}. */
   public CompletableFuture<WriteResult> patch(
       String namespace,
       String item,
@@ -194,9 +190,8 @@ public class ItemWriter {
   }
 
   /**
-   * Sets one property of a properties, YAML or JSON item, preserving the rest of the text.
-   *
-   * @param line selects a document; see {@link dev.muster.format.parse.Documents}
+   * Sets one property of the properties, YAML or JSON document at {@code line}, preserving the rest
+   * of the text.
    */
   public CompletableFuture<WriteResult> setProperty(
       String namespace,

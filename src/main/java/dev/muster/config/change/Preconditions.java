@@ -18,11 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Preconditions {
   private Preconditions() {}
 
-  /**
-   * Checks the caller's precondition against the write's target.
-   *
-   * @param description names the target in the message, such as "the item 'a.yaml'"
-   */
+  /** Checks a precondition. The description names its target, as in "the item 'a.yaml'". */
   public static void check(Precondition precondition, String description, @Nullable Node target) {
     Precondition.Violation violation = precondition.violation(description, target);
     if (violation != null) {

@@ -17,10 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes a rollout's content as the item's.
- *
- * @param precondition applies to the rollout
- * @param automatic null for a manual promotion
+ * Publishes a rollout's content as the item's. The precondition applies to the rollout, and {@code
+ * automatic} is null for a manual promotion.
  */
 record Promotion(
     String namespace,

@@ -163,9 +163,8 @@ public class RolloutWriter {
   }
 
   /**
-   * Promotes automatically, provided that the rollout is unchanged and the fence holds.
-   *
-   * @param changes additional changes for the same transaction
+   * Promotes automatically, provided that the rollout is unchanged and the fence holds. The changes
+   * are added to the same transaction.
    */
   public CompletableFuture<WriteResult> promote(
       String namespace, Rollout rollout, Guard fence, List<Change> changes) {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,11 +91,7 @@ public final class Deliveries {
     }
   }
 
-  /**
-   * A client that received an item.
-   *
-   * @param records one record per revision, most recent first; never empty
-   */
+  /** A client that received an item, with one record per revision, newest first; never empty. */
   public record Recipient(String client, List<DeliveryRecord> records) {
     public DeliveryRecord last() {
       return records.get(0);
@@ -221,9 +218,7 @@ public final class Deliveries {
 
   /** Encodes records as a page. */
   static String encode(Collection<DeliveryRecord> records) {
-    StringBuilder text = new StringBuilder();
-    records.forEach(record -> text.append(record.encode()).append('\n'));
-    return text.toString();
+    return records.stream().map(record -> record.encode() + '\n').collect(Collectors.joining());
   }
 
   /** Merges records into one recipient per client, sorted by name. */

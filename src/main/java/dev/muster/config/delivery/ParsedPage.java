@@ -10,11 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A page of delivery records, indexed by client. Pages never change, so each is parsed once, and
- * looking up a client does not depend on how many others there are.
- *
- * @param records sorted by client, and otherwise in the order of the page
- * @param failures those that report a failure
+ * A page of delivery records, sorted by client and otherwise in page order. Pages never change, so
+ * each is parsed once, and looking up a client does not depend on how many others there are.
  */
 record ParsedPage(List<DeliveryRecord> records, List<DeliveryRecord> failures) {
   /** The heap that a parsed record needs in addition to its text. */

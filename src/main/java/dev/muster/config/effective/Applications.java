@@ -73,11 +73,7 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
 
   private record File(String item, Node node, LayerName name) {}
 
-  /**
-   * Finds the applications.
-   *
-   * @param folder the one folder to search besides the defaults; empty for the whole namespace
-   */
+  /** Finds the applications in the defaults and one folder, or everywhere if it is empty. */
   static Applications find(
       State state, String namespace, String folder, ParsedItemCache.Reader reader) {
     List<File> files = new ArrayList<>();

@@ -48,7 +48,7 @@ public final class KeySearch {
 
   private record Item(String name, Node node, ParsedItem parsed) {}
 
-  /** A definition of a key. The type's name is part of the OpenAPI document. */
+  /** A definition of a key. Its name, like that of {@link User}, is an OpenAPI schema name. */
   public record Place(String item, int line, String value, long revision) {}
 
   /**

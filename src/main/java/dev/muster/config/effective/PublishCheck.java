@@ -43,11 +43,7 @@ import org.jspecify.annotations.Nullable;
  * related items may be published in any order.
  */
 public final class PublishCheck {
-  /**
-   * A configuration that cannot be computed.
-   *
-   * @param items the items that were read up to the failure; the detail may quote them
-   */
+  /** A configuration that fails, and the items read until then, which the detail may quote. */
   public record Failure(ClientSpec client, String detail, Set<String> items) {}
 
   private final State state;

@@ -146,11 +146,7 @@ public final class RecentChanges {
         .toList();
   }
 
-  /**
-   * A position in one item's history.
-   *
-   * @param older the remaining releases; advancing it invalidates this head
-   */
+  /** A position in one item's history. Advancing {@code older} invalidates this head. */
   private record Head(
       Position position, String name, Node release, Iterator<Map.Entry<String, Node>> older)
       implements Comparable<Head> {

@@ -43,12 +43,7 @@ public final class ConfigPages {
       Predicate<Item> filter,
       ScanLimit scanLimit) {}
 
-  /**
-   * The scan limit for one page.
-   *
-   * @param items the maximum number of items scanned
-   * @param bytes their maximum total content size; the first item is always scanned
-   */
+  /** The items and content bytes that one page may scan. The first item is always scanned. */
   public record ScanLimit(int items, long bytes) {
     public static final ScanLimit UNBOUNDED = new ScanLimit(Integer.MAX_VALUE, Long.MAX_VALUE);
   }

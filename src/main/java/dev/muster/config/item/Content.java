@@ -21,12 +21,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An item's content.
- *
- * @param type the media type that it is stored and served with
- * @param isEncrypted whether the data is a secret's ciphertext
- */
+/** An item's media type and data. The data of a secret is stored encrypted. */
 public record Content(String type, Bytes data, boolean isEncrypted) {
   public static final String TYPE_DEFAULT = "application/octet-stream";
 

@@ -126,7 +126,6 @@ public class Namespaces {
       }
     }
 
-    /** Returns an update that sets only the description. */
     public static NamespaceUpdate ofDescription(String description) {
       return new NamespaceUpdate(
           description, Retention.Update.NONE, null, NamespaceQuota.Update.NONE);

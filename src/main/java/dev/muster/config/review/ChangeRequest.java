@@ -123,7 +123,6 @@ public record ChangeRequest(
           plan);
     }
 
-    /** Returns this change without its content and metadata. */
     private Item withoutContent() {
       return new Item(name, isDeletion, null, ItemMetadata.NONE, base, plan);
     }
@@ -200,7 +199,6 @@ public record ChangeRequest(
         && Item.of(path.name(), node).becameSecret(state, path.segment(ALL.depth()));
   }
 
-  /** Decodes a request from its node. */
   public static ChangeRequest read(String name, Node node) {
     PSortedMap<String, String> attributes = node.attributes();
     SortedMap<String, Long> approvals = new TreeMap<>();
@@ -228,9 +226,7 @@ public record ChangeRequest(
 
   /** Returns the changes, sorted by item name. */
   public List<Item> items() {
-    List<Item> items = new ArrayList<>(node.children().size());
-    node.children().forEach((segment, child) -> items.add(Item.of(segment, child)));
-    return items;
+    return node.children().entrySet().stream().map(e -> Item.of(e.getKey(), e.getValue())).toList();
   }
 
   /** Returns the comments, oldest first. */

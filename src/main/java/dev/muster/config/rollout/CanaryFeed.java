@@ -43,11 +43,7 @@ public final class CanaryFeed implements ChangeFeed {
 
   private long reconciled;
 
-  /**
-   * Creates the feed of one connection.
-   *
-   * @param resumeFrom the revision that the client has seen; negative if it starts now
-   */
+  /** Creates one connection's feed, which resumes after a revision or, if negative, from now. */
   public CanaryFeed(
       ReplicatedStore store,
       ChangeFeed items,

@@ -26,7 +26,6 @@ public record Rollout(String item, RolloutPlan plan, Node node, Node content) {
         : plan.audience().evaluate(recipient, node.stat().createdRevision());
   }
 
-  /** Returns the canary's author and message. */
   public Publication publication() {
     return Releases.publication(content);
   }

@@ -68,7 +68,6 @@ public final class Rollouts {
     return rollout.depth() > depth ? Segments.name(rollout.segment(depth)) : "";
   }
 
-  /** Returns whether the path is at or below {@link #ALL}. */
   public static boolean isRolloutPath(Path path) {
     return path.isAtOrUnder(ALL);
   }

@@ -137,15 +137,13 @@ public final class ContentValidator {
                       + "."));
     }
     try {
-      return check.check(parsed.documents()).stream().map(found -> of(schema, found)).toList();
+      return check.check(parsed.documents()).stream()
+          .map(each -> new Violation(schema.target(), each.pointer(), each.line(), each.message()))
+          .toList();
     } catch (FormatException uncheckable) {
       return uncheckable.problems().stream()
           .map(problem -> new Violation(schema.target(), "", problem.line(), problem.message()))
           .toList();
     }
-  }
-
-  private static Violation of(Schema schema, SchemaCheck.Violation found) {
-    return new Violation(schema.target(), found.pointer(), found.line(), found.message());
   }
 }

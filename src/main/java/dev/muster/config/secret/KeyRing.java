@@ -42,7 +42,6 @@ public final class KeyRing implements MasterKeys {
   /**
    * Creates a key ring from a text.
    *
-   * @param command handles the {@code id:command} entries
    * @throws IllegalArgumentException if the text is malformed or has no keys; the message never
    *     quotes key material
    */
@@ -53,7 +52,6 @@ public final class KeyRing implements MasterKeys {
   /**
    * Creates a key ring from a file, which is read on every use.
    *
-   * @param command handles the {@code id:command} entries
    * @throws IllegalArgumentException if the file is unreadable, malformed or has no keys
    */
   public static KeyRing of(Path file, @Nullable KeyCommand command) {

@@ -119,9 +119,8 @@ public final class MasterKeyRotation implements LeaderTask {
       if (inFlight.isEmpty()) {
         logStatus("cannot rewrap data keys: " + String.join(" ", errors));
       } else {
-        lastStatus =
-            null; // Logs completion again later, because another node may still create a key with
-        // the old master key.
+        // Log completion again later: another node may still create a key with the old master key.
+        lastStatus = null;
       }
     } catch (RuntimeException e) { // For example, the key service is unreachable.
       LOG.errorf(e, "Secrets: failed to rewrap data keys; retrying");

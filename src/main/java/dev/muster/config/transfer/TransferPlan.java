@@ -13,12 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The changes that importing a bundle makes to a namespace.
- *
- * @param revision the revision of the state that was compared
- * @param steps sorted by item name
- */
+/** The changes that an import makes to a namespace at a revision, sorted by item name. */
 public record TransferPlan(long revision, List<Step> steps) {
   /** How to treat existing items that the bundle lacks. */
   public enum Mode {
@@ -35,12 +30,7 @@ public record TransferPlan(long revision, List<Step> steps) {
     DELETE
   }
 
-  /**
-   * The change to one item.
-   *
-   * @param before the current item; null if it is created
-   * @param after the new item; null if it is deleted
-   */
+  /** A change to one item. {@code before} is null on creation, and {@code after} on deletion. */
   public record Step(
       String name, Action action, @Nullable Node before, Bundle.@Nullable Item after) {
     /** Returns whether the item is or becomes a secret. */

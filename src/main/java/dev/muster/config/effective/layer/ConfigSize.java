@@ -4,12 +4,8 @@ import dev.muster.format.Property;
 
 /**
  * The size of a configuration or a part of it, which estimates the cost of parsing, merging and
- * rendering it. Bytes alone are not enough, because YAML aliases and HOCON substitutions can expand
- * a short file.
- *
- * @param bytes the content size
- * @param chars the total length of keys and values
- * @param references the number of references to other keys
+ * rendering it. The content's bytes alone are not enough, because YAML aliases and HOCON
+ * substitutions can expand a short file. {@code chars} is the total length of keys and values.
  */
 public record ConfigSize(long bytes, long properties, long chars, long references) {
   public static final ConfigSize NONE = new ConfigSize(0, 0, 0, 0);

@@ -4,11 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The name of an item that may be a layer: {@code folder/base+variant.extension}.
- *
- * @param folder empty in the namespace's root
- */
+/** A possible layer's name, {@code folder/base+variant.extension}. The root folder is "". */
 public record LayerName(String folder, String base) {
   public static final String DEFAULTS = "application";
 

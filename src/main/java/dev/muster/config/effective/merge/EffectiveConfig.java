@@ -57,9 +57,8 @@ public record EffectiveConfig(
   public record Unresolved(String key, String reference, String item, int line) {}
 
   /**
-   * Merges layers.
+   * Merges layers and, if requested, resolves references.
    *
-   * @param resolve whether to resolve references
    * @throws EffectiveException if references are circular or exceed a limit
    */
   public static EffectiveConfig of(Layers layers, boolean resolve) {

@@ -77,10 +77,8 @@ public final class ReferenceResolver {
       if (!path.add(key)) {
         throw cycle(key);
       }
-      if (path.size() > EffectiveLimits.REFERENCE_DEPTH_MAX) {
-        throw EffectiveException.tooLarge(
-            "chained references", EffectiveLimits.REFERENCE_DEPTH_MAX);
-      }
+      EffectiveException.checkLimit(
+          "chained references", path.size(), EffectiveLimits.REFERENCE_DEPTH_MAX);
       Set<String> keys = new LinkedHashSet<>();
       Set<String> unresolved = new LinkedHashSet<>();
       StringBuilder out = new StringBuilder();
@@ -137,9 +135,7 @@ public final class ReferenceResolver {
       StringBuilder out,
       Set<String> keys,
       Set<String> unresolved) {
-    if (++references > EffectiveLimits.REFERENCES_MAX) {
-      throw EffectiveException.tooLarge("references", EffectiveLimits.REFERENCES_MAX);
-    }
+    EffectiveException.checkLimit("references", ++references, EffectiveLimits.REFERENCES_MAX);
     StringBuilder name = new StringBuilder();
     expand(reference.key(), name, keys, new LinkedHashSet<>());
     String key = name.toString();
@@ -158,10 +154,8 @@ public final class ReferenceResolver {
 
   private void append(StringBuilder out, String text) {
     chars += text.length();
-    if (chars > EffectiveLimits.RESOLVED_CHARS_MAX) {
-      throw EffectiveException.tooLarge(
-          "characters in resolved values", EffectiveLimits.RESOLVED_CHARS_MAX);
-    }
+    EffectiveException.checkLimit(
+        "characters in resolved values", chars, EffectiveLimits.RESOLVED_CHARS_MAX);
     out.append(text);
   }
 

@@ -22,12 +22,7 @@ public record Template(List<Part> parts) {
   sealed interface Part {
     record Text(String text) implements Part {}
 
-    /**
-     * A reference to another key.
-     *
-     * @param written the source text, including the braces
-     * @param defaultValue the default, or null if there is none
-     */
+    /** A reference to another key. {@code written} is its source text, including the braces. */
     record Reference(String written, Template key, @Nullable Template defaultValue)
         implements Part {}
   }
@@ -132,10 +127,8 @@ public record Template(List<Part> parts) {
     }
 
     Template parse(int from, int to, int depth) {
-      if (depth > EffectiveLimits.REFERENCE_NESTING_MAX) {
-        throw EffectiveException.tooLarge(
-            "nested references", EffectiveLimits.REFERENCE_NESTING_MAX);
-      }
+      EffectiveException.checkLimit(
+          "nested references", depth, EffectiveLimits.REFERENCE_NESTING_MAX);
       List<Part> parts = new ArrayList<>();
       StringBuilder literal = new StringBuilder();
       int i = from;

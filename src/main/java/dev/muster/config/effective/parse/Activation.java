@@ -73,11 +73,7 @@ public record Activation(
     }
   }
 
-  /**
-   * Returns whether the document applies.
-   *
-   * @param active the active profiles; empty while they are still being determined
-   */
+  /** Returns whether the document applies. {@code active} is empty until profiles are known. */
   public boolean matches(List<String> active, Map<String, String> labels) {
     return (platform == null
             || platform.equalsIgnoreCase(labels.getOrDefault(PLATFORM_LABEL, "none")))

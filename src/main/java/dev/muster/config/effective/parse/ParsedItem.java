@@ -17,12 +17,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An item parsed as a layer.
- *
- * @param sections in source order; empty if there is an error
- * @param error why the item cannot be a layer, or null
- */
+/** An item parsed as a layer: its sections in source order, or none and an error. */
 public record ParsedItem(List<Section> sections, @Nullable Problem error, ConfigSize size) {
 
   static ParsedItem of(String item, Content content) {

@@ -23,13 +23,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The {@code muster.json} of an export, which describes its files.
- *
- * @param muster the archive format's version
- * @param namespace the exported namespace
- * @param revision the revision of the exported state
- */
+/** An export's {@code muster.json}. The field {@code muster} is the format's version. */
 record Manifest(int muster, String namespace, long revision, List<Item> items) {
   static final int VERSION = 1;
 

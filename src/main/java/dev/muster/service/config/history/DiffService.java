@@ -40,12 +40,7 @@ public class DiffService {
     this.secrets = secrets;
   }
 
-  /**
-   * What to compare with, and how to render the result.
-   *
-   * @param from null for the preceding release
-   * @param rows whether to include a side-by-side diff
-   */
+  /** The release to compare with, or null for the preceding one, and the output options. */
   public record DiffOptions(@Nullable Integer from, int contextLines, boolean rows) {}
 
   private record Side(String label, @Nullable ReleaseSummary release, @Nullable Content content) {

@@ -38,11 +38,7 @@ public class RecentChangeService {
     this.lists = lists;
   }
 
-  /**
-   * Selects changes. Null matches everything.
-   *
-   * @param search a case-insensitive part of the item name or the message
-   */
+  /** Selects changes; null matches all. The search covers names and messages, ignoring case. */
   public record ChangeFilter(
       @Nullable String namespace, String prefix, @Nullable String author, @Nullable String search) {
     public ChangeFilter {

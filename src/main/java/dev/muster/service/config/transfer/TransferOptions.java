@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * How an import or copy is applied.
  *
- * @param diff whether the result includes a diff of each text item
  * @param expectedVersion the version that a dry run returned, to fail if items have changed since
  * @param keepInvalid whether invalid files are kept or skipped, instead of failing the transfer
  */

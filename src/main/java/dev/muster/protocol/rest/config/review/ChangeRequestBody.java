@@ -106,7 +106,7 @@ public record ChangeRequestBody(
         change.content != null
             ? Bytes.utf8(change.content)
             : change.contentBase64 != null ? bytes(change.contentBase64, field) : null;
-    boolean delete = change.delete != null && change.delete;
+    boolean delete = Boolean.TRUE.equals(change.delete);
     long given =
         Stream.of(change.content, change.contentBase64, change.property)
             .filter(Objects::nonNull)
@@ -133,7 +133,7 @@ public record ChangeRequestBody(
     if (change.rollout == null) {
       return null;
     }
-    if (change.delete != null && change.delete) {
+    if (Boolean.TRUE.equals(change.delete)) {
       throw MusterException.invalidField(field + ".rollout", "cannot be combined with 'delete'");
     }
     PlannedRollout rollout = change.rollout;
