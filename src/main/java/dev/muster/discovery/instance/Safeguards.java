@@ -9,7 +9,6 @@ import org.pcollections.PSortedMap;
  */
 public record Safeguards(boolean flapDamping, boolean massFailureProtection) {
   public static final Safeguards ALL = new Safeguards(true, true);
-  public static final Safeguards NONE = new Safeguards(false, false);
 
   private static final String NO_FLAP_DAMPING = "no-flap-damping";
   private static final String NO_PROTECTION = "no-protection";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SafeguardsTest extends LeaseFixture {
   @Test
   void expiredInstancesFailImmediatelyWithoutProtection() {
-    register(Safeguards.NONE, 3);
+    register(new Safeguards(false, false), 3);
     electLeader();
     alive.removeAll(List.of(1L, 2L));
     advance(TTL + 2_000);
@@ -31,7 +31,7 @@ class SafeguardsTest extends LeaseFixture {
 
   @Test
   void recoversImmediatelyWithoutDamping() {
-    register(Safeguards.NONE, 1);
+    register(new Safeguards(false, false), 1);
     electLeader();
     for (int i = 0; i < 5; i++) {
       alive.remove(1L);
