@@ -52,8 +52,9 @@ class ArchitectureTest {
       """
       error
       store.core
+      store.hash
       store.memory
-      store.codec store.core
+      store.codec store.core store.hash
       store.namespace store.core
       store.watch store.core store.memory
       store.replicated store.core store.watch
@@ -62,19 +63,19 @@ class ArchitectureTest {
       store.session store.core store.leader store.replicated
       store.tree store.core store.replicated
       format store.memory
-      audit store.core store.leader store.replicated
-      subscription store.core store.memory store.replicated
-      access audit store.core store.memory store.namespace store.replicated
+      audit store.core store.leader store.replicated store.hash
+      subscription store.core store.memory store.replicated store.hash
+      access audit store.core store.memory store.namespace store.replicated store.hash
       config audit format store.core store.leader store.memory store.namespace store.replicated \
-      store.watch
+      store.watch store.hash
       coordination store.core store.leader store.namespace store.replicated store.session \
       store.watch
       discovery format.selector store.core store.leader store.namespace store.replicated \
       store.session store.watch
-      backup config store.codec store.core store.namespace store.raft
+      backup config store.codec store.core store.namespace store.raft store.hash
       service access audit backup config coordination discovery format subscription store.codec \
       store.core store.leader store.memory store.namespace store.replicated store.session \
-      store.tree store.watch
+      store.tree store.watch store.hash
       protocol access audit backup config coordination discovery format service subscription \
       store.codec store.core store.memory store.namespace store.replicated store.session \
       store.tree store.watch

@@ -3,6 +3,7 @@ package dev.muster.backup;
 import dev.muster.store.codec.SnapshotCodec;
 import dev.muster.store.codec.UnreadableException;
 import dev.muster.store.core.State;
+import dev.muster.store.hash.Sha256;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Arrays;
 
@@ -36,7 +36,7 @@ public final class BackupFormat {
 
   /** Streams a backup in constant memory. Flushes the stream but does not close it. */
   public static void write(Backup backup, OutputStream target) throws IOException {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.newDigest();
     var out =
         new DataOutputStream(
             new DigestOutputStream(new BufferedOutputStream(target, BUFFER_BYTES), digest));
@@ -58,7 +58,7 @@ public final class BackupFormat {
    * @throws InvalidBackupException if it is damaged or from a newer version
    */
   public static Backup read(InputStream source) throws IOException {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.newDigest();
     var in = new DataInputStream(new DigestInputStream(source, digest));
     requireMagic(in);
     try {
@@ -83,7 +83,7 @@ public final class BackupFormat {
 
   /** Verifies only the checksum, in constant memory. */
   static void verifyChecksum(InputStream source, long sizeBytes) throws IOException {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.newDigest();
     var in = new DataInputStream(new DigestInputStream(source, digest));
     requireMagic(in);
     byte[] buffer = new byte[BUFFER_BYTES];
@@ -102,14 +102,6 @@ public final class BackupFormat {
   private static void requireChecksum(MessageDigest digest, InputStream rest) throws IOException {
     if (!Arrays.equals(digest.digest(), rest.readNBytes(CHECKSUM_BYTES)) || rest.read() != -1) {
       throw new InvalidBackupException("The backup is damaged or truncated: checksum mismatch.");
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available.", e);
     }
   }
 }

@@ -3,11 +3,10 @@ package dev.muster.service;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.PlainText;
+import dev.muster.store.hash.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -137,12 +136,6 @@ public final class Cursor {
   }
 
   private static byte[] digest(String listing) {
-    try {
-      return Arrays.copyOf(
-          MessageDigest.getInstance("SHA-256").digest(listing.getBytes(StandardCharsets.UTF_8)),
-          DIGEST_BYTES);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return Arrays.copyOf(Sha256.of(listing.getBytes(StandardCharsets.UTF_8)), DIGEST_BYTES);
   }
 }

@@ -1,8 +1,7 @@
 package dev.muster.subscription;
 
+import dev.muster.store.hash.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -51,10 +50,6 @@ public record ClientIdentity(@Nullable String client, String address, String age
   }
 
   private static byte[] sha256(String text) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // Every Java platform supports SHA-256.
-    }
+    return Sha256.of(text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -1,9 +1,9 @@
 package dev.muster.access.token;
 
 import dev.muster.access.role.Role;
+import dev.muster.store.hash.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -42,15 +42,7 @@ public record BearerSecret(String prefix, String name, String random) {
   }
 
   public String digest() {
-    return sha256Hex(random.getBytes(StandardCharsets.UTF_8));
-  }
-
-  public static String sha256Hex(byte[] bytes) {
-    try {
-      return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible); // Every JDK provides SHA-256.
-    }
+    return Sha256.hex(random.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Compares with a stored digest in constant time. */

@@ -6,10 +6,9 @@ import dev.muster.format.selector.Labels;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
+import dev.muster.store.hash.Sha256;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -129,13 +128,8 @@ public record Audience(
    * only adds clients.
    */
   private static int bucket(String client, long seed) {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(Bytes.utf8(seed + " " + client).array());
-      return (int) Long.remainderUnsigned(ByteBuffer.wrap(hash).getLong(), ALL);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible); // Every Java platform has SHA-256.
-    }
+    byte[] hash = Sha256.of(Bytes.utf8(seed + " " + client).array());
+    return (int) Long.remainderUnsigned(ByteBuffer.wrap(hash).getLong(), ALL);
   }
 
   static Audience of(PSortedMap<String, String> attributes) {

@@ -1,13 +1,13 @@
 package dev.muster.config.secret;
 
 import dev.muster.error.ErrorCode;
+import dev.muster.store.hash.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
@@ -135,13 +135,9 @@ public final class KeyCommand {
   }
 
   private static byte[] hash(byte[] dataKey, byte[] context) {
-    try {
-      MessageDigest hash = MessageDigest.getInstance("SHA-256");
-      hash.update(dataKey);
-      return hash.digest(context);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available.", e);
-    }
+    MessageDigest hash = Sha256.newDigest();
+    hash.update(dataKey);
+    return hash.digest(context);
   }
 
   private String invoke(String verb, String id, String line) {

@@ -1,7 +1,6 @@
 package dev.muster.service.access;
 
 import dev.muster.access.identity.Identity;
-import dev.muster.access.token.BearerSecret;
 import dev.muster.access.token.Tokens;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -12,6 +11,7 @@ import dev.muster.service.Workers;
 import dev.muster.service.config.ItemKey;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.hash.Sha256;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -80,6 +80,6 @@ public class SigningKeyService {
   }
 
   private static String tokenName(byte[] key) {
-    return "key-" + BearerSecret.sha256Hex(key).substring(0, 2 * FINGERPRINT_BYTES);
+    return "key-" + Sha256.hex(key).substring(0, 2 * FINGERPRINT_BYTES);
   }
 }

@@ -43,12 +43,10 @@ public class AuditService {
       @Schema(description = "Nodes that did not respond, whose records are missing")
           List<String> silentNodes) {}
 
-  @Schema(name = "CheckedJournal")
-  public record VerifiedLog(
+  public record CheckedJournal(
       String node, long first, long last, boolean intact, @Nullable String fault) {}
 
-  @Schema(name = "CheckedJournals")
-  public record VerifiedLogs(List<VerifiedLog> nodes, Set<String> silentNodes) {}
+  public record CheckedJournals(List<CheckedJournal> nodes, Set<String> silentNodes) {}
 
   /** A forced operation or access change, recorded in the same revision as the change. */
   public record AuditEvent(
@@ -73,14 +71,14 @@ public class AuditService {
   }
 
   /** Verifies the hash chain of every node's log. */
-  public Uni<Versioned<VerifiedLogs>> verify(Call call) {
+  public Uni<Versioned<CheckedJournals>> verify(Call call) {
     return call.perform(Action.ADMIN_READ, AUDIT)
         .submit(
             logs::verify,
             results -> {
-              List<VerifiedLog> nodes = new ArrayList<>();
-              results.byNode().forEach((node, result) -> nodes.add(toVerifiedLog(node, result)));
-              return Versioned.of(new VerifiedLogs(nodes, results.silent()));
+              List<CheckedJournal> nodes = new ArrayList<>();
+              results.byNode().forEach((node, result) -> nodes.add(toCheckedJournal(node, result)));
+              return Versioned.of(new CheckedJournals(nodes, results.silent()));
             });
   }
 
@@ -125,9 +123,9 @@ public class AuditService {
     return new AuditPosition(Long.parseLong(parts[0]), parts[2], Long.parseLong(parts[1]));
   }
 
-  private static VerifiedLog toVerifiedLog(String node, ChainVerification result) {
+  private static CheckedJournal toCheckedJournal(String node, ChainVerification result) {
     boolean intact = result.fault().isEmpty();
-    return new VerifiedLog(
+    return new CheckedJournal(
         node, result.first(), result.last(), intact, intact ? null : result.fault());
   }
 

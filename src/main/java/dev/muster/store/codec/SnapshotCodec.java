@@ -1,13 +1,13 @@
 package dev.muster.store.codec;
 
 import dev.muster.store.core.State;
+import dev.muster.store.hash.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -75,12 +75,10 @@ public final class SnapshotCodec {
   /** Returns the SHA-256 of the state. It does not depend on the node's product version. */
   public static byte[] digest(State state) {
     try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      MessageDigest digest = Sha256.newDigest();
       digest.update((byte) FORMAT);
       SnapshotWriter.write(state, (content, length) -> digest.update(content, 0, length));
       return digest.digest();
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("SHA-256 is not available.", impossible);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }

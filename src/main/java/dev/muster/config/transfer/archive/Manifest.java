@@ -11,13 +11,11 @@ import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.TransferException;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.hash.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -206,10 +204,6 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
   }
 
   private static String checksum(Bytes content) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content.array()));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    return Sha256.hex(content.array());
   }
 }

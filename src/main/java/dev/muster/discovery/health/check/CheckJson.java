@@ -117,7 +117,7 @@ public final class CheckJson {
         http == null ? null : http.expectedStatus().toString(),
         http == null ? null : http.bodyContains(),
         http == null ? null : http.body(),
-        http != null && http.followRedirects() ? true : null,
+        (http != null && http.followRedirects()) ? true : null,
         check instanceof CheckSpec.Grpc grpc ? grpc.service() : null,
         tls == null ? null : new TlsDocument(tls.verify(), tls.serverName(), tls.ca()));
   }

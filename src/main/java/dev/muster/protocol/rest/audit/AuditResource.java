@@ -9,7 +9,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.audit.AuditService;
 import dev.muster.service.audit.AuditService.AuditEventPage;
 import dev.muster.service.audit.AuditService.AuditPage;
-import dev.muster.service.audit.AuditService.VerifiedLogs;
+import dev.muster.service.audit.AuditService.CheckedJournals;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
@@ -64,7 +64,7 @@ public class AuditResource {
       description =
           "Each node reads its whole audit log and compares it with the cluster's checkpoint."
               + " This can take several seconds.")
-  public Uni<Versioned<VerifiedLogs>> check() {
+  public Uni<Versioned<CheckedJournals>> check() {
     return audit.verify(call());
   }
 

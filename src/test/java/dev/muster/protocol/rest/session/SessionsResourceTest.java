@@ -56,7 +56,7 @@ class SessionsResourceTest {
     Response detail = given().get(SESSIONS + "/" + id);
     detail.then().statusCode(200).body("owner", equalTo("me")).body("nodes", equalTo(0));
     assertFalse(detail.asString().contains(secret), "the secret is shown once");
-    Response list = given().get(SESSIONS + "?limit=1000");
+    Response list = pageContaining(id);
     list.then().statusCode(200).body("sessions.id", hasItem(id)).body("total", greaterThan(0));
     assertFalse(list.asString().contains(secret));
 
@@ -64,6 +64,15 @@ class SessionsResourceTest {
     problem(withSecret(secret).put(SESSIONS + "/" + id), 404, "unknown-session");
     problem(withSecret(secret).delete(SESSIONS + "/" + id), 404, "unknown-session");
     problem(given().get(SESSIONS + "/" + id), 404, "unknown-session");
+  }
+
+  /** Other tests leave more than a page of sessions. Returns the last page if none has the id. */
+  private static Response pageContaining(String id) {
+    Response page = given().get(SESSIONS + "?limit=1000");
+    while (!page.jsonPath().getList("sessions.id").contains(id) && page.path("next") != null) {
+      page = given().queryParam("cursor", page.<String>path("next")).get(SESSIONS + "?limit=1000");
+    }
+    return page;
   }
 
   @Test
