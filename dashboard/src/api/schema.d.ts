@@ -2399,22 +2399,22 @@ export interface components {
              * Format: int64
              * @description The number of the oldest record; 0 if the log is empty
              */
-            first?: number;
+            first: number;
             /** @description Whether the node's audit log passed verification */
-            intact?: boolean;
+            intact: boolean;
             /**
              * Format: int64
              * @description The number of the newest record
              */
-            last?: number;
+            last: number;
             /** @description The node's name */
-            node?: string;
+            node: string;
         };
         CheckedJournals: {
             /** @description The result for each node that responded */
-            nodes?: components["schemas"]["CheckedJournal"][];
+            nodes: components["schemas"]["CheckedJournal"][];
             /** @description The nodes that did not respond, whose data is missing from the result */
-            silentNodes?: string[];
+            silentNodes: string[];
         };
         /** @description TLS settings. An HTTP check accepts them only with the https scheme */
         CheckTls: {
