@@ -18,7 +18,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * An Apollo namespace as one client sees it.
+ * The items that make up an Apollo namespace for one client.
  *
  * @param items at least one; a later one overrides an earlier one
  */
@@ -33,7 +33,7 @@ record ApolloRelease(List<SelectedItem> items, long version) {
     return version + "." + fingerprint();
   }
 
-  /** Returns whether a key stands for the same content, even if the version has moved since. */
+  /** Returns whether a release key stands for this content, even if its version is older. */
   boolean matches(String key) {
     return key.endsWith("." + fingerprint());
   }

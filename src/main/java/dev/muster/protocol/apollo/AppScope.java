@@ -38,7 +38,7 @@ record AppScope(String app, List<String> clusters) {
     return new AppScope(segment("appId", app), clusters);
   }
 
-  /** Returns the owner's items if the namespace is public, then the application's overrides. */
+  /** Returns where to look: in the owning app if the namespace is public, then in this app. */
   List<Fallback> locate(String namespace) {
     String file = ApolloNames.file(segment("namespace", namespace));
     List<String> names =

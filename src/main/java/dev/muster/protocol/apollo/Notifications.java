@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The JSON of the long poll. A notification id is the revision of the latest change. */
+/** Converts the long poll's JSON. A notification id is the revision of the latest change. */
 final class Notifications {
   private static final int NAMESPACES_MAX = 256;
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The consistency mode and blocking options of a read.
+ * Runs a read with Consul's consistency modes and blocking.
  *
  * @param index the {@code X-Consul-Index} that the client has, or 0 to respond at once
  */
@@ -105,7 +105,7 @@ public record ConsulQuery(
 
   /**
    * Handles a client index above the resource's index with a linearizable read. If this node
-   * lagged, or the index belongs to another resource, the query goes on as usual. An index from
+   * lagged, or the index belongs to another resource, the query keeps blocking. An index from
    * another cluster or from before a restore gets an immediate response, so that the client resets
    * it.
    */

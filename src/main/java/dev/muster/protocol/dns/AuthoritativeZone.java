@@ -8,7 +8,7 @@ import org.xbill.DNS.Record;
 interface AuthoritativeZone {
   Name domain();
 
-  /** Returns whether the lookup takes more than about two milliseconds. */
+  /** Returns whether the lookup is too slow for an event loop (over about 2 ms). */
   boolean isSlow(Snapshot snapshot, Name name);
 
   /** Looks up a name within the domain. Owner names preserve the question's case. */

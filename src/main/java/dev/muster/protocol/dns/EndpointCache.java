@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoints that accept traffic, decoded once for each version of a service. Thread-safe. */
+/** Caches each service's decoded endpoints until the service changes. Thread-safe. */
 final class EndpointCache<T> {
   private record Entry<T>(WeakReference<Object> source, List<T> endpoints) {}
 

@@ -236,7 +236,7 @@ final class MusterZone implements AuthoritativeZone {
     };
   }
 
-  /** Every tag, zone and port exists in DNS, but an instance id must be registered. */
+  /** Returns false only for an unregistered instance id. Any tag, zone or port name exists. */
   private static boolean exists(QueryName query, ServiceView service) {
     for (QueryName.Constraint constraint : query.constraints()) {
       if (constraint.kind() == QueryName.Keyword.ID) {

@@ -54,7 +54,7 @@ final class Responder {
   }
 
   /**
-   * A query that gets a response.
+   * A decoded query, valid or not.
    *
    * @param question null if it is missing or unreadable
    * @param opt null if the query does not use EDNS

@@ -19,13 +19,13 @@ final class WeightedSample {
   /** Returns up to {@code max} items in weighted order. {@code random} is uniform in [0, 1). */
   static <T> List<T> of(Map<T, Integer> weights, int max, DoubleSupplier random) {
     boolean allZero = weights.values().stream().allMatch(weight -> weight == 0);
-    // A max-heap, so that the latest time is evicted first.
+    // A max-heap, so that the largest key is evicted first.
     PriorityQueue<Candidate<T>> earliest =
         new PriorityQueue<>(Comparator.<Candidate<T>>comparingDouble(Candidate::time).reversed());
     for (Map.Entry<T, Integer> entry : weights.entrySet()) {
       int weight = allZero ? 1 : entry.getValue();
       if (weight > 0) {
-        // An exponentially distributed time, with the weight as its rate.
+        // The key is exponentially distributed, with the weight as its rate.
         earliest.add(new Candidate<>(entry.getKey(), -Math.log(1 - random.getAsDouble()) / weight));
         if (earliest.size() > max) {
           earliest.remove();

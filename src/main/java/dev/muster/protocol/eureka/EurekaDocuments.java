@@ -28,7 +28,7 @@ final class EurekaDocuments {
   /**
    * Lists instances by application.
    *
-   * @param all the instances that a client should have after applying the response
+   * @param all the client's instances after it applies the response, for the hash code
    */
   static byte[] applications(
       long version, Collection<ListedInstance> listed, Collection<ListedInstance> all) {

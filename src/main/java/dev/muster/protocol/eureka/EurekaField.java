@@ -27,7 +27,7 @@ enum EurekaField {
   VIP("vipAddress"),
   SECURE_VIP("secureVipAddress");
 
-  /** What clients can parse. One malformed value would make them reject the whole registry. */
+  /** The syntax that clients require. One malformed value makes them reject the whole registry. */
   enum Syntax {
     TEXT("(?s).+", "text"),
     INT("\\d{1,9}", "an integer from 0 to 999999999"),

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoints that consumers read. */
+/** Serves Eureka's read endpoints. */
 @Singleton
 class EurekaQueries {
   private final CatalogService catalog;

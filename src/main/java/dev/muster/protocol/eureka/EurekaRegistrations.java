@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoints that change instances. A reported status is health, and an override is a drain. */
+/** Serves Eureka's write endpoints. A status maps to health, and an override to a drain. */
 @Singleton
 class EurekaRegistrations {
   private static final int BODY_BYTES_MAX = 512 << 10;

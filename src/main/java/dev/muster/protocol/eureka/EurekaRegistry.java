@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's encoded copy of a namespace, and its recent changes. A refresh encodes only the
- * instances that changed. Methods may block, so call them on a worker.
+ * Caches a namespace's encoded instances and recent changes on this node. A refresh encodes only
+ * the instances that changed. Methods may block, so call them on a worker.
  *
  * <p>A delta request does not say what the client has, or from which node. The delta therefore
- * lists every instance that changed in the last three minutes, which even a new node can tell from
+ * lists every instance that changed in the last three minutes, which even a new node knows from
  * replicated timestamps. It lists only the removals that this node saw. That is enough: a client
- * that misses one counts more instances than the hash code does, and fetches the full registry.
+ * that misses one finds that the hash code differs, and fetches the full registry.
  */
 final class EurekaRegistry {
   static final long RETENTION_MILLIS = 180_000;
@@ -37,7 +37,6 @@ final class EurekaRegistry {
   /** Limits how often a large namespace is assembled and compressed while it keeps changing. */
   static final long REFRESH_MILLIS = 1_000;
 
-  /** An encoded service. */
   private record App(
       long version, ServiceSettings settings, List<ListedInstance> instances, long bytes) {}
 
@@ -77,7 +76,7 @@ final class EurekaRegistry {
   }
 
   synchronized byte[] delta(EurekaEncoding encoding) {
-    // Removals go last. A client adopts an unknown application whole at its first update.
+    // Removals go last: a client copies a new application whole when it sees its first update.
     return delta.computeIfAbsent(
         encoding,
         unused ->

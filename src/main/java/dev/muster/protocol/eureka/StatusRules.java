@@ -20,7 +20,6 @@ record StatusRules(EurekaStatus own, EurekaStatus override) {
     return new StatusRules(stored.status(EurekaField.STATUS), override);
   }
 
-  /** Returns the status that consumers see. */
   EurekaStatus listed() {
     return isDraining() && own != EurekaStatus.DOWN && own != EurekaStatus.STARTING
         ? override
@@ -31,7 +30,7 @@ record StatusRules(EurekaStatus own, EurekaStatus override) {
     return isDrain(override);
   }
 
-  /** A registration cannot switch between {@code UP} and {@code OUT_OF_SERVICE}. */
+  /** Applies a registration, which cannot switch between {@code UP} and {@code OUT_OF_SERVICE}. */
   StatusRules register(InstanceInfo sent) {
     EurekaStatus newOverride =
         override == EurekaStatus.UNKNOWN ? sent.status(EurekaField.OVERRIDE) : override;

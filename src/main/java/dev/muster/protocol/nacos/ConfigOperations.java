@@ -154,8 +154,8 @@ class ConfigOperations {
                     ContentHash hash = current.get().get(id.key());
                     if (hash != null) {
                       result.revisions.put(id, hash.revision());
-                      // A binary item has no hash. If reported, the client would retry its fetch
-                      // forever.
+                      // A binary item has no hash. Reporting it as changed would make the client
+                      // refetch forever.
                       if (hash.md5() != null && !md5.equals(hash.md5())) {
                         result.changed.add(id);
                       }

@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Lists configurations by page number, as Nacos' search does. Secrets have no content. */
+/** Lists configurations by page, as Nacos' search does. Omits the content of secrets. */
 @Singleton
 class ConfigSearch {
   private static final String LISTING = "nacos";

@@ -104,7 +104,7 @@ class InstanceWrites {
         edit.auditFacts());
   }
 
-  /** Changes the overrides of the listed instances that exist, or of all. Returns those changed. */
+  /** Overrides the listed instances, or all if none is listed. Returns those that exist. */
   Uni<List<InstanceView>> overrideAll(Call call, NacosFields request, OverrideEdit edit) {
     ServiceId service = ServiceId.of(request);
     Set<String> listed =

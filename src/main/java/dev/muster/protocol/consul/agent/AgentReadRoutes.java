@@ -89,7 +89,7 @@ class AgentReadRoutes implements ConsulRoutes {
     return exchange.constant(ConsulJson.ok(json));
   }
 
-  /** Lists the caller's host and the others that have registered a service. */
+  /** Lists the caller's host and every host that has registered a service. */
   private HttpResult members(Exchange exchange, NamespaceView view) {
     Stream<String> others =
         view.services()

@@ -163,8 +163,9 @@ class AgentWriteRoutes implements ConsulRoutes {
                 throw new MusterException(
                     ErrorCode.BAD_REQUEST, "Check \"" + id + "\" is not a TTL check.");
               }
-              // A report costs a linearizable read, so a routine heartbeat only renews the lease.
-              // If this node lags behind a failure, the next heartbeat corrects it.
+              // Reporting a status costs a linearizable read, so a routine heartbeat only renews
+              // the lease. If this node has not yet seen the check fail, the next heartbeat
+              // corrects it.
               boolean routine =
                   report.health() == Health.PASSING && check.status() == Health.PASSING;
               return routine

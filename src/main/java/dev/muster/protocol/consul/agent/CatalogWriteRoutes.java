@@ -136,7 +136,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
     return checks;
   }
 
-  /** Removes a service, or else a check, or else the whole node. */
+  /** Removes the service if one is named, else the check, else the whole node. */
   private Uni<?> deregister(Exchange exchange, Deregister body) {
     NodeAgent agent = agents.named(exchange, GoFields.required("Node", body.node));
     String serviceId = or(body.serviceId, "");

@@ -81,12 +81,12 @@ final class NodeAgent {
         ErrorCode.UNKNOWN_INSTANCE, "Unknown " + kind + " ID \"" + id + "\" on node " + node + ".");
   }
 
-  /** Reads the node with one service, or with all if the ID is null. */
+  /** Reads the node with the given service, or with all services if the ID is null. */
   Uni<NodeView> view(@Nullable String serviceId) {
     return locate(ReadOptions.LINEARIZABLE, view -> NodeView.of(view, node, serviceId));
   }
 
-  /** Reads this server's replica, which is up to date after a write through it. */
+  /** Reads the local replica, which already has every write made through this server. */
   private Uni<NodeView> localView(@Nullable String serviceId) {
     return locate(ReadOptions.LOCAL, view -> NodeView.of(view, node, serviceId));
   }

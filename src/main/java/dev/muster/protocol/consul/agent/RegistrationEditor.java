@@ -37,7 +37,7 @@ final class RegistrationEditor {
   private final Set<String> storedTtlChecks;
   private final SortedMap<String, CheckLabel> labels = new TreeMap<>();
 
-  // Keyed by status component.
+  // Both are keyed by the check's component name in InstanceStatus.
   private final SortedMap<String, CheckSpec> specs = new TreeMap<>();
   private final Map<String, Long> removeAfterMillis = new HashMap<>();
 
@@ -86,7 +86,6 @@ final class RegistrationEditor {
     extras.put(Extras.Key.MAINTENANCE, maintenance);
   }
 
-  /** Updates the node address of a service that was registered through the catalog. */
   void moveNode(String address) {
     host = address;
     extras.put(Extras.Key.NODE_ADDRESS, address);

@@ -48,10 +48,10 @@ class CatalogQueries {
   }
 
   /**
-   * Lists objects for the instances of the service in the path. The index is that service's. As in
-   * Consul, the name is matched without regard to case.
+   * Queries the instances of the service in the path, with that service's index. As in Consul, the
+   * name is matched without regard to case.
    *
-   * @param tracked whether a blocking client counts as a subscriber that drains wait for
+   * @param tracked whether a drain waits until this blocking client has seen it
    */
   Uni<HttpResult> service(
       Exchange exchange,

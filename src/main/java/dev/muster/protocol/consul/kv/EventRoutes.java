@@ -29,7 +29,7 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The endpoints under {@code /v1/event}. Filters are matched against the client that lists. */
+/** Serves {@code /v1/event}. An event's filters are matched against the listing client's node. */
 @Singleton
 class EventRoutes implements ConsulRoutes {
   private final EventService events;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The body of {@code /v1/session/create}.
  *
- * @param checks node or service checks, as clients sent them before Consul 1.7
+ * @param checks node and service checks in one list, the format before Consul 1.7
  */
 record SessionRequest(
     @Nullable String name,
