@@ -53,12 +53,11 @@ final class NacosConnection {
   private static final String APP_LABEL_PREFIX = "app_";
   private static final String CLIENT_ID_LABEL = "muster.client";
 
-  /** The memory overhead of a label, excluding its characters. */
   private static final long LABEL_BYTES = 128;
 
   /**
-   * The memory of a unary request, including the part of its message that {@link BoundedRequest}
-   * does not count.
+   * The bytes to reserve per unary request, including the part of its message that {@link
+   * BoundedRequest} does not count.
    */
   private static final long REQUEST_BYTES = 24 << 10;
 

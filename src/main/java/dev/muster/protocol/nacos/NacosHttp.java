@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
-/** The conventions of Nacos' HTTP APIs. Version 1 returns bare values, later ones an envelope. */
+/** Reads Nacos' forms and encodes its responses: bare values in v1, an envelope in v2 and v3. */
 final class NacosHttp {
   /** Fits the largest item, percent-encoded. */
   static final int CONFIG_FORM_BYTES_MAX =
@@ -36,7 +36,7 @@ final class NacosHttp {
         readForm(exchange, bytesMax).chain(() -> handler.apply(exchange, NacosFields.of(exchange)));
   }
 
-  /** Reads the form, unless it has been read for its credentials. */
+  /** Reads the form, unless authentication has already read it. */
   static Uni<Exchange> readForm(Exchange exchange, int bytesMax) {
     if (exchange.context().get(FORM_READ) != null) {
       return Uni.createFrom().item(exchange);

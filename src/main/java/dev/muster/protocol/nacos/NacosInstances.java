@@ -163,7 +163,7 @@ final class NacosInstances {
         metadata);
   }
 
-  /** Returns a valid metadata value, or else the field if another protocol set it directly. */
+  /** Returns the metadata's value if valid, else the field if another protocol set it directly. */
   private static @Nullable String derive(
       String key,
       Predicate<String> isValid,
@@ -235,7 +235,7 @@ final class NacosInstances {
     return fields.text("clusterName", fields.text("cluster", DEFAULT_CLUSTER));
   }
 
-  /** Spring Cloud Alibaba registers IPv6 addresses in brackets. */
+  /** Returns the IP without the brackets that Spring Cloud Alibaba puts around IPv6. */
   private static String ip(NacosFields fields) {
     String ip = fields.required("ip");
     if (!IP_SYNTAX.matcher(ip).matches()) {
@@ -254,7 +254,7 @@ final class NacosInstances {
     }
   }
 
-  /** Rounds up, so that a small weight still gets traffic. */
+  /** Keeps a small weight above 0, so that it still gets traffic. */
   private static int round(double weight) {
     return (int) Math.ceil(weight);
   }

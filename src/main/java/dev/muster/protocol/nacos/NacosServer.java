@@ -37,7 +37,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** The gRPC port of Nacos 2 and 3 clients. */
+/** Serves Nacos 2 and 3 clients on the gRPC port. */
 @Singleton
 public class NacosServer {
   private static final int CONNECTIONS_MAX = 20_000;

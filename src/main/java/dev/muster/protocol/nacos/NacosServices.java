@@ -87,7 +87,7 @@ final class NacosServices {
     return json;
   }
 
-  /** Encodes an entry of the catalog. */
+  /** Encodes a service for {@code /v1/ns/catalog/services}. */
   static Map<String, Object> summary(ServiceView service) {
     ServiceId id = ServiceId.of(service);
     long healthy =

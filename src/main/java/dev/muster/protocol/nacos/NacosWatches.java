@@ -52,7 +52,7 @@ final class NacosWatches {
   /** The memory overhead of a watched configuration, excluding the copies of its name. */
   private static final long LISTENER_BYTES = 384;
 
-  /** The memory of the two watches that a poll sets for each item of a short list. */
+  /** The bytes of the two watches per item, set for up to POLL_PATHS_MAX items. */
   private static final long ITEM_WATCH_BYTES = 1 << 10;
 
   /**

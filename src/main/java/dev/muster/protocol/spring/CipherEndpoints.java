@@ -29,7 +29,7 @@ class CipherEndpoints {
 
   void addTo(Routes routes) {
     routes.get("encrypt/status", Action.READ, this::status);
-    // The application and the profiles select nothing, as with Config Server's own key locator.
+    // Like Config Server's default key locator, ignores the application and profiles.
     for (String scope : List.of("", "/{name}/{profiles}")) {
       routes
           .post("encrypt" + scope, Action.READ, this::encrypt)
@@ -58,7 +58,7 @@ class CipherEndpoints {
   private Uni<HttpResult> decrypt(Exchange exchange) {
     return body(exchange)
         .map(body -> isForm(exchange) ? decode(body.replace("+", "%2B")) : body)
-        // Base64 needs no padding, and a form may end in one more equals sign.
+        // Strips Base64 padding, and the extra '=' that a form may end in.
         .map(body -> body.strip().replaceFirst("={1,3}$", ""))
         .flatMap(encrypted -> ciphers.decrypt(exchange.call(), encrypted))
         .map(CipherEndpoints::text);

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 record ConfigRequest(String name, String profiles, @Nullable String label) {
   private static final int APPS_MAX = 8;
 
-  /** Stands for a slash within a path segment. */
   private static final String SLASH = "(_)";
 
   ConfigRequest {
@@ -33,7 +32,7 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
     return new ConfigRequest(exchange.path("name"), exchange.path("profiles"), label);
   }
 
-  /** Parses {@code name-profiles}. Only the name may contain hyphens. */
+  /** Parses a file name of the form {@code name-profiles}. Only the name may contain hyphens. */
   static ConfigRequest ofView(Exchange exchange, @Nullable String label) {
     String view = exchange.path("view");
     int hyphen = view.lastIndexOf('-');

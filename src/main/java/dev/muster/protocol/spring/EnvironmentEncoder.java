@@ -36,7 +36,7 @@ record EnvironmentEncoder(ConfigRequest request, String namespace, boolean withO
     return Json.encode(environment);
   }
 
-  /** Returns the sources, highest first. */
+  /** Returns the property sources, highest precedence first. */
   private Deque<Map<String, Object>> sources(List<Layer> layers, List<String> profiles) {
     Pattern profileSpecific =
         Pattern.compile(
@@ -44,8 +44,8 @@ record EnvironmentEncoder(ConfigRequest request, String namespace, boolean withO
     Deque<Map<String, Object>> sources = new ArrayDeque<>();
     String marker = "";
     for (Layer layer : layers) {
-      // The client moves sources with "-profile" in their name to the top. An item that a profile's
-      // file includes must move with them.
+      // The client moves sources with "-profile" in their name to the top. An item that such a
+      // source includes gets the same marker, so that it moves too.
       String plain = name(layer);
       Matcher profile = profileSpecific.matcher(plain);
       boolean isMarked = profile.find();
@@ -64,7 +64,7 @@ record EnvironmentEncoder(ConfigRequest request, String namespace, boolean withO
 
   /**
    * Names a layer regardless of the profiles: the client fetches without and with them, and keeps
-   * one source per name. A hyphen in the namespace could be mistaken for a profile.
+   * one source per name. The namespace's hyphens become tildes so as not to look like a profile.
    */
   private String name(Layer layer) {
     if (layer.reason().equals(SpringEnvironment.OVERRIDES)) {

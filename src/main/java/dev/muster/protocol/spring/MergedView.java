@@ -31,7 +31,7 @@ record MergedView(String extension, boolean resolves) {
     return extension.equals("json") ? PropertyText.nestedJson(sorted) : PropertyText.yaml(sorted);
   }
 
-  /** Config Server resolves the finished text, so a result stays quoted in JSON but not in YAML. */
+  /** Resolves a value. As in Config Server, the result stays quoted in JSON but not in YAML. */
   private Property typed(Property property, SpringEnvironment environment) {
     if (!resolves || !property.value().contains("${")) {
       return property.kind() == Property.ValueKind.EMPTY_SEQUENCE

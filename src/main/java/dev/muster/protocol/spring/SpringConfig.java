@@ -18,12 +18,12 @@ public interface SpringConfig extends AdapterConfig {
   @WithDefault("{application}")
   List<String> searchPaths();
 
-  /** Properties for all applications, above their files. */
+  /** Properties that override every application's files. */
   Map<String, String> overrides();
 
   Encrypt encrypt();
 
-  /** The key of {@code {cipher}} values. Without one, clients get them encrypted. */
+  /** The key that decrypts {@code {cipher}} values. Without one, clients get them encrypted. */
   interface Encrypt {
     /** A password, or an RSA private key as PEM. */
     Optional<String> key();
@@ -43,7 +43,7 @@ public interface SpringConfig extends AdapterConfig {
 
     String password();
 
-    /** The key of values that name none. */
+    /** The key alias for values that do not name one. */
     String alias();
 
     /** The keys' password, if it is not that of the store. */

@@ -68,7 +68,7 @@ final class AuthRequests {
   }
 
   void sasl(int xid, GetSASLRequest request) {
-    if (sasl == null || exchange == null) { // ZooKeeper also sends an empty challenge.
+    if (sasl == null || exchange == null) { // With SASL off, sends an empty challenge, as ZooKeeper does.
       responder.respond(xid, KeeperCode.OK, new SetSASLResponse());
       return;
     }
@@ -94,7 +94,7 @@ final class AuthRequests {
   }
 
   private void rejectSasl(int xid, String reason, @Nullable Record body) {
-    // The reason can quote the client's input.
+    // Sanitized, because the reason can quote the client's input.
     LOG.infof(
         "SASL authentication of %s failed: %.500s",
         connection.remote(), reason.replaceAll("\\p{Cntrl}", " "));

@@ -11,12 +11,11 @@ final class BufferMemory implements AutoCloseable {
   /** Covers pings and a few small requests, which therefore never close a connection. */
   private static final long EXEMPT_BYTES = 8 << 10;
 
-  /** The memory overhead of an outstanding request, excluding its data. */
   private static final long REQUEST_BYTES = 512;
 
   private final MemoryAccount account = Heap.CLIENTS.account(ClientMemory.Use.ZOOKEEPER_BUFFERS);
 
-  /** The frame lengths of the outstanding requests, oldest first. */
+  /** Of the outstanding requests, oldest first. */
   private final Deque<Integer> frames = new ArrayDeque<>(1);
 
   private long frameBytes;
@@ -26,7 +25,7 @@ final class BufferMemory implements AutoCloseable {
     frameBytes += frameLength;
   }
 
-  /** Returns the memory of the newest requests, which are those without a response. */
+  /** Returns the memory of the {@code outstanding} newest requests, and forgets older ones. */
   long requestBytes(int outstanding) {
     while (frames.size() > outstanding) {
       frameBytes -= frames.remove();

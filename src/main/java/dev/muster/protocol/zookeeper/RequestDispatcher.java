@@ -197,8 +197,8 @@ final class RequestDispatcher {
   }
 
   /**
-   * Serves a read. If later writes have overtaken it, the latest state may include them, so it uses
-   * an older snapshot that covers the earlier writes and everything the client had seen.
+   * Serves a read. If later writes are already in flight, the latest state may include them, so it
+   * uses an older snapshot that covers the earlier writes and everything the client had seen.
    *
    * @param arrivalSnapshot the snapshot when the request arrived
    */

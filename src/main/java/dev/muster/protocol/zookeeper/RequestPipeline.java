@@ -21,10 +21,8 @@ final class RequestPipeline {
   /** Requests held back by a barrier. */
   private final Deque<Slot> blocked = new ArrayDeque<>();
 
-  /** The number of barriers in {@link #active}. */
   private int barriers;
 
-  /** The number of asynchronous requests in {@link #active}. */
   private int inFlight;
 
   /**

@@ -74,7 +74,6 @@ final class ServerContext {
     return connections;
   }
 
-  /** Returns monotonic time. */
   long nowMillis() {
     return System.nanoTime() / 1_000_000;
   }

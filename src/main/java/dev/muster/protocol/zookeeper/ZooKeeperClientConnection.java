@@ -338,8 +338,8 @@ final class ZooKeeperClientConnection implements ZnodeClient {
   }
 
   /**
-   * Returns whether the connection has not held its session for two consecutive checks. After just
-   * one, a response may still be in flight.
+   * Returns whether two consecutive sweeps found that this connection no longer holds its session.
+   * After just one, a response may still be in flight.
    */
   boolean hasLostSession() {
     ZnodeSession current = session;

@@ -9,7 +9,7 @@ import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 
-/** DIGEST-MD5 with a fixed set of users. */
+/** Authenticates a fixed set of users with DIGEST-MD5. */
 final class DigestMechanism implements Mechanism {
   /** Every ZooKeeper client sends this instead of a hostname. */
   private static final String SERVER_NAME = "zk-sasl-md5";

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Nodes, their checks, and the sessions that depend on them. */
+/** Tests nodes, their checks, and the sessions that depend on them. */
 @QuarkusTest
 class ConsulNodeTest {
   private static final String REGISTER = "agent/service/register";
