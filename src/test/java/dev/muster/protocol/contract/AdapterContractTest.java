@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The policy that every protocol adapter must apply. Fixtures are set up through the REST API. */
+/** Tests that every protocol adapter applies the same policies. Fixtures use the REST API. */
 @QuarkusTest
 @TestProfile(TokensOnly.class)
 class AdapterContractTest {

@@ -3,7 +3,10 @@ package dev.muster.protocol.contract;
 import java.io.IOException;
 import java.util.EnumSet;
 
-/** The adapters under contract. To add one, implement {@link ProtocolClient} and list it here. */
+/**
+ * The adapters that the contract tests cover. To add one, implement {@link ProtocolClient} and list
+ * it here.
+ */
 enum ContractProtocol {
   SPRING,
   APOLLO,
@@ -23,7 +26,7 @@ enum ContractProtocol {
     /** Identifies its clients, for canaries and delivery tracking. */
     ROLLOUTS,
     RATE_LIMIT,
-    /** Tells clients which instances should get traffic. */
+    /** Reports which instances should get traffic. */
     ROUTING
   }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The ways in which Nacos' and Apollo's clients for other languages authenticate. */
+/** Tests how the non-Java clients of Nacos and Apollo authenticate. */
 @QuarkusTest
 @TestProfile(TokensOnly.class)
 class ForeignCredentialsTest {

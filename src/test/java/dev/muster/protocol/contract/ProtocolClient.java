@@ -33,7 +33,10 @@ interface ProtocolClient extends AutoCloseable {
     throw new UnsupportedOperationException();
   }
 
-  /** Returns once the server is watching. The result is true for a change, false if cut off. */
+  /**
+   * Returns once the server is watching. The future is true on a change, false if the server ends
+   * the watch.
+   */
   default CompletableFuture<Boolean> watch(String item) throws Exception {
     throw new UnsupportedOperationException();
   }

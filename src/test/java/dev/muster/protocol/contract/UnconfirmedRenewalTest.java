@@ -11,7 +11,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Every HTTP protocol reports a renewal that the leader has not recorded as a retryable error. */
+/**
+ * Tests that every HTTP protocol returns a retryable error if the leader does not record a lease
+ * renewal.
+ */
 @QuarkusTest
 class UnconfirmedRenewalTest {
   @Inject MemoryHeartbeats heartbeats;

@@ -201,7 +201,7 @@ class MusterZoneTest {
       assertEquals(2, answers.size());
       first.merge(answers.get(0).rdataToString(), 1, Integer::sum);
     }
-    // Binomial with a deviation of 27; the seed is fixed.
+    // The counts are binomial with a standard deviation of 27. The seed is fixed.
     assertEquals(1_000, first.get("10.0.0.1"), 110);
     assertEquals(3_000, first.get("10.0.0.2"), 110);
   }

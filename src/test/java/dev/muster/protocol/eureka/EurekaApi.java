@@ -9,11 +9,11 @@ import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Requests to one namespace. Single quotes in JSON stand for double quotes. */
+/** Sends Eureka requests to one namespace. Single quotes in JSON stand for double quotes. */
 record EurekaApi(String namespace, String token) {
   private static final String JSON = "application/json";
 
-  /** Returns a minimal registration of the application CART, with additional members. */
+  /** Returns a minimal registration of the application CART, with additional JSON fields. */
   static String registration(String id, String members) {
     var instance =
         JsonObject.of(

@@ -316,7 +316,7 @@ class NacosHttpTest {
         .body(containsString(name));
   }
 
-  /** Creates a namespace that earlier runs, whose audit records remain, have not used. */
+  /** Creates a namespace with a random name, because audit records of earlier runs remain. */
   static String uniqueNamespace() {
     String name = "nacos-" + UUID.randomUUID();
     given().put(Http.API + "/namespaces/" + name).then().statusCode(201);

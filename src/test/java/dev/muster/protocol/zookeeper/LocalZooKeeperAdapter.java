@@ -45,8 +45,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Muster's ZooKeeper adapter on an in-process store. It also creates and closes official ZooKeeper
- * clients.
+ * Runs Muster's ZooKeeper adapter on an in-process store, and manages official ZooKeeper clients.
  */
 final class LocalZooKeeperAdapter implements ProtocolServer {
   private static final int SESSION_MILLIS = 30_000;

@@ -10,9 +10,7 @@ import javax.security.auth.login.LoginContext;
 import org.apache.kerby.kerberos.kerb.KrbException;
 import org.apache.kerby.kerberos.kerb.server.SimpleKdcServer;
 
-/**
- * A KDC on loopback and a JAAS file, which ZooKeeper clients in this JVM use until it is closed.
- */
+/** Runs a loopback KDC and installs a JAAS file for this JVM's ZooKeeper clients until closed. */
 final class SaslRealm {
   static final String SERVICE = "zookeeper/localhost@EXAMPLE.TEST";
 

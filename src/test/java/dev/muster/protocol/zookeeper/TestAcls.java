@@ -22,7 +22,7 @@ final class TestAcls {
           RawRequest.auth("ip", "127.0.0.1"),
           RawRequest.auth("nonsense", "ann"));
 
-  /** The digest ID of {@code ann:secret}. The next one is that of {@code ben:secret}. */
+  /** The digest ID of {@code ann:secret}. {@link #BEN} is that of {@code ben:secret}. */
   private static final Id ANN = new Id("digest", "ann:7RJfAeIvrl4zdj6sS2fXrQHDvHM=");
 
   private static final Id BEN = new Id("digest", "ben:PC0ZklqkbevtIFBcBaL/OQ9DLeA=");
