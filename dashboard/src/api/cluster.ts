@@ -16,7 +16,7 @@ const POLL_MILLIS = 3_000;
 const NODES_POLL_MILLIS = 5_000;
 const TIMEOUT_MILLIS = 5_000;
 
-/** The cluster status is not in the tree, so it is polled. */
+/** The watch stream covers only the data tree, so the cluster status is polled. */
 const STATUS = queryOptions({
   queryKey: ["cluster"],
   queryFn: ({ signal }) =>

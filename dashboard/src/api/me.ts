@@ -6,7 +6,7 @@ export type Caller = Schemas["CallerInfo"];
 
 export const ME = "me";
 
-/** Only administrators receive events for role changes, so grants are polled. */
+/** The user's grants are polled, because only administrators receive events for role changes. */
 const POLL_MILLIS = 30_000;
 
 export function useMe() {

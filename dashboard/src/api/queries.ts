@@ -34,7 +34,7 @@ export function createQueryClient(): QueryClient {
     }),
     defaultOptions: {
       queries: {
-        // The server may be reachable even when the browser reports being offline.
+        // Sends requests even when the browser reports being offline: the server may be reachable.
         networkMode: "always",
         // The watch stream invalidates queries, so they can stay fresh for long.
         staleTime: 30_000,

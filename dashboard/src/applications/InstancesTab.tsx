@@ -25,7 +25,7 @@ interface Row {
 
 const COLORS = { failed: "red", behind: "orange", canary: "purple", current: "green" } as const;
 
-/** Each profile costs a request, to find the shared items that it adds. */
+/** Limits the profiles checked, because finding the shared items of each takes a request. */
 const PROFILES_MAX = 16;
 
 function clientOf({ id, metadata }: Instance): string {
@@ -83,7 +83,7 @@ function InstanceTable({
   const error = queries.find(({ isError }) => isError)?.error;
   const pages = reports.flatMap(({ data }) => data ?? []);
   const deliveries = deliveriesOf(pages);
-  // Shared items also have the clients of other applications.
+  // Counts only the application's own items: other applications also load the shared ones.
   const unregistered = new Set(
     pages
       .filter(({ name }) => application.items.includes(name))

@@ -36,7 +36,8 @@ function useRestriction(namespace: string): string | undefined {
 }
 
 /**
- * Returns where the cell can be written, narrowest first, with a hint if no override is possible.
+ * Returns the items that the property can be written to, narrowest scope first. `hint` explains why
+ * no override is possible.
  */
 function useTargets(namespace: string, cell: Cell): { targets?: Target[]; hint?: string } {
   const usage = useKeyUsage(namespace, cell.key);

@@ -1,13 +1,13 @@
 import type { Report, ReportPage } from "../api/items";
 
-/** Most urgent first. */
+/** The delivery statuses, most urgent first. */
 export const STATUSES = ["failed", "behind", "canary", "current"] as const;
 export type Status = (typeof STATUSES)[number];
 
 /** The configuration that one client runs, summarized over all items. */
 export interface Delivery {
   readonly status: Status;
-  /** The newest revision that it has of any item, not counting failed ones; 0 if there is none. */
+  /** The client's newest revision of any item, excluding failed deliveries; 0 if there is none. */
   readonly revision: number;
   /** The item that determines the status, and the client's report on it. */
   readonly item: string;

@@ -11,7 +11,7 @@ export interface Target {
   readonly line: number;
   /** The revision that the edit is based on; 0 creates the item. */
   readonly revision: number;
-  /** Whether the edit may reach beyond this application and profile. Never preselected. */
+  /** Whether the edit may affect other applications or profiles. If so, it is never preselected. */
   readonly isShared: boolean;
   /** The other applications and profiles that are known to use this definition. */
   readonly alsoChanges: NonNullable<Keys["affected"]>;
@@ -46,7 +46,7 @@ export function originOf(
   const { item, line, revision, writtenKey = key } = property;
   const users = usage?.affected?.filter((each) => each.item === item && each.line === line) ?? [];
   const alsoChanges = users.filter((each) => each.app !== app || (each.profile ?? "") !== profile);
-  // A profile's section of the base file is private only if the search proves that it has one user.
+  // A definition in the base file is unshared only if a complete search found exactly one user.
   const isOwn =
     isNamedFor(item, app, profile) ||
     (isNamedFor(item, app, "") && usage?.truncated === false && users.length === 1);
@@ -61,7 +61,10 @@ export function originOf(
   };
 }
 
-/** A line in a document of the item that has no activation condition of its own; 0 if none is known. */
+/**
+ * Returns a line that selects the item's document for this profile, skipping documents with a
+ * further activation condition. Returns 0 if none is known.
+ */
 function lineIn(
   item: string,
   { configuration: { layers, ignored, properties }, profile }: Cell,

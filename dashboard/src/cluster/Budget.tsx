@@ -8,7 +8,7 @@ import { SetBudget } from "./SetBudget";
 
 const WARNING_RATIO = 0.8;
 
-/** Shows how much of the data budget is used. */
+/** Shows how much of the data budget, the cluster-wide storage quota, is used. */
 export function Budget({ status }: { status: ClusterStatus }) {
   const [isEditing, setEditing] = useState(false);
   const settings = useSettings();

@@ -45,10 +45,7 @@ export function useMembership() {
   };
 }
 
-/**
- * During writes, members may respond at different log indexes, so one comparison makes up to this
- * many requests.
- */
+/** Requests per comparison. During writes, members may respond at different log indexes. */
 const ATTEMPTS_MAX = 5;
 /** The interval and maximum number of automatic comparisons while the result is inconclusive. */
 const RECHECK_MILLIS = 5_000;
@@ -78,7 +75,7 @@ export function useDigests(isAutomatic: boolean) {
     enabled: isAutomatic,
     retry: false,
     staleTime: Infinity,
-    // A member that has just started may not have responded.
+    // Repeats an inconclusive comparison: a member that just started may not have responded.
     refetchInterval: ({ state: { data, status, dataUpdateCount } }) =>
       isAutomatic &&
       status !== "error" &&

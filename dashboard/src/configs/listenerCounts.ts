@@ -9,7 +9,7 @@ export type WatchedItem = Schemas["WatchedItem"];
 export interface ListenerCounts {
   /** The listeners of single items, by name. */
   readonly items: ReadonlyMap<string, WatchedItem>;
-  /** The listeners of whole prefixes. They are not included in `items`. */
+  /** The listeners that watch every item under a prefix. They are not included in `items`. */
   readonly prefixes: ReadonlyMap<string, WatchedItem>;
   /** Whether the listing is complete, so that a missing entry means no listeners. */
   readonly complete: boolean;

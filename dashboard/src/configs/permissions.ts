@@ -13,7 +13,7 @@ export function useFolderActions(namespace: string, folder: string) {
   const { can, canWithin } = usePermissions();
   const namespaces = useNamespaces().data ?? [];
   const requiresReview = useApprovals(namespace) > 0;
-  // Transfers need permission on all items of a namespace, even for one folder.
+  // Import, export and copy need permission on the whole namespace, even for one folder.
   const canRead = (name: string) => can("read", resourceIn(name, "configs"));
   const canWrite = (name: string) => canRead(name) && can("publish", resourceIn(name, "configs"));
   const copyTargets = namespaces.filter(({ name }) => name !== namespace && canWrite(name));

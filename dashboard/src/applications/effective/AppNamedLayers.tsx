@@ -4,7 +4,10 @@ import { formatList } from "../../ui/numbers";
 import type { ConfigSelection, Configuration } from "./api";
 import { AppNamedLayersDialog } from "./AppNamedLayersDialog";
 
-/** Lists the files that would become layers if the namespace enabled `appNamedLayers`. */
+/**
+ * Lists the root files named after the application, such as `cart.yml`, that the namespace's
+ * `appNamedLayers` setting would merge into this configuration.
+ */
 export function AppNamedLayers({
   configuration,
   selection,

@@ -17,7 +17,10 @@ import { Value } from "./Value";
 
 const TITLE = "Enable application-named layers";
 
-/** Previews `appNamedLayers` for any application, and lets an administrator enable it. */
+/**
+ * Previews the `appNamedLayers` setting, which merges root files such as `cart.yml` into their
+ * application's configuration, and lets an administrator enable it.
+ */
 export function AppNamedLayersDialog({
   namespace,
   initial,

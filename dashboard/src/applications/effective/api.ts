@@ -72,7 +72,7 @@ export function useApplications(namespace: string) {
   });
 }
 
-/** The client labels that select a variant of some layer, such as `zone=a`. */
+/** Lists the client labels, such as `zone=a`, that some item's `for.` condition requires. */
 export function useVariantLabels(namespace: string) {
   return useQuery({
     queryKey: ["effective", "labels", namespace],

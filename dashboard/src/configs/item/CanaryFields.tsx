@@ -50,14 +50,14 @@ function initialTarget(by: CanaryTarget["by"]): CanaryTarget {
 export function CanaryFields({
   target,
   fieldError,
-  isRequested,
+  isChangeRequest,
   onChange,
 }: {
   target: CanaryTarget | undefined;
   /** The server's validation error for one of the fields. */
   fieldError: FieldError | undefined;
   /** Whether the change goes into a change request, which supports only percentage steps. */
-  isRequested: boolean;
+  isChangeRequest: boolean;
   onChange: (target: CanaryTarget | undefined) => void;
 }) {
   const errorOf = (part: FieldError["field"]) =>
@@ -72,7 +72,7 @@ export function CanaryFields({
       />
       {target !== undefined && (
         <>
-          {!isRequested && (
+          {!isChangeRequest && (
             <FormSelect
               className="item-pick"
               aria-label="Canary strategy"

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { formatNumber } from "../../ui/numbers";
 import type { ReportPage } from "../../api/items";
 
-/** Older revisions are shown on demand. */
+/** The number of revisions shown until the user expands the list. */
 const SHOWN_MAX = 5;
 
 /** Charts how many clients received, applied and failed each revision. */

@@ -139,7 +139,7 @@ export function PublishDialog({
         <CanaryFields
           target={canary}
           fieldError={fieldError}
-          isRequested={request !== undefined}
+          isChangeRequest={request !== undefined}
           onChange={(target) => {
             setCanary(target);
             setFieldError(undefined);
@@ -159,8 +159,8 @@ export function PublishDialog({
 }
 
 /** Returns the label of the confirm button. */
-function actionOf(isRequested: boolean, isCanary: boolean, isNew: boolean): string {
-  if (isRequested) return "Request change";
+function actionOf(isChangeRequest: boolean, isCanary: boolean, isNew: boolean): string {
+  if (isChangeRequest) return "Request change";
   if (isCanary) return "Start canary";
   return isNew ? "Create" : "Publish";
 }

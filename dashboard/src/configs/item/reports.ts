@@ -38,7 +38,7 @@ export function useReports(id: ItemId, { revision, only }: ReportFilter) {
   });
 }
 
-/** Names a delivered revision in terms of releases, so that a list uses one numbering only. */
+/** Labels a delivered revision by release number, so that the UI does not mix the two. */
 export function revisionLabel(
   revision: number,
   { ofRollout }: Pick<ReportPage, "ofRollout">,

@@ -31,7 +31,7 @@ export interface FieldError {
 export function fieldErrorOf(problem: unknown, { by }: CanaryTarget): FieldError | undefined {
   if (!(problem instanceof ApiProblem)) return undefined;
   const { parameter, field, limit } = problem.body;
-  // Such as `where`, `changes[0].rollout.where` and `rollout.where`.
+  // The path looks like `where`, `changes[0].rollout.where` or `rollout.where`.
   const path = [parameter, field, limit].find((name) => typeof name === "string") ?? "";
   const name = path.slice(path.lastIndexOf(".") + 1);
   if (name === "service") return { field: name, why: problem.message };

@@ -12,7 +12,7 @@ export function Change({
 }: {
   namespace: string;
   change: RequestedItem;
-  /** A closed request no longer has its contents. */
+  /** Whether the request is closed, in which case the server no longer has its contents. */
   hasEnded: boolean;
 }) {
   const { item } = change;

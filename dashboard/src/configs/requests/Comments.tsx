@@ -9,7 +9,7 @@ const VERBS: Readonly<Record<string, string>> = {
   reject: "rejected",
 };
 
-/** The discussion of a change request. An older node in the cluster returns none. */
+/** Shows the comments on a change request. A node on an older version omits the field. */
 export function Comments({ comments = [] }: { comments: RequestDetail["comments"] | undefined }) {
   if (comments.length === 0) return null;
   return (

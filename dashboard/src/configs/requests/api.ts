@@ -13,10 +13,10 @@ const REQUESTS_MAX = 500;
 /** The error code for a frozen namespace. */
 export const FROZEN = "frozen";
 
-/** The end of a freeze produces no event, so it is polled. */
+/** The end of a freeze produces no event, so a request that it blocks is polled. */
 const FROZEN_POLL_MILLIS = 15_000;
 
-/** The prefix of names that anonymous users declare themselves. */
+/** The server adds this prefix to the author name that an unauthenticated user supplies. */
 const UNVERIFIED = "said:";
 
 /** The change requests of a namespace, newest first. */
