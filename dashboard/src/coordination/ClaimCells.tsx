@@ -5,7 +5,7 @@ import { SessionLink } from "../ui/SessionLink";
 import { RelativeTime } from "../ui/time";
 import type { Claim, ReleaseHandler } from "./sync";
 
-/** The owner of a claim, with a link to its session. */
+/** Shows the owner of a claim (a hold or a queued request), with a link to its session. */
 export function ClaimOwner({
   claim: { owner, session },
 }: {
@@ -26,7 +26,7 @@ export function ClaimMode({ claim: { mode, permits } }: { claim: Claim }) {
 }
 
 /** The trailing cells that the holder and waiter tables share. */
-export function LastCells({
+export function SharedClaimCells({
   claim,
   action,
   onRelease,

@@ -1,6 +1,6 @@
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { formatNumber } from "../ui/numbers";
-import { ClaimMode, LastCells, ClaimOwner } from "./ClaimCells";
+import { ClaimMode, SharedClaimCells, ClaimOwner } from "./ClaimCells";
 import { Note, Section } from "./Section";
 import type { ReleaseHandler, Sync } from "./sync";
 
@@ -34,7 +34,7 @@ export function Holders({ sync, onRelease }: { sync: Sync; onRelease: ReleaseHan
                   <ClaimMode claim={claim} />
                 </Td>
                 <Td dataLabel="Fencing token">{claim.token}</Td>
-                <LastCells claim={claim} action="Force release" onRelease={onRelease} />
+                <SharedClaimCells claim={claim} action="Force release" onRelease={onRelease} />
               </Tr>
             ))}
           </Tbody>

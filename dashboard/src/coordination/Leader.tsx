@@ -16,7 +16,7 @@ import { Json } from "./Json";
 import { Note, Section } from "./Section";
 import type { Claim, ReleaseHandler } from "./sync";
 
-/** Shows an election's leader, its term and its proclaimed data. */
+/** Shows an election's leader, its term, and the address and data that it published. */
 export function Leader({
   leader,
   onRelease,

@@ -1,7 +1,7 @@
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { formatNumber } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
-import { ClaimMode, LastCells, ClaimOwner } from "./ClaimCells";
+import { ClaimMode, SharedClaimCells, ClaimOwner } from "./ClaimCells";
 import { Note, Section } from "./Section";
 import type { Claim, ReleaseHandler, Sync, SyncKind } from "./sync";
 
@@ -53,7 +53,7 @@ export function Waiters({
                 <Td dataLabel="Blocked by" modifier="breakWord">
                   <WaitsFor claim={claim} owners={owners} />
                 </Td>
-                <LastCells claim={claim} action="Remove" onRelease={onRelease} />
+                <SharedClaimCells claim={claim} action="Remove" onRelease={onRelease} />
               </Tr>
             ))}
           </Tbody>

@@ -68,7 +68,7 @@ export function forceRelease(
 ): Promise<unknown> {
   const claims = kind === "elections" ? "candidates" : "claims";
   return call("DELETE", `${path}/${claims}/${claim.session}`, {
-    // The fencing token protects a claim that the session has acquired since.
+    // The fencing token keeps this from releasing a newer claim of the same session.
     query: { force: true, author, message, token: claim.token },
   });
 }

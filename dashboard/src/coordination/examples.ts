@@ -6,7 +6,7 @@ function json(body: string): string {
 }
 
 /** Returns shell commands that open a session and send a PUT with it. */
-function asSession(command: string): string {
+function putWithSession(command: string): string {
   return [
     `opened=$(curl -s -X POST $api/sessions ${json('{"ttlSeconds": 300, "owner": "me"}')})`,
     `session=$(echo "$opened" | sed 's/.*"id":"\\([^"]*\\)".*/\\1/')`,
@@ -24,12 +24,12 @@ export const EXAMPLES: Readonly<
 > = {
   locks: {
     description: "A lock gives one session at a time exclusive access. It is created on first use.",
-    curl: asSession("$ns/locks/orders/claims/$session"),
+    curl: putWithSession("$ns/locks/orders/claims/$session"),
   },
   elections: {
     description:
       "An election chooses one leader. The next candidate takes over when the leader resigns or its session ends.",
-    curl: asSession(
+    curl: putWithSession(
       `"$ns/elections/scheduler/candidates/$session?stay=true" ${json('{"address": "10.0.0.7:8080"}')}`,
     ),
   },
@@ -47,7 +47,7 @@ export const EXAMPLES: Readonly<
   },
   groups: {
     description: "A group tracks its live members and their data.",
-    curl: asSession(
+    curl: putWithSession(
       `$ns/groups/workers/members/w1 ${json(`{"session": "'$session'", "data": {}}`)}`,
     ),
   },
@@ -57,6 +57,6 @@ export const EXAMPLES: Readonly<
   },
   "double-barriers": {
     description: "A double barrier makes a fixed number of clients start and finish together.",
-    curl: asSession(`$ns/double-barriers/load-test/members/$session ${json('{"members": 2}')}`),
+    curl: putWithSession(`$ns/double-barriers/load-test/members/$session ${json('{"members": 2}')}`),
   },
 };

@@ -13,16 +13,19 @@ export interface Claim {
   readonly token?: number;
   readonly mode?: "read" | "write";
   readonly permits?: number;
+  /** The address and data that an election candidate publishes. */
   readonly proclamation?: Schemas["Proclamation"];
   /** Set for waiters only. */
   readonly position?: number;
   readonly waitsFor?: readonly string[];
+  /** The locks that this waiter asked to acquire atomically. */
   readonly together?: readonly string[];
 }
 
 /** Starts a forced release. Undefined if the user lacks the permission. */
 export type ReleaseHandler = ((claim: Claim) => void) | undefined;
 
+/** The state of a lock, election or semaphore. */
 export interface Sync {
   readonly holders: readonly Claim[];
   readonly holdersTotal: number;
@@ -30,6 +33,7 @@ export interface Sync {
   readonly waitersTotal: number;
   readonly revision: number;
   readonly lockDelaySeconds: number;
+  /** Expired holders whose lock delay still blocks acquisition. */
   readonly keptBack: readonly Schemas["LockDelay"][];
   readonly permits?: number;
   readonly free?: number;

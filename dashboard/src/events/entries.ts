@@ -19,7 +19,7 @@ export interface TailEntry {
   readonly action: string;
   /** When the page received the event. Absent for replayed events. */
   readonly receivedMillis?: number;
-  /** The resource that has further details. */
+  /** The release or instance to fetch for the entry's author and reason. */
   readonly detail?: EntryDetail;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Formats an audit event's facts on one line. An empty value reads as "no holders", for example.
+ * Formats an audit event's key-value details on one line. An empty `holders` becomes "no holders".
  */
 export function formatFacts(facts: Readonly<Record<string, string>>): string {
   return Object.entries(facts)

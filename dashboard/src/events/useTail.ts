@@ -5,10 +5,7 @@ import { useLiveStream } from "../ui/live";
 import { toEntries } from "./entries";
 import { Tail, type Filter } from "./tail";
 
-/**
- * How many past revisions to replay. The second value is the fallback for a restarted node with
- * less history.
- */
+/** How many past revisions to replay, tried in order: a restarted node has less history. */
 const REPLAY_REVISIONS = [1_000, 50] as const;
 const REPLAYED_EVENTS_MAX = 10_000;
 

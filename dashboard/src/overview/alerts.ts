@@ -18,8 +18,8 @@ const SEVERITIES = ["danger", "warning", "info"] as const;
 const BUDGET_HIGH = 0.8;
 const BUDGET_FULL = 0.95;
 const DISK_LOW = 0.1;
-/** Below this, a node cannot lead or accept writes. */
-const DISK_STOPPED_BYTES = 256 * 2 ** 20;
+/** With less free disk space than this, a node cannot lead or accept writes. */
+const DISK_FREE_BYTES_MIN = 256 * 2 ** 20;
 /** Beyond this number, alerts of one kind are summarized. */
 const LISTED_MAX = 3;
 
@@ -168,7 +168,7 @@ function budgetAlerts(cluster: ClusterStatus): Alert[] {
 
 function diskAlerts({ name, diskBytes, diskFreeBytes }: Disk): Alert[] {
   if (diskBytes === undefined || diskFreeBytes === undefined) return [];
-  const stopped = diskFreeBytes < DISK_STOPPED_BYTES;
+  const stopped = diskFreeBytes < DISK_FREE_BYTES_MIN;
   if (!stopped && diskFreeBytes >= diskBytes * DISK_LOW) return [];
   return [
     {

@@ -22,7 +22,7 @@ const HOSTS_MAX = 1_000;
 const ZONES_MAX = 10_000;
 /** The maximum number of stalled rollouts or missed requests to read. */
 const STALLED_MAX = 1_000;
-/** A failed query raises an alert, so these queries are polled to let it clear. */
+/** These queries are polled so that the alert for a failed query clears by itself. */
 const POLL_MILLIS = 15_000;
 
 /** Lists the unhealthy services of all namespaces. */
@@ -45,7 +45,7 @@ export function useFailingServices() {
       return { services: found, total, complete: cursor === undefined };
     },
     meta: { watches: ["/services"] },
-    // Protection state is not in the tree.
+    // Mass-failure protection is not in the tree, so it produces no watch events.
     refetchInterval: pollEvery(POLL_MILLIS),
   });
 }
@@ -99,7 +99,7 @@ export function useStalledRollouts() {
   });
 }
 
-/** Lists the change requests of all namespaces that missed their schedule. */
+/** Lists the change requests, in all namespaces, whose scheduled publication failed. */
 export function useMissedRequests() {
   return useQuery({
     queryKey: ["overview", "requests"],

@@ -8,7 +8,10 @@ import { subscriberKey } from "./traffic";
 
 const SHOWN_MAX = 20;
 
-/** Shows which subscribers have confirmed a drain. The instance can stop once all have. */
+/**
+ * Shows which subscribers have confirmed that they saw the drain. The instance is safe to stop once
+ * all have.
+ */
 export function DrainProgress({ name, id }: { name: ServiceName; id: string }) {
   const query = useDrain(name, id);
   return (

@@ -8,8 +8,8 @@ import { RelativeTime } from "../ui/time";
 import type { Protection } from "../api/instances";
 
 /**
- * Confirms ending the protection of a service or zone, which stops traffic to its expired
- * instances.
+ * Confirms ending a service's or zone's mass-failure protection, which keeps its expired instances
+ * in discovery results.
  */
 export function EndProtection({
   kind,

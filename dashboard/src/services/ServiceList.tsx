@@ -34,7 +34,10 @@ export function ServiceList({ namespace }: { namespace: string }) {
   );
 }
 
-/** Mirrors the API's `failing` filter. Drained instances count only if no passing one is left. */
+/**
+ * Mirrors the API's `failing` filter. `passing` includes `kept`, the expired instances that
+ * mass-failure protection still serves. Drained instances count only if none is passing.
+ */
 function isFailing({
   instances,
   passing,

@@ -93,7 +93,7 @@ export function useSubscribers(name: ServiceName) {
   });
 }
 
-/** Polls which subscribers have confirmed a drain. Polling continues after the drain completes. */
+/** Polls which subscribers have confirmed a drain, even after the drain completes. */
 export function useDrain(name: ServiceName, id: string) {
   return useQuery({
     queryKey: serviceKey(name, "drain", id),

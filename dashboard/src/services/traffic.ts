@@ -9,7 +9,10 @@ export const STATUSES: readonly InstanceStatus[] = [
   "maintenance",
 ];
 
-/** Checks whether the instance receives new traffic. */
+/**
+ * Checks whether the instance receives new traffic. `kept` means that it has expired, but
+ * mass-failure protection still serves it.
+ */
 export function isServing(instance: Instance): boolean {
   const status = statusOf(instance);
   return status === "passing" || (status === "critical" && instance.kept === true);

@@ -4,10 +4,10 @@ import { hasLeaderAndQuorum, useClusterStatus } from "../api/cluster";
 import { useLiveStream } from "../ui/live";
 
 /**
- * Returns since when the serving node has been unresponsive or without a quorum. Its stream may
- * then miss writes even though it is connected.
+ * Returns the time at which the serving node stopped responding or lost its quorum. Its watch
+ * stream may then miss writes even though it is connected.
  */
-function useBehindSince(): number | undefined {
+function useStaleSince(): number | undefined {
   const { data, dataUpdatedAt, isError } = useClusterStatus();
   const [sinceMillis, setSince] = useState<number>();
   const behind = data !== undefined && (isError || !hasLeaderAndQuorum(data));
@@ -17,7 +17,7 @@ function useBehindSince(): number | undefined {
 
 /** Shows whether the page is receiving live updates, and if not, since when. */
 export function LiveBadge() {
-  const behindSince = useBehindSince();
+  const staleSince = useStaleSince();
   const stream = useLiveStream();
   const liveness = useSyncExternalStore(
     (listener) => stream.subscribe({ liveness: listener }),
@@ -25,7 +25,7 @@ export function LiveBadge() {
   );
   const sinceMillis = Math.min(
     liveness.live ? Infinity : liveness.sinceMillis,
-    behindSince ?? Infinity,
+    staleSince ?? Infinity,
   );
   return (
     <span role="status">

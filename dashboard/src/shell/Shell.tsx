@@ -43,7 +43,7 @@ const NARROW = matchMedia("(max-width: 1199px)");
 /** The layout around every page, or the sign-in form if authentication is required. */
 export function Shell() {
   const me = useMe();
-  // Pages decide what to offer from the user's permissions.
+  // Waits for the user's permissions, because they decide which actions the pages offer.
   if (!me.isFetched) return null;
   return me.error?.status === 401 ? (
     <Suspense>

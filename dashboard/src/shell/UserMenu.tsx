@@ -19,7 +19,7 @@ export function UserMenu() {
   const client = useQueryClient();
   const signingOut = useMutation({ mutationFn: signOut, onSuccess: () => client.resetQueries() });
   useEffect(() => {
-    // A name entered earlier in this browser would be recorded as "<name> via <user>".
+    // Clears the anonymous author name, or changes would be recorded as "<name> via <user>".
     if (signedIn) AUTHOR.set("");
   }, [signedIn]);
   if (me === undefined) return null;

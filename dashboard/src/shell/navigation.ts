@@ -10,7 +10,7 @@ export interface NavEntry {
   readonly keywords: string;
   /** The permission that the page requires: a verb and a resource. */
   readonly needs?: `${Verb} /${string}`;
-  /** Parts of the namespace. The page requires read permission somewhere in one of them. */
+  /** Resource types, such as `configs`. The page requires read permission within one of them. */
   readonly readsAnyOf?: readonly string[];
 }
 
@@ -104,7 +104,10 @@ const NAVIGATION: NavGroups = [
   ],
 ];
 
-/** The pages that the user may open. In an empty cluster, namespace pages lead to the first steps. */
+/**
+ * Returns the pages that the user may open. In an empty cluster, namespace pages link to the
+ * getting-started guide.
+ */
 export function useNavGroups(namespace: string): NavGroups {
   const isEmpty = useNamespaces().data?.length === 0;
   const groups = NAVIGATION.filter(

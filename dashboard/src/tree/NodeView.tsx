@@ -2,7 +2,7 @@ import { Alert, Card, CardBody, CardTitle } from "@patternfly/react-core";
 import { Link } from "react-router";
 import { useIsUnknownNamespace } from "../api/namespaces";
 import { CurlLine } from "../ui/EmptyHelp";
-import { isForeign, screenOf } from "../ui/treeScreens";
+import { isZooKeeperClientNode, screenOf } from "../ui/treeScreens";
 import { isReserved, type NodeStat } from "./api";
 import { DataCard } from "./DataCard";
 import { StatCard } from "./StatCard";
@@ -20,7 +20,7 @@ export function NodeView({ node }: { node: NodeStat }) {
           component="p"
           variant="info"
           title={
-            isForeign(node.path, isUnknown)
+            isZooKeeperClientNode(node.path, isUnknown)
               ? "Read-only: this node is managed by a ZooKeeper client."
               : "Read-only: this node is managed by Muster."
           }

@@ -27,6 +27,7 @@ export function TreePage() {
   const path = pathOf(pathname);
   const [tree, folders] = useFolders();
   const node = useNode(path);
+  // TreeView passes "still" when the user selects a node with the arrow keys.
   const keepCollapsed = state === "still";
   useEffect(() => folders.reveal(path, !keepCollapsed), [folders, path, keepCollapsed]);
 

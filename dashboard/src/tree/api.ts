@@ -10,7 +10,7 @@ export type NodeStat = Schemas["NodeStat"];
 const PAGE_SIZE = 1_000;
 export const RESERVED = ["config", "history", "services", "muster"] as const;
 
-/** Checks whether a node is in a branch that only Muster's own APIs may write. */
+/** Checks whether a node is in a subtree that only Muster's own APIs may write. */
 export function isReserved(path: string): boolean {
   return RESERVED.some((branch) => `${path}/`.startsWith(`/${branch}/`));
 }

@@ -17,7 +17,7 @@ export function StatusLabel({ status }: { status: InstanceStatus }) {
   );
 }
 
-/** Shows an instance's status, and whether protection keeps it in traffic. */
+/** Shows an instance's status, and whether mass-failure protection still serves it after expiry. */
 export function InstanceStatusLabel({ instance }: { instance: Instance }) {
   return (
     <>

@@ -12,7 +12,7 @@ export interface Column<T> {
 
 const ROW_HEIGHT = 44;
 const OVERSCAN = 12;
-/** `onEnd` is called when this few rows remain below the viewport. */
+/** `onEnd` is called when at most this many rows remain below the viewport. */
 const END_ROWS = 100;
 
 /** A table that renders only its visible rows. All rows have the same height. */

@@ -34,7 +34,7 @@ export function useRequestWrites(namespace: string) {
       showWarnings(data);
       return data.number;
     } finally {
-      // Reload after an error too: it may be due to a newer version.
+      // Reloads after an error too, because a newer version of the request may have caused it.
       await client.invalidateQueries({ queryKey: requestsKey(namespace) });
     }
   };

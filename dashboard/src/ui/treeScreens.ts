@@ -16,7 +16,7 @@ export function treeAddress(path: string): string {
  * Checks whether a ZooKeeper client such as Dubbo owns the node: it is under /config or /services,
  * but in no namespace.
  */
-export function isForeign(path: string, isUnknown: (namespace: string) => boolean): boolean {
+export function isZooKeeperClientNode(path: string, isUnknown: (namespace: string) => boolean): boolean {
   const [branch, name] = path.split("/").slice(1);
   return (branch === "config" || branch === "services") && name !== undefined && isUnknown(name);
 }
@@ -30,7 +30,7 @@ export function screenOf(
   path: string,
   isUnknown: (namespace: string) => boolean = () => false,
 ): TreeScreen | undefined {
-  if (isForeign(path, isUnknown)) return undefined;
+  if (isZooKeeperClientNode(path, isUnknown)) return undefined;
   const [branch, namespace, ...rest] = path.split("/").slice(1);
   if (branch === "muster") return screenOfMuster(namespace, rest);
   if (namespace === undefined) return undefined;

@@ -57,8 +57,7 @@ export function TransferDialog({
       showWarnings(done);
       onClose();
     },
-    // The items may have changed, through this attempt or another writer, so the preview is
-    // reloaded.
+    // Reloads the preview: this attempt or another writer may have changed the items.
     onError: () => void planned.refetch(),
   });
   const changes = planned.data === undefined ? 0 : countChanges(planned.data.transfer);
