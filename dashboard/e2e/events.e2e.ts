@@ -107,7 +107,7 @@ test("admin actions list forced releases and access changes with author and reas
   const browser = await env.openWindow();
   const { page } = browser;
   await browser.go("/events");
-  // Filters out the previous test's instances, whose leases all expire about now.
+  // Filters out the previous test's instances, whose leases all expire at about this time.
   await page.getByRole("combobox", { name: "Category" }).selectOption("cluster");
   await page.getByRole("status").getByText("Live", { exact: true }).waitFor();
   await env.muster.call("PUT", "access/users/gil", { roles: ["reader"] });

@@ -3,7 +3,7 @@ import { NARROW, WIDE } from "./browser";
 import { confirmDialog, write } from "./editing";
 import { TestEnvironment } from "./environment";
 
-// A master key of 32 bytes.
+// The setting provides the 32-byte key that encrypts secrets.
 const env = TestEnvironment.create(
   1,
   `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`,

@@ -77,8 +77,7 @@ test("a namespace and its first item are made without a mouse", async () => {
   await expectFocus(page, "Content of lions.yaml");
   expect(await env.muster.call("GET", "namespaces/zoo/configs/lions.yaml")).toBe("count: 2");
 
-  // Delays the counts: the cached list predates the item, and the user types faster than the server
-  // responds.
+  // Delays the item counts, so that the user confirms while the cached ones are still stale.
   await page.route(/counts=true/, async (route) => {
     await new Promise((resolve) => setTimeout(resolve, SLOW_MILLIS));
     await route.continue();

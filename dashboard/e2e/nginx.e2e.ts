@@ -15,7 +15,7 @@ const env = TestEnvironment.create(
 );
 let base = "";
 
-// Runs the documented configuration, without TLS.
+// Starts nginx with docs/nginx.conf, without TLS.
 beforeAll(async () => {
   const folder = await mkdtemp(join(tmpdir(), "muster-nginx-"));
   const address = `127.0.0.1:${await freePort()}`;

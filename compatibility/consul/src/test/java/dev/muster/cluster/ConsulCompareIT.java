@@ -8,7 +8,7 @@ import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code muster compare consul} against a real Consul. */
+/** Checks that {@code muster compare consul} finds the differences from a real Consul. */
 class ConsulCompareIT {
   private static final String SERVICE =
       """

@@ -142,7 +142,9 @@ class DiscoveryDifferentialIT {
     QUERIES.forEach(this::compare);
   }
 
-  /** Waits, because Consul's agent updates its catalog asynchronously. */
+  /**
+   * Retries until the responses match, because Consul's agent updates its catalog asynchronously.
+   */
   private void compare(String query) {
     Object[] seen = new Object[2];
     Await.until(

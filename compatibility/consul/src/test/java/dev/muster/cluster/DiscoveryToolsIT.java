@@ -20,7 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
-/** The Consul CLI, Stork and Prometheus against a follower. */
+/** Checks that the Consul CLI, Stork and Prometheus discover services through a follower. */
 class DiscoveryToolsIT {
   private final URI muster = Servers.muster();
 

@@ -16,9 +16,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** HAProxy as a client of Consul's DNS names, and as the replacement of the local agent. */
+/** Tests HAProxy as a client of Consul DNS names, and as a replacement for the local agent. */
 class HaproxyIT {
-  /** The configuration in the migration guide, with {@code balance first} for a known server. */
+  /**
+   * The migration guide's configuration, plus {@code balance first} so that the test knows which
+   * node serves it.
+   */
   private static final String AGENT =
       """
       defaults

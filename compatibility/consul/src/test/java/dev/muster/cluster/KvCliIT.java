@@ -73,7 +73,8 @@ class KvCliIT {
                     HttpRequest.newBuilder(muster.resolve("/v1/kv/job/.lock?index=" + index))
                         .build(),
                     HttpResponse.BodyHandlers.ofString());
-        // Both commands and the query above wait on the key's item, lock and rollout.
+        // The two lock commands and the query above each park three watchers: on the key's item,
+        // its lock and its rollout.
         Await.until(TIMEOUT, () -> "three blocking queries", () -> watchers() >= 9);
         Servers.killLeader();
         Await.until(

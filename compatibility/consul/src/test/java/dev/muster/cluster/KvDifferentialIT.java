@@ -155,7 +155,10 @@ class KvDifferentialIT {
     }
   }
 
-  /** Replaces $INDEX with the index of the latest read, and $ID0 with the first generated id. */
+  /**
+   * Runs a script against one server. In each request, $INDEX stands for the index of the latest
+   * read, and $ID0 for the first generated id.
+   */
   private static final class Run {
     private final URI server;
     private final List<String> ids = new ArrayList<>();

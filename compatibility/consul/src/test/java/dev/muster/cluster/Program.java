@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A run of a program on the PATH. */
+/** A child process started from the PATH, with its output captured in a log file. */
 record Program(Process process, Path log) implements AutoCloseable {
 
   static Program start(Map<String, String> environment, List<String> command) {

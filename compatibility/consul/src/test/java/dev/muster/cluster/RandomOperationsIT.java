@@ -209,14 +209,19 @@ class RandomOperationsIT {
         () -> String.join("\n", history));
   }
 
-  /** Whether removing an unknown ID is an error depends on Consul's version. */
+  /**
+   * Sends a removal and ignores the status, which for an unknown ID depends on Consul's version.
+   */
   private void remove(String endpoint) throws IOException {
     history.add("PUT " + endpoint);
     consul.send("PUT", endpoint, "");
     muster.send("PUT", endpoint, "");
   }
 
-  /** Only Consul is read again, because its agent may update the catalog after it responds. */
+  /**
+   * Compares a query's results. It retries only Consul, whose agent may update the catalog after it
+   * responds.
+   */
   private void compare(String query) {
     Object actual = muster.read(query);
     Object[] expected = new Object[1];
@@ -236,7 +241,10 @@ class RandomOperationsIT {
         });
   }
 
-  /** Writes the id of the first session as {@code <0>}, and so on. */
+  /**
+   * A client for one server. It maps the generated session ids to {@code <0>}, {@code <1>} and so
+   * on, so that both servers' results are comparable.
+   */
   private static final class Server {
     final List<String> sessions = new ArrayList<>();
     private final URI address;
@@ -245,7 +253,10 @@ class RandomOperationsIT {
       this.address = address;
     }
 
-    /** Returns the outcome. Errors are all alike, because Consul uses 500 for invalid requests. */
+    /**
+     * Sends a write and returns its outcome. All errors count as equal, because Consul returns 500
+     * for invalid requests.
+     */
     String send(String method, String endpoint, String body) throws IOException {
       String path = "/v1/" + endpoint;
       for (int i = 0; i < sessions.size(); i++) {

@@ -39,9 +39,12 @@ class DubboIT {
 
   private final Map<String, JavaProgram> programs = new HashMap<>();
 
-  /** Dubbo replaces a literal loopback address with the machine's own, but accepts a host name. */
+  /**
+   * Writes a hosts file that names the loopback address. Dubbo replaces a literal loopback address
+   * with the machine's own, but accepts a host name.
+   */
   @BeforeEach
-  void nameLoopback() throws IOException {
+  void writeHostsFile() throws IOException {
     Files.writeString(
         data.resolve("hosts"),
         "127.0.0.1 provider.test localhost " + InetAddress.getLocalHost().getHostName() + "\n");
@@ -72,7 +75,10 @@ class DubboIT {
     }
   }
 
-  /** Nacos also serves as Dubbo's configuration and metadata center. A consumer has port 0. */
+  /**
+   * Uses the Nacos API as Dubbo's registry, configuration center and metadata center. Consumers
+   * register with port 0.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"interface", "instance"})
   void consumersFindProvidersThroughNacos(String mode) throws Exception {

@@ -1,6 +1,9 @@
 package dev.muster.cluster;
 
-/** The service that is provided and consumed. Dubbo lists its 56 methods in one metadata value. */
+/**
+ * The Dubbo service under test. The empty methods bring it to 56, to test a long metadata value:
+ * Dubbo lists them all in one.
+ */
 public interface Greeter {
   /** Returns a greeting that names the provider. */
   String greet(String guest);

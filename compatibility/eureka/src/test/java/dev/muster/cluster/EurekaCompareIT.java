@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code muster compare eureka} against Netflix's server. */
+/** Checks that {@code muster compare eureka} finds the differences from Netflix's server. */
 class EurekaCompareIT {
   private static final MusterClient HTTP = new MusterClient(Duration.ofMinutes(1));
   private static final String INSTANCE =

@@ -26,7 +26,7 @@ record EurekaComparison(HttpClient http, String eureka, String muster) {
   private static final String JSON = "application/json";
   private static final String XML = "application/xml";
 
-  /** Server clocks and counters. Only their presence and type are compared. */
+  /** Fields that hold server timestamps and counters. Only their presence and type are compared. */
   private static final Set<String> VARIABLE =
       Set.of(
           "versions__delta",
@@ -141,7 +141,8 @@ record EurekaComparison(HttpClient http, String eureka, String muster) {
           send(eureka, request.method, request.path, request.body, JSON).statusCode(),
           send(muster, request.method, request.path, request.body, JSON).statusCode(),
           context);
-      // Eureka would serve "vips/shop" from a cache that a list of addresses does not invalidate.
+      // Skips "vips/shop": Eureka does not invalidate that cache entry for an instance with several
+      // VIP addresses.
       for (String path : List.of("apps", pick(random, instance, "instances/" + id, "svips/cart"))) {
         assertEquals(
             withoutIdleOverrides(read(eureka, path, JSON)), read(muster, path, JSON), context);
@@ -164,7 +165,8 @@ record EurekaComparison(HttpClient http, String eureka, String muster) {
   }
 
   /**
-   * Muster hides the override UP of an instance that is not up, because Stork would route to it.
+   * Rewrites Eureka's response to match Muster, which omits an UP override on an instance that is
+   * not up, because Stork would route to it.
    */
   private static String withoutIdleOverrides(String canonical) {
     return canonical.replaceAll(

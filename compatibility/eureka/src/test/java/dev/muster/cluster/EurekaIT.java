@@ -40,7 +40,7 @@ import org.springframework.cloud.netflix.eureka.serviceregistry.EurekaRegistrati
 import org.springframework.cloud.netflix.eureka.serviceregistry.EurekaServiceRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Unmodified Eureka clients against three nodes. */
+/** Runs unmodified Eureka clients against a three-node cluster. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EurekaIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -213,7 +213,7 @@ class EurekaIT {
 
     cluster.leader().kill();
     node = cluster.nodes().stream().filter(MusterProcess::isAlive).findAny().orElseThrow().uri();
-    // The replacement leaves the hash code unchanged.
+    // Swapping one instance for another leaves Eureka's registry hash code unchanged.
     register("new");
     REST.delete(node, SERVICES + "mail/instances/old").expect(200);
     awaitInstances(cart, "mail", "new");

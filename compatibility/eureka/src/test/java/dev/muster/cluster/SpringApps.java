@@ -8,7 +8,7 @@ import org.springframework.cloud.netflix.eureka.server.EnableEurekaServer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
-/** Spring Boot applications in the test JVM. */
+/** Starts Netflix's Eureka server and its clients as Spring Boot applications in the test JVM. */
 final class SpringApps {
   private SpringApps() {}
 

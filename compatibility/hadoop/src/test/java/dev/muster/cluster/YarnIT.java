@@ -58,7 +58,7 @@ class YarnIT {
     }
   }
 
-  /** Returns when the application is stored. */
+  /** Submits an application, and returns once the resource manager has stored it. */
   private static ApplicationId submit(YarnClient client) throws Exception {
     ApplicationSubmissionContext context =
         client.createApplication().getApplicationSubmissionContext();

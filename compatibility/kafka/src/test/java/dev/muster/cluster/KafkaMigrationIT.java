@@ -113,7 +113,7 @@ class KafkaMigrationIT {
     }
   }
 
-  /** Covers what Kafka does not: ACLs, and the paths that Muster treats specially. */
+  /** Creates znodes for cases that Kafka does not cover: ACLs, and Muster's reserved paths. */
   private static void writeOtherZnodes(String address) throws Exception {
     List<ACL> acl =
         Arrays.asList(

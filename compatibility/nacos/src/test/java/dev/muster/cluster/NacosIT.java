@@ -44,7 +44,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
-/** The Nacos client and Spring Cloud Alibaba, with tokens. The nacos2 module runs this with 2.x. */
+/**
+ * Runs the Nacos client and Spring Cloud Alibaba against a cluster that requires tokens. The nacos2
+ * module repeats these tests with the 2.x client.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NacosIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -256,7 +259,7 @@ class NacosIT {
     assertFalse(pushes.contains(List.<Integer>of()), pushes::toString);
   }
 
-  /** Creates clients until one picks this node. They choose at random. */
+  /** Creates clients until one connects to this node, since each picks a node at random. */
   private <T> T connectedTo(MusterProcess node, Callable<T> connect) {
     var client = new AtomicReference<T>();
     await(
@@ -269,7 +272,7 @@ class NacosIT {
     return client.get();
   }
 
-  /** Unlike {@link MusterCluster#leader}, this sends the token. */
+  /** Finds the leader. Unlike {@link MusterCluster#leader}, this sends the admin token. */
   private static MusterProcess leader() {
     var leader = new AtomicReference<MusterProcess>();
     await(

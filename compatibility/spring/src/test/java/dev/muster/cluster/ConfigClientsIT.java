@@ -48,7 +48,10 @@ import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.yaml.snakeyaml.Yaml;
 
-/** Unmodified Spring Cloud Config and Apollo clients, and the real Config Server for comparison. */
+/**
+ * Runs unmodified Spring Cloud Config and Apollo clients against Muster, and compares its responses
+ * with the real Config Server's.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConfigClientsIT {
   private static final Path REPOSITORY = Path.of("src/test/resources/repository");
@@ -272,10 +275,10 @@ class ConfigClientsIT {
     post("/decrypt", encrypted, "text/plain", muster.createToken("tenant", "tenant")).expect(403);
   }
 
-  private static Response post(String path, String body, String type, String as)
+  private static Response post(String path, String body, String type, String callerToken)
       throws IOException {
     return HTTP.send(
-        muster.uri(), "POST", "/spring" + path, body, "Content-Type", type, "X-Config-Token", as);
+        muster.uri(), "POST", "/spring" + path, body, "Content-Type", type, "X-Config-Token", callerToken);
   }
 
   /** The application finds Muster through Eureka, and knows nothing about rollouts. */
@@ -514,7 +517,8 @@ class ConfigClientsIT {
   }
 
   /**
-   * The client retries a random node with exponential backoff, and may pick a dead one repeatedly.
+   * Waits for a value. The timeout is long because the Apollo client retries a random node with
+   * exponential backoff, and may pick a dead one repeatedly.
    */
   private static void awaitValue(Config config, String key, String value) {
     Await.until(

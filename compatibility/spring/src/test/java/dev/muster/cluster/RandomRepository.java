@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** A seeded configuration repository that Config Server accepts, with changes and requests. */
+/**
+ * Generates, from a seed, a repository that Config Server accepts, changes to it, and the
+ * applications and profiles to request.
+ */
 final class RandomRepository {
   private static final List<String> FOLDERS =
       List.of(
@@ -76,7 +79,7 @@ final class RandomRepository {
   private final Map<String, String> files = new TreeMap<>();
   private int serial;
 
-  /** Takes ciphertexts to use as values. */
+  /** Generates the initial files. {@code encrypted} supplies the {@code {cipher}} values. */
   RandomRepository(long seed, List<String> encrypted) {
     this.random = new Random(seed);
     this.encrypted = encrypted;

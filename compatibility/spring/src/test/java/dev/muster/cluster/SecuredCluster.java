@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** Three nodes that require tokens, and an administrator's access to them. */
+/** Runs three nodes that require tokens, and sends requests to them as the administrator. */
 final class SecuredCluster implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofMinutes(1);
   static final MusterClient HTTP = new MusterClient(TIMEOUT);
@@ -79,7 +79,7 @@ final class SecuredCluster implements AutoCloseable {
     admin("PUT", NAMESPACE + "/configs/" + item, content);
   }
 
-  /** Imports files as the migration page does, and creates the namespace if necessary. */
+  /** Imports files as the migration guide does, and creates the namespace if necessary. */
   void mirror(String namespace, Map<String, String> files) throws Exception {
     var archive = new ByteArrayOutputStream();
     try (var zip = new ZipOutputStream(archive)) {

@@ -21,7 +21,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.EnumerablePropertySource;
 
-/** {@code muster compare spring} against the real Config Server and its real client. */
+/** Checks {@code muster compare spring} against the real Config Server and its real client. */
 class SpringCompareIT {
   private static final MusterClient HTTP = new MusterClient(Duration.ofMinutes(1));
 
@@ -107,7 +107,7 @@ class SpringCompareIT {
           reported.put(each.path("key").asText(), each.path("old").asText());
         }
       }
-      // The client has consumed these by the time that the application starts.
+      // The client has already consumed the activation keys when the application starts.
       Map<String, String> expected = realClient(profiles);
       expected.keySet().removeIf(key -> key.startsWith("spring.config.activate."));
       assertEquals(expected, reported, profiles);

@@ -12,7 +12,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 
-/** What a Config Server delivered, in forms that can be compared. No key is left out. */
+/** Converts a Config Server's responses to comparable forms, without dropping any key. */
 final class SpringValues {
   private SpringValues() {}
 
