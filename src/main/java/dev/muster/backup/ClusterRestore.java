@@ -19,7 +19,10 @@ import java.util.concurrent.TimeUnit;
  * second, and it stays below 2^53 until the year 2255.
  */
 public final class ClusterRestore {
-  /** Leaves 55 years of revisions that a JavaScript number represents exactly. */
+  /**
+   * A later clock is rejected. This leaves 55 years of revisions that JavaScript represents
+   * exactly.
+   */
   private static final Instant LATEST = Instant.parse("2200-01-01T00:00:00Z");
 
   private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(1);
@@ -36,7 +39,7 @@ public final class ClusterRestore {
    */
   public static long restore(Backup backup, Path dataDirectory)
       throws IOException, InterruptedException {
-    // Waiting for the next second ensures that consecutive restores never share one.
+    // // Wait for the next second, so that consecutive restores get different first revisions.
     Instant now = Instant.now();
     Instant next = now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
     Thread.sleep(Duration.between(now, next).toMillis() + 1);

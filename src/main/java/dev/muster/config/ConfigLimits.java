@@ -61,7 +61,7 @@ public final class ConfigLimits {
   public static final long ROLLOUT_WAIT_MILLIS_MAX = 30L * 86_400_000;
   public static final int ROLLOUT_REASON_CHARS_MAX = 512;
 
-  /** The most client failures that a rollout can be set to tolerate. */
+  /** The highest value that a rollout's {@code failuresMax} can have. */
   public static final int ROLLOUT_FAILURES_MAX = 10_000;
 
   public static final int REPORT_REASON_CHARS_MAX = 256;
@@ -72,10 +72,10 @@ public final class ConfigLimits {
   /** How much longer a record may be retained after its page is merged with others. */
   public static final long DELIVERY_MERGE_WINDOW_MILLIS = DELIVERY_RETENTION_MILLIS / 8;
 
-  /** The revisions of an item that are reported for one client. */
+  /** The number of an item's revisions that are listed for one client, newest first. */
   public static final int DELIVERIES_PER_CLIENT_MAX = 5;
 
-  /** The records of one item on one node. Beyond this, records of older revisions are dropped. */
+  /** The size of one item's delivery records on one node. Beyond it, old records are dropped. */
   public static final int DELIVERIES_BYTES_MAX = 2 << 20;
 
   /** All delivery records together may use the data budget divided by this number. */
@@ -83,12 +83,12 @@ public final class ConfigLimits {
 
   public static final int DELIVERY_PAGES_MAX = 32;
 
-  /** A larger page is not merged with others. */
+  /** A page of delivery records that exceeds this size is not merged with others. */
   public static final int DELIVERY_PAGE_BYTES = 48 << 10;
 
   public static final int DELIVERY_BATCH_MAX = 500;
 
-  /** The unwritten records on each node. Further records are dropped. */
+  /** The delivery records that a node queues for writing. Further records are dropped. */
   public static final int PENDING_DELIVERIES_MAX = 100_000;
 
   /** The recent records that each node caches, so that a repeated read is not recorded twice. */

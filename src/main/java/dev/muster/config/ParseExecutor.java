@@ -16,9 +16,7 @@ public final class ParseExecutor {
     return bytes > ConfigLimits.INLINE_PARSE_BYTES_MAX;
   }
 
-  /**
-   * Runs the work on a worker if it is large. Otherwise the returned future is already complete.
-   */
+  /** Runs the work on a worker if {@code large} is set, and otherwise on the calling thread. */
   public static <T> CompletableFuture<T> run(boolean large, Supplier<T> work) {
     if (large) {
       return CompletableFuture.supplyAsync(work, Infrastructure.getDefaultWorkerPool());

@@ -4,8 +4,8 @@ import dev.muster.config.WriteResult.Rejected;
 import dev.muster.error.MusterException;
 
 /**
- * Thrown while a write is planned, to reject it. The write's caller receives the rejection as a
- * result. The result is not itself an exception, because Mutiny treats such an item as a failure
+ * Thrown while a write is planned, to reject it. The write's caller receives a {@link Rejected}
+ * result instead. That is not an exception, because Mutiny treats an emitted exception as a failure
  * when a later stage throws.
  */
 public final class RejectedWriteException extends MusterException {

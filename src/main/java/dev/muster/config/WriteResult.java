@@ -33,7 +33,7 @@ public sealed interface WriteResult {
   /** The change request with this number was created or updated at this store revision. */
   record RequestUpdated(long revision, long number, Stat stat) implements WriteResult {}
 
-  /** The write was rejected and nothing changed. The members are machine-readable details. */
+  /** The write was rejected and nothing changed. {@code members} are extra fields of the error. */
   record Rejected(ErrorCode code, String detail, Map<String, Object> members)
       implements WriteResult {
     public Rejected(ErrorCode code, String detail) {

@@ -50,12 +50,10 @@ public interface ItemEdit {
     return false;
   }
 
-  /** Returns additional guards for the transaction. */
   default List<Guard> guards() {
     return List.of();
   }
 
-  /** Returns additional changes for the same transaction. */
   default List<Change> changes() {
     return List.of();
   }
@@ -84,7 +82,6 @@ public interface ItemEdit {
       long origin,
       Validation validation,
       boolean inPlace) {
-    /** Returns a copy with the encrypted content. */
     NewVersion withContent(Content encrypted) {
       return new NewVersion(encrypted, metadata, action, origin, validation, inPlace);
     }

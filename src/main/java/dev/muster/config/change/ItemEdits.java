@@ -118,7 +118,7 @@ public final class ItemEdits {
     };
   }
 
-  /** Applies a JSON merge patch. */
+  /** Applies a JSON merge patch to the document at {@code line}. */
   static ItemEdit patch(
       Publisher publisher, String namespace, String name, byte[] patch, int line) {
     return new PartialEdit(
@@ -130,7 +130,6 @@ public final class ItemEdits {
         documents -> Optional.of(MergePatch.apply(documents.at(line), patch)));
   }
 
-  /** Sets one property. */
   public static ItemEdit setProperty(
       Publisher publisher, String namespace, String name, String key, String value, int line) {
     return new PartialEdit(
@@ -145,7 +144,6 @@ public final class ItemEdits {
         });
   }
 
-  /** Removes one property. */
   public static ItemEdit removeProperty(
       Publisher publisher, String namespace, String name, String key, int line) {
     return new PartialEdit(

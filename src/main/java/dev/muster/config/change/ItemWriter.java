@@ -57,7 +57,7 @@ public class ItemWriter {
     this.publisher = publisher;
   }
 
-  /** Returns a copy that writes through another store, such as a fenced one. */
+  /** Returns a copy that writes through another store, such as one tied to a leader term. */
   public ItemWriter withStore(ReplicatedStore other) {
     return new ItemWriter(other, publisher.withStore(other));
   }
@@ -295,7 +295,6 @@ public class ItemWriter {
         .allMatch(child -> changes.contains(new Change.Delete(path.child(child))));
   }
 
-  /** Deletes the ancestor folders that become empty. */
   private static void deleteEmptyFolders(
       State state, Path deleted, List<Guard> guards, List<Change> changes) {
     for (int depth = deleted.depth() - 1; depth > 2; depth--) {

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes a rollout's content as the item's. The precondition applies to the rollout, and {@code
- * automatic} is null for a manual promotion.
+ * The edit that promotes a rollout by publishing its canary as the item's content. The precondition
+ * applies to the rollout, and {@code automatic} is null for a manual promotion.
  */
 record Promotion(
     String namespace,

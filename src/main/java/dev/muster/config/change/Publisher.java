@@ -283,7 +283,7 @@ public final class Publisher {
                     state, request.namespace, request.item, plaintext.content(), guards, changes))
             : plaintext;
     if (Rollouts.find(state, request.namespace, request.item)
-        != null) { // Publishing ends the rollout.
+        != null) {
       changes.add(new Change.DeleteSubtree(Rollouts.path(request.namespace, request.item)));
     }
     changes.addAll(request.edit.changes());

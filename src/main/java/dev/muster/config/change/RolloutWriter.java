@@ -53,7 +53,7 @@ public class RolloutWriter {
     this.publisher = publisher;
   }
 
-  /** Returns a copy that writes through another store, such as a fenced one. */
+  /** Returns a copy that writes through another store, such as one tied to a leader term. */
   public RolloutWriter withStore(ReplicatedStore other) {
     return new RolloutWriter(other, publisher.withStore(other));
   }
@@ -163,8 +163,8 @@ public class RolloutWriter {
   }
 
   /**
-   * Promotes automatically, provided that the rollout is unchanged and the fence holds. The changes
-   * are added to the same transaction.
+   * Promotes automatically, provided that the rollout is unchanged and the {@code fence} on the
+   * leader's term holds. The changes are added to the same transaction.
    */
   public CompletableFuture<WriteResult> promote(
       String namespace, Rollout rollout, Guard fence, List<Change> changes) {

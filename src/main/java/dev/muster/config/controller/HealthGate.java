@@ -19,10 +19,9 @@ public final class HealthGate {
 
   private HealthGate() {}
 
-  /** A registered instance. The time is null unless the instance is critical. */
+  /** A registered instance. {@code criticalSinceMillis} is null unless its health is critical. */
   public record InstanceHealth(String id, String address, @Nullable Long criticalSinceMillis) {}
 
-  /** Lists a service's instances. */
   @FunctionalInterface
   public interface Registry {
     List<InstanceHealth> instances(State state, String namespace, String service);
@@ -31,8 +30,8 @@ public final class HealthGate {
   /**
    * The health of a rollout's canary instances.
    *
-   * @param failed the ids of those that turned critical during the rollout and stayed so
-   * @param settling whether one turned critical too recently to tell
+   * @param failed the ids of the instances that turned critical during the rollout and stayed so
+   * @param settling whether an instance has been critical for less than {@link #SETTLE_MILLIS}
    * @param absent whether clients received the canary, but no healthy instance runs it
    */
   record Assessment(List<String> failed, boolean settling, boolean absent) {

@@ -204,7 +204,7 @@ public final class RolloutProgress implements LeaderTask {
         Rollouts.path(namespace, rollout.item()), plan.addTo(TreePMap.empty()));
   }
 
-  /** Applies a step when the data budget is full, and writes its audit event to the journal. */
+  /** Applies a step when the data budget is full. Its audit event goes to {@code auditLog} only. */
   private CompletableFuture<Reply> updateOverBudget(
       List<Guard> guards, Change change, AuditedOperation auditEvent) {
     return store

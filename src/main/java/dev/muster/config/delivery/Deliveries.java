@@ -216,7 +216,6 @@ public final class Deliveries {
     return pages.stat().createdRevision() > namespace.stat().createdRevision();
   }
 
-  /** Encodes records as a page. */
   static String encode(Collection<DeliveryRecord> records) {
     return records.stream().map(record -> record.encode() + '\n').collect(Collectors.joining());
   }

@@ -30,11 +30,13 @@ import org.pcollections.TreePMap;
 
 /**
  * Appends pages to this node's own part of {@link Deliveries}. Pages are merged as they accumulate,
- * so that each record is written only a few times. Read permission is enough to cause records, so
- * they are limited to their own fraction of the data budget.
+ * so that each record is written only a few times. Any client that may read an item creates
+ * records, so they are limited to their own fraction of the data budget.
  */
 final class DeliveryPages {
-  /** Shrinking reads all records of an item, so it frees enough for many more writes. */
+  /**
+   * How much {@link #shrinkPages} frees. It reads all records of an item, so it must run rarely.
+   */
   private static final int SHRINK_BYTES = ConfigLimits.DELIVERIES_BYTES_MAX / 16;
 
   /** Keeps the transaction within its size limit. */

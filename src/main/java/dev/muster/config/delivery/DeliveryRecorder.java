@@ -53,7 +53,7 @@ public final class DeliveryRecorder implements AutoCloseable {
     void run(Runnable task, long delayMillis);
   }
 
-  /** Replaces a client's failure reason. */
+  /** Stored instead of a client's failure reason if the item is or was secret. */
   private static final String REDACTED_REASON =
       "The reason is not stored because it may contain a secret.";
 
@@ -142,7 +142,7 @@ public final class DeliveryRecorder implements AutoCloseable {
     private boolean isWriting;
   }
 
-  /** Records that a revision was sent to a client that reported having {@code previous}, or 0. */
+  /** Records that a revision was sent. {@code previous} is the one that the client had, or 0. */
   public void recordSent(
       String namespace, String item, String client, long previous, long revision) {
     Recipient recipient = new Recipient(new Item(namespace, item), client);
@@ -274,7 +274,6 @@ public final class DeliveryRecorder implements AutoCloseable {
     return new UnavailableException(UnavailableException.Outcome.NOT_DONE, reason);
   }
 
-  /** Returns the number of unwritten records. */
   public synchronized int pendingCount() {
     return pendingCount;
   }

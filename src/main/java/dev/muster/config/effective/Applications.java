@@ -97,7 +97,7 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
     SortedSet<String> shared = new TreeSet<>();
     Map<String, SortedSet<String>> profiles = new HashMap<>(Map.of("", shared));
     SortedMap<String, SortedSet<String>> items = new TreeMap<>();
-    // order-service-prod.yml shows that order-service.yml is not a profile of order.yml.
+    // // order-service-prod.yml implies an app order-service, not a profile "service" of order.
     Set<String> known = new HashSet<>();
     for (File file : files) {
       String app = guessApp(file.name, Set.of(), Set.of());

@@ -102,7 +102,7 @@ public class EffectiveConfigs {
     return Applications.find(state, namespace, "", parsed::get);
   }
 
-  /** Returns a check of the configurations that use the written or deleted items. */
+  /** Returns a check that finds the configurations that the written or deleted items break. */
   public PublishCheck check(
       State state, String namespace, Set<String> written, Predicate<String> mayReveal) {
     return new PublishCheck(

@@ -48,16 +48,19 @@ public final class KeySearch {
 
   private record Item(String name, Node node, ParsedItem parsed) {}
 
-  /** A definition of a key. Its name, like that of {@link User}, is an OpenAPI schema name. */
+  /** A definition of a key. The type's name is released as an OpenAPI schema. */
   public record Place(String item, int line, String value, long revision) {}
 
   /**
-   * A property that references the key literally. Keys built from other references are not
-   * detected.
+   * A property that references the key literally, not through a key built from other references.
+   * The type's name is released as an OpenAPI schema.
    */
   public record User(String key, String item, int line, String value) {}
 
-  /** A configuration that defines or references the key, for clients without labels. */
+  /**
+   * A configuration, for clients without labels, that defines or references the key. {@code
+   * through} lists the keys that depend on it; {@code problem} is why it cannot be computed.
+   */
   public record AffectedApplication(
       String app,
       @Nullable String profile,
@@ -74,10 +77,9 @@ public final class KeySearch {
       List<AffectedApplication> affected,
       boolean truncated) {}
 
-  /** A key and the items that define it. */
   public record Key(String key, List<String> items) {}
 
-  /** A page of keys. {@code more} is true if another page follows. */
+  /** A page of keys. {@code truncated} is true if a limit cut the search short. */
   public record Page(List<Key> keys, boolean more, boolean truncated) {}
 
   KeySearch(State state, String namespace, EffectiveConfigs configs, ParsedItemCache parsed) {

@@ -67,7 +67,7 @@ public final class PublishCheck {
     this.written = written;
     this.mayReveal = mayReveal;
     this.inlineReader = inlineReader;
-    // A large item may not fit the cache, and every client that is tried reads it again.
+    // // Memoize the written item: it may not fit the cache, and each client below reads it again.
     this.reader =
         written.size() > 1
             ? reader

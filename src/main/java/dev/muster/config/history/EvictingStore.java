@@ -22,7 +22,7 @@ public final class EvictingStore extends ForwardingStore {
   /** Above this percentage of the capacity, publications wait. The rest is left to other writes. */
   private static final int WAIT_PERCENT = 95;
 
-  /** Concurrent writers can take the space that an eviction has freed. */
+  /** The attempts per publication. Concurrent writers can take the space that an eviction freed. */
   private static final int ATTEMPTS_MAX = 16;
 
   private final HistoryEviction eviction;
@@ -73,7 +73,9 @@ public final class EvictingStore extends ForwardingStore {
             });
   }
 
-  /** Submits a publication, and again after a rejection if history has changed since. */
+  /**
+   * Submits a publication. If the data budget is full, evicts history and retries if any changed.
+   */
   private CompletableFuture<Applied> publish(Command.Transact transaction, int attempts) {
     long revision = HistoryEviction.revision(local());
     return super.propose(transaction)

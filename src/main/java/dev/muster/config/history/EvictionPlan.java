@@ -16,14 +16,11 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Chooses the history that a nearly full cluster gives up, in this order:
+ * Chooses which history to evict when the cluster is nearly full, in this order:
  *
- * <ol>
- *   <li>the histories of deleted items, earliest deletion first;
- *   <li>superseded releases, longest history first, so that a busy item cannot displace the few
- *       releases of a quiet one;
- *   <li>the histories of deleted secrets, which keep an item secret if it is created again.
- * </ol>
+ * <ol> <li>the histories of deleted items, earliest deletion first; <li>superseded releases,
+ * longest history first, so that a busy item cannot displace the few releases of a quiet one;
+ * <li>the histories of deleted secrets, which keep an item secret if it is created again. </ol>
  *
  * <p>The current release of an existing item is never evicted.
  */

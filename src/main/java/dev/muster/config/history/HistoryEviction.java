@@ -46,8 +46,8 @@ final class HistoryEviction {
   private long nextLogMillis;
 
   /**
-   * The result of a scan, from which later ones are predicted. Current releases take about as much
-   * space as their items, so evictable history changes as {@link #surplusBytes} does.
+   * A scan's result, used to estimate the evictable bytes without another scan. They change as
+   * {@link #surplusBytes} does, because current releases take about as much space as their items.
    */
   private record Scan(long revision, long surplusBytes, long evictableBytes) {}
 
@@ -135,7 +135,7 @@ final class HistoryEviction {
     return commands;
   }
 
-  /** Submits the commands in batches. A rejected one has lost to a concurrent write. */
+  /** Submits the commands in batches. A rejection only means that a concurrent write came first. */
   private CompletableFuture<Void> submit(List<Command.Transact> commands, int from) {
     if (from == commands.size()) {
       return CompletableFuture.completedFuture(null);

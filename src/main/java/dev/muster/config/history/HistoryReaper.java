@@ -54,7 +54,7 @@ public final class HistoryReaper implements LeaderTask {
   private String history = "";
   private int scanned;
 
-  /** The namespaces' revision when no deleted namespace had histories left. */
+  /** The revision of the namespace list at the last check that found no orphaned histories. */
   private long cleanRevision;
 
   /** Creates the task with the clock that log entries are stamped with. */

@@ -146,7 +146,7 @@ public final class RecentChanges {
         .toList();
   }
 
-  /** A position in one item's history. Advancing {@code older} invalidates this head. */
+  /** A cursor in one item's history, for a k-way merge. Advancing {@code older} invalidates it. */
   private record Head(
       Position position, String name, Node release, Iterator<Map.Entry<String, Node>> older)
       implements Comparable<Head> {

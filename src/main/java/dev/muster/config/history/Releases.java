@@ -210,7 +210,6 @@ public final class Releases {
             path.child(PREFIX), content, attributes, NodeLifetime.persistent(), true));
   }
 
-  /** Adds the author and message to the attributes. */
   public static PSortedMap<String, String> with(
       PSortedMap<String, String> attributes, Publication publication) {
     return with(with(attributes, AUTHOR, publication.author()), MESSAGE, publication.message());

@@ -46,12 +46,13 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
               + TOKEN
               + "|\"[\\x20\\x21\\x23-\\x5B\\x5D-\\x7E]{0,127}\")){0,8}");
 
-  /** A {@code .conf} name other than a layer's. It may be HOCON, or belong to nginx or Redis. */
+  /**
+   * Matches {@code .conf} files not named {@code application*}, which need not be HOCON (nginx).
+   */
   private static final Pattern GENERIC_CONF = Pattern.compile("(?!application[-+.]).*\\.(?i:conf)");
 
   private static final Pattern BLANK = Pattern.compile("\\uFEFF?[ \\t\\r\\n]*");
 
-  /** Creates unencrypted content. */
   public Content(String type, Bytes data) {
     this(type, data, false);
   }
@@ -89,7 +90,6 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
         Configs.contentType(item), item.data(), ItemMetadata.isSecret(item.attributes()));
   }
 
-  /** Returns a copy with the encrypted or decrypted data. */
   public Content withData(Bytes otherData, boolean encrypted) {
     return new Content(type, otherData, encrypted);
   }

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * A namespace's required approvals and freeze windows, stored as attributes of its node. {@link
- * #enforce} checks them on every transaction, based on the paths that it changes.
+ * A namespace's review policy: its required approvals and freeze windows, stored as attributes of
+ * its node. {@link #enforce} checks every transaction, based on the paths that it changes.
  *
  * @param approvals how many a {@link ChangeRequest} needs; 0 allows direct publishing
  */
@@ -101,7 +101,6 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     }
   }
 
-  /** Reads the rule from a namespace's node. */
   public static ChangeRule of(Node namespace) {
     PSortedMap<String, String> attributes = namespace.attributes();
     return new ChangeRule(

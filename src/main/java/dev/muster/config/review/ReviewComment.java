@@ -8,8 +8,8 @@ import dev.muster.store.core.Node;
 import java.util.List;
 
 /**
- * A comment on a change request. Comments are stored as JSON lines in the data of the request's
- * node, which members without comment support preserve. They would read child nodes as items.
+ * A comment on a change request. Comments are JSON lines in the data of the request's node, because
+ * older members preserve that data but would read child nodes as items.
  *
  * @param version the version of the request that the comment refers to
  * @param action {@code comment}, {@code approve}, {@code unapprove} or {@code reject}

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * resumes may see one again but never misses one.
  */
 public final class CanaryFeed implements ChangeFeed {
-  /** The client may or may not have a canary from an earlier connection. */
+  /** Marks an item for which the client may still have a canary from an earlier connection. */
   private static final long UNKNOWN = -1;
 
   private final ReplicatedStore store;
@@ -38,7 +38,7 @@ public final class CanaryFeed implements ChangeFeed {
   /** The revision of each canary that the client has, by item. */
   private final Map<String, Long> sent = new HashMap<>();
 
-  /** How far the rollout changes before this connection have been read; negative when done. */
+  /** The revision up to which missed rollout changes have been replayed; negative when done. */
   private long replayed;
 
   private long reconciled;

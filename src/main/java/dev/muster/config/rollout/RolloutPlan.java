@@ -14,9 +14,9 @@ import org.pcollections.PSortedMap;
  * A rollout's audience and schedule. Immutable.
  *
  * @param failuresMax how many clients may report a failure; one more halts the rollout
- * @param service the service that the health gate watches; empty for none
+ * @param service the service whose unhealthy instances halt the rollout; empty for none
  * @param reason the human-readable reason for a pause or halt; may be empty
- * @param approvals those of the {@code ChangeRequest} that started it, valid for all its steps
+ * @param approvals the approval count of the change request that started it, valid for all steps
  */
 public record RolloutPlan(
     Audience audience,
@@ -50,7 +50,6 @@ public record RolloutPlan(
         "rollout.failures", failuresMax, 0, ConfigLimits.ROLLOUT_FAILURES_MAX, "clients");
   }
 
-  /** Creates a running plan. */
   public static RolloutPlan of(Audience audience, RolloutSteps steps, int failuresMax) {
     return new RolloutPlan(audience, steps, failuresMax, "", RolloutStatus.RUNNING, "", 0);
   }
@@ -81,7 +80,7 @@ public record RolloutPlan(
     return new RolloutPlan(audience, steps, failuresMax, service, status, reason, count);
   }
 
-  /** Carries over approvals only if the audience, steps and safeguards are unchanged. */
+  /** Returns this plan with the previous one's approvals, or none if any setting differs. */
   public RolloutPlan replacing(RolloutPlan before) {
 
     return approvedBy(hasSameSettings(before) ? before.approvals : 0);

@@ -28,7 +28,6 @@ import org.pcollections.TreePMap;
  * makes its secrets unreadable.
  */
 public final class DataKeys {
-  /** The parent of all namespaces' data keys. */
   public static final Path ALL = Path.of("/muster/secrets");
 
   /** A data key is rotated after this age. */

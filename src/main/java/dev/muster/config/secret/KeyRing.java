@@ -28,7 +28,7 @@ public final class KeyRing implements MasterKeys {
 
   private static final String CONFIG_HINT = "Set muster.secrets.key-file or muster.secrets.keys";
 
-  /** Replaces the key material of a key that the key command manages. */
+  /** Written instead of the key material if the key command manages the key. */
   private static final String COMMAND = "command";
 
   private final Supplier<String> text;

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks that this node has the master keys that the stored secrets need. */
 public final class MasterKeyCheck {
-  /** Each failure can take as long as the key command's timeout. */
+  /**
+   * The check stops after this many failures, since each can take the key command's full timeout.
+   */
   private static final int FAILURES_MAX = 2;
 
   private final MasterKeys masterKeys;

@@ -54,7 +54,7 @@ public record Bundle(
     return new Bundle(items, List.copyOf(secrets), List.of(), List.of(), "namespace " + namespace);
   }
 
-  /** Returns the same items inside a folder, or unchanged if the folder is empty. */
+  /** Returns the same items moved into a folder, or this bundle if the folder name is empty. */
   public Bundle under(String folder) {
     if (folder.isEmpty()) {
       return this;

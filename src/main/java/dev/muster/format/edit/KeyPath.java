@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of looking up a dotted key in a tree whose names may contain dots. As in {@code
- * PropertyView}, the later of two spellings wins.
+ * The result of looking up a dotted key in a tree whose names may contain dots. If the key exists
+ * in both nested and dotted form, the later one wins, as in {@code PropertyView}.
  *
  * @param steps the member names and list indexes that were followed from the root
  * @param last the deepest value that was reached

@@ -82,7 +82,7 @@ public final class PropertyText {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Nests like {@link #yaml}. Numbers must be in JSON's syntax. */
+  /** Writes JSON that is nested like {@link #yaml}. Numbers must be in JSON's syntax. */
   public static byte[] nestedJson(SortedMap<String, Property> properties) {
     return Emitter.json(nest(properties)).getBytes(StandardCharsets.UTF_8);
   }

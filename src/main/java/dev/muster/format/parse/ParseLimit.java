@@ -5,7 +5,9 @@ import dev.muster.store.memory.Heap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/** Bounds the memory of concurrent parsing. Large texts are parsed on workers, which wait here. */
+/**
+ * Limits the total length of the texts being parsed at once, to bound memory. Callers may block.
+ */
 final class ParseLimit {
   /** Shorter texts never wait, because event loops parse them. */
   private static final int EXEMPT_CHARS = 32 << 10;

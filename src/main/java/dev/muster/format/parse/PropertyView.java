@@ -66,8 +66,8 @@ public final class PropertyView {
 
   /**
    * Returns the same properties as {@link #of}, by the keys that an application looks up. These
-   * differ in YAML only: {@code ~} stands for its parent key, a name keeps its leading zeros, and a
-   * quoted name with dots keeps its quotes below {@code quarkus.*}, as in {@code
+   * differ in YAML only: the key {@code ~} stands for its parent, a name keeps its leading zeros,
+   * and a quoted name with dots keeps its quotes below {@code quarkus.*}, as in {@code
    * quarkus.log.category."io.vertx".level}.
    */
   public static Map<String, Property> byEffectiveKey(Document document) {

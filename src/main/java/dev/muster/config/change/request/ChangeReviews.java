@@ -124,7 +124,9 @@ public class ChangeReviews {
     }
   }
 
-  /** Drops a comment that does not fit, so that a flood of comments cannot block a reviewer. */
+  /**
+   * Plans an approval update. A comment that does not fit is dropped, so it cannot block a review.
+   */
   private static PlannedWrite setApprovals(
       String namespace,
       ChangeRequest request,

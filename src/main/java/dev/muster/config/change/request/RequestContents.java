@@ -64,7 +64,8 @@ final class RequestContents {
   }
 
   /**
-   * Checks that the content and the item agree on being secret, as a rollout keeps the metadata.
+   * Checks that the content and the item are both secret or both plain: a rollout cannot change
+   * that.
    */
   private static @Nullable Rejected checkSecretFlag(State state, String namespace, Item item) {
     Node current = Configs.find(state, namespace, item.name());

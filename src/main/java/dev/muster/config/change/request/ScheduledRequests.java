@@ -216,7 +216,6 @@ public final class ScheduledRequests implements LeaderTask {
         });
   }
 
-  /** Returns the audit event of a scheduled publication. */
   private static AuditedOperation auditEvent(
       Scheduled due, ChangeRequest request, Map<String, String> extraFacts) {
     Map<String, String> facts = new HashMap<>(extraFacts);

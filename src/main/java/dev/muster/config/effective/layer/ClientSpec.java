@@ -9,15 +9,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client properties that select an effective configuration.
+ * Describes the client that an effective configuration is computed for.
  *
  * @param app the application's name; it need not have items of its own
  * @param profiles the requested profiles; a later one overrides an earlier one
  * @param labels the client's labels, which select variants
- * @param items additional layers below the application's; a name that ends in {@code ?} is optional
+ * @param items additional layers that the application's override; a trailing {@code ?} means
+ *     optional
  * @param extensions the file extensions of the application's layers, lowest precedence first
- * @param sharedApps other applications whose files apply below this one's, lowest precedence first
- * @param configServer null for Muster's own rules
+ * @param sharedApps other applications whose files this one overrides, lowest precedence first
+ * @param configServer Spring Cloud Config Server's rules; null for Muster's own
  */
 public record ClientSpec(
     String namespace,

@@ -4,10 +4,10 @@ import dev.muster.config.secret.TextCipher;
 import java.util.List;
 
 /**
- * Selects the rules of Spring Cloud Config Server for a client, instead of Muster's own.
+ * Makes a client's layer search follow Spring Cloud Config Server's rules instead of Muster's.
  *
- * @param searchPaths the folders to search after the root, lowest first; may contain {@code *} and
- *     {@code **}
+ * @param searchPaths the folders to search after the root, lowest precedence first; may contain
+ *     {@code *} and {@code **}
  * @param cipher decrypts the {@code {cipher}} values
  */
 public record ConfigServerRules(List<String> searchPaths, TextCipher cipher) {

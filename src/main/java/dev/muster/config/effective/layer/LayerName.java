@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A possible layer's name, {@code folder/base+variant.extension}. The root folder is "". */
+/**
+ * The folder and base name of a potential layer {@code folder/base+variant.extension}. The root
+ * folder is "".
+ */
 public record LayerName(String folder, String base) {
   public static final String DEFAULTS = "application";
 
@@ -39,7 +42,9 @@ public record LayerName(String folder, String base) {
     return new LayerName(folder, base + "-" + profile);
   }
 
-  /** Returns the profile if the base is {@code name-profile}, "" if it is the name, else null. */
+  /**
+   * Returns the profile if the base is {@code name-profile}, "" if it is {@code name}, else null.
+   */
   public @Nullable String profileAfter(String name) {
     if (base.equals(name)) {
       return "";

@@ -22,7 +22,10 @@ public record Layers(
     long revision,
     ConfigSize size) {
 
-  /** An item or document that does not apply. */
+  /**
+   * An item or document that does not apply. {@code withheld} marks a secret that the caller may
+   * not reveal, and {@code optIn} an item that needs the namespace setting {@code appNamedLayers}.
+   */
   public record Ignored(
       String item, String reason, @Nullable Boolean withheld, @Nullable Boolean optIn) {
     public static Ignored because(String item, String reason) {
@@ -51,7 +54,6 @@ public record Layers(
     return revisions;
   }
 
-  /** Returns the same layers, listing only some of the ignored items. */
   public Layers filterIgnored(Predicate<String> isVisible) {
     return new Layers(
         layers,
@@ -61,7 +63,7 @@ public record Layers(
         size);
   }
 
-  /** Returns the same layers, also depending on a change at the given revision. */
+  /** Returns a copy whose revision is at least the given one. */
   public Layers dependingOn(long other) {
     return new Layers(layers, ignored, profiles, Math.max(revision, other), size);
   }

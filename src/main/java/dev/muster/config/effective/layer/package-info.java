@@ -1,4 +1,4 @@
-/** The types that all steps share: the client, its layers, the limits and the error. */
+/** The types that parsing, layer search and merging share. */
 @NullMarked
 package dev.muster.config.effective.layer;
 

@@ -74,7 +74,7 @@ public record ParsedItem(List<Section> sections, @Nullable Problem error, Config
     sections.forEach(section -> section.properties().forEach(action));
   }
 
-  /** Returns the position of one of this item's sections, or 0 for a placeholder. */
+  /** Returns the position of one of this item's sections, or 0 for {@link Section#EMPTY}. */
   public int indexOf(Section section) {
     return IntStream.range(0, sections.size())
         .filter(i -> sections.get(i) == section)

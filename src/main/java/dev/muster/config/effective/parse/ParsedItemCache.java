@@ -89,7 +89,6 @@ public final class ParsedItemCache {
     return forSpring ? SpringItems.parse(item, content) : ParsedItem.of(item, content);
   }
 
-  /** Returns the cached item, or null. */
   @Nullable ParsedItem getIfCached(String item, Node node) {
     return cache.getIfPresent(Key.of(item, node, forSpring));
   }

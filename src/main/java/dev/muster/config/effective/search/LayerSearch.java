@@ -112,7 +112,7 @@ public final class LayerSearch {
     }
     dependOn(folder.stat().childrenRevision());
     List<String> extensions = name.extensions(client.extensions());
-    // A Nacos data ID may have a type instead of an extension.
+    // // A Nacos data ID may be the bare application name, with only a content type for its format.
     boolean mayBeBare =
         name.equals(new LayerName("", client.app()))
             && !name.base().equals(LayerName.DEFAULTS)

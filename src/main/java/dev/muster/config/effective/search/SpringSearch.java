@@ -59,7 +59,7 @@ final class SpringSearch {
   private int locations;
   private int importedFolders;
 
-  /** Empty during the first expansion. */
+  /** The active profiles; empty during the first expansion. */
   private List<String> profiles = List.of();
 
   /**
@@ -138,7 +138,7 @@ final class SpringSearch {
     return search.loader.result(search.layers(), search.profiles, revision);
   }
 
-  /** Returns the active documents, lowest first. */
+  /** Returns the active documents, lowest precedence first. */
   private List<Layer> layers() {
     List<Layer> layers = new ArrayList<>();
     List<Source> sources = new ArrayList<>();

@@ -23,10 +23,7 @@ final class ApolloArchive {
 
   private ApolloArchive() {}
 
-  /**
-   * Detects an Apollo export. That of a single application has only namespaces and no metadata
-   * files.
-   */
+  /** Detects an Apollo export. A single application's export has no metadata files. */
   static boolean matches(Archive archive) {
     return archive.files().entrySet().stream()
         .anyMatch(file -> isMetadata(file.getKey()) || isNamespace(file.getKey(), file.getValue()));

@@ -68,7 +68,10 @@ final class ApolloItems {
         : content;
   }
 
-  /** Returns whether the file is blank or an empty list. In a JSON file, that may be the text. */
+  /**
+   * Returns whether the file is blank or has no items. In a JSON file, {@code []} counts as
+   * content.
+   */
   static boolean isEmpty(String file, byte[] content) {
     String text = new String(content, StandardCharsets.UTF_8).strip();
     return text.isEmpty() || (!file.endsWith(".json") && text.matches("\\[\\s*]"));

@@ -41,9 +41,9 @@ public final class NacosItems {
   }
 
   /**
-   * Returns the media type for a Nacos type. An unknown type is inferred from the name and content.
-   * So is {@code text}, which clients send by default, except that content that does not parse
-   * becomes opaque.
+   * Returns the media type for a Nacos type. It is inferred from the name and content if the type
+   * is unknown or {@code text}, the clients' default. Malformed {@code text} content becomes
+   * opaque.
    */
   public static String contentType(String type, String name, byte[] content) {
     if (type.equals("text")) {
