@@ -11,7 +11,9 @@ import java.time.Instant;
 import java.util.List;
 import org.pcollections.TreePMap;
 
-/** The content of the golden backup. */
+/**
+ * The state that the backup tests share. The golden file {@code format-1.backup} holds the same.
+ */
 final class BackupFixtures {
   static final Instant TAKEN = Instant.parse("2025-01-01T00:00:00Z");
   static final Path ITEM = Path.of("/config/shop/web/a.txt");

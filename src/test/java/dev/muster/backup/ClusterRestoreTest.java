@@ -89,7 +89,7 @@ class ClusterRestoreTest {
     assertEquals(revision + 1, write("n3", "restored"));
     awaitVoters();
 
-    // The first node loses its disk, and starts with its earlier list and without join.
+    // // The first node loses its disk, and restarts with its old member list and join=false.
     moveAside("n1");
     configs.put("n1", listingUpToItself(withAllMembers, false));
     start("n1");
@@ -207,7 +207,7 @@ class ClusterRestoreTest {
         (reason, message, cause) -> halts.add(message));
   }
 
-  /** Returns the settings that a member has after the cluster grew one node at a time. */
+  /** Returns a config that lists only the members up to this one, as after growing node by node. */
   private static RaftConfig listingUpToItself(RaftConfig config, boolean join) {
     int count = config.members().indexOf(config.raftId()) + 1;
     return new RaftConfig(

@@ -86,7 +86,6 @@ public interface ItemEdit {
       return new NewVersion(encrypted, metadata, action, origin, validation, inPlace);
     }
 
-    /** Returns the attributes of the item's node. */
     public PSortedMap<String, String> attributes() {
       return metadata.addTo(TreePMap.singleton(Configs.CONTENT_TYPE, content.type()));
     }

@@ -77,7 +77,6 @@ public final class DeliveryRecorder implements AutoCloseable {
 
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
-  /** The number of queued renewals. */
   private final AtomicInteger renewing = new AtomicInteger();
 
   /** The last record per recipient, to deduplicate repeated reads that send no revision. */

@@ -51,7 +51,6 @@ final class HistoryEviction {
    */
   private record Scan(long revision, long surplusBytes, long evictableBytes) {}
 
-  /** Creates an idle eviction whose scans run on the executor. */
   HistoryEviction(ReplicatedStore store, Executor executor) {
     this.store = store;
     this.executor = executor;

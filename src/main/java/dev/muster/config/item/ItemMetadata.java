@@ -54,7 +54,6 @@ public record ItemMetadata(
     return attributes.containsKey(SECRET);
   }
 
-  /** Adds the secret flag if the content is encrypted. */
   public static PSortedMap<String, String> withSecretFlag(
       PSortedMap<String, String> attributes, boolean encrypted) {
     return encrypted ? attributes.plus(SECRET, "true") : attributes;

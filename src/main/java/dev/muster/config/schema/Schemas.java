@@ -33,7 +33,6 @@ public final class Schemas {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the attributes of a schema's node. */
     public PSortedMap<String, String> attributes() {
       return TreePMap.singleton(SCOPE, text());
     }

@@ -39,7 +39,6 @@ public final class DataKeys {
    */
   static final long AGE_REVISIONS_MAX = 1L << 28;
 
-  /** The number of unwrapped keys to cache. */
   static final int CACHED_MAX = 1_000;
 
   private static final String MASTER = "master";

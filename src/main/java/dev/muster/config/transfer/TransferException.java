@@ -36,7 +36,6 @@ public final class TransferException extends MusterException {
     this(List.of(new FileError(file, message)));
   }
 
-  /** Returns one problem for each invalid entry. */
   public List<FileError> problems() {
     return problems;
   }

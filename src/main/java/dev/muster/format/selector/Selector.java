@@ -21,7 +21,6 @@ public final class Selector {
     this.requirements = List.copyOf(requirements);
   }
 
-  /** Returns the selector that matches everything. */
   public static Selector all() {
     return ALL;
   }

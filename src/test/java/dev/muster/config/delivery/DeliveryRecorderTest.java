@@ -162,7 +162,7 @@ class DeliveryRecorderTest {
     reportApplied(one, "web", 9);
     clockMillis++;
     reportApplied(
-        two, "web", 7); // The client is back on 7, but the node that sent it crashed unrecorded.
+        two, "web", 7); // // The client is back on 7, but the node that sent it crashed before recording that.
     runScheduled();
     assertEquals(List.of("web: 7 applied, 9 applied"), statusLines());
   }

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Loads random Quarkus files with Muster and with SmallRye Config. */
+/** Checks that Muster and SmallRye Config read the same values from random Quarkus files. */
 class SmallRyeDifferentialTest {
   private static final List<String> LOWEST_FIRST =
       List.of(

@@ -23,7 +23,9 @@ import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
-/** Loads random repositories with Muster and with Spring Boot, configured as in Config Server. */
+/**
+ * Checks that Muster and Spring Boot, configured as in Config Server, agree on random repositories.
+ */
 @Tag("extended")
 class SpringDifferentialTest {
   private static final List<String> KEYS =

@@ -37,7 +37,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.pcollections.TreePMap;
 
-/** Scans run only when a write waits for one, as if the writers were much faster. */
+/**
+ * Runs eviction scans only when a write waits for one, to simulate writers that outpace eviction.
+ */
 class EvictingStoreTest {
   private static final int BUDGET = 1 << 20;
   private static final Precondition ANY = new Precondition.None();

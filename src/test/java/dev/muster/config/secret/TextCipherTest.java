@@ -58,7 +58,7 @@ class TextCipherTest {
     }
   }
 
-  /** Derives a key from a seed. */
+  /** Returns an RSA private key as PEM, generated from a fixed seed. */
   private static String pem() throws Exception {
     Random random = new Random(1);
     BigInteger p = new BigInteger(512, random).setBit(511).nextProbablePrime();

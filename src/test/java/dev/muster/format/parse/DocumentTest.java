@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DocumentTest {
-  /** A slash is a line break. The expectation lists key@line for each document. */
+  /** In the input, a slash stands for a line break. The result lists key@line for each document. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -61,7 +61,6 @@ public class ChangeRequests {
     this.contents = new RequestContents(publisher);
   }
 
-  /** Creates an instance without master keys. */
   ChangeRequests(ReplicatedStore store) {
     this(store, new Secrets(MasterKeys.NONE));
   }

@@ -57,7 +57,6 @@ public record ClientSpec(
     this(namespace, app, profiles, labels, items, extensions, List.of(), null);
   }
 
-  /** Returns the shared applications followed by this one. */
   public List<String> apps() {
     return Stream.concat(sharedApps.stream(), Stream.of(app)).toList();
   }

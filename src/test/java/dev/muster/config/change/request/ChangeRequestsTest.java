@@ -358,7 +358,7 @@ class ChangeRequestsTest {
     assertInstanceOf(WriteResult.Deleted.class, rollouts.abort("n", "rolled", NONE).join());
   }
 
-  /** The rule is reported first, because suggesting force would not help. */
+  /** The review policy is reported before "not empty", whose advice to use force would not help. */
   @Test
   void ruleBlocksNamespaceDeletionEvenWithForce() {
     createItemsAndRollout();
@@ -371,7 +371,7 @@ class ChangeRequestsTest {
     assertInstanceOf(WriteResult.Deleted.class, namespaces.delete("n", true, NONE).join());
   }
 
-  /** Each write is planned before the rule is set, and submitted afterwards. */
+  /** Each write is planned before the review policy is set, and submitted afterwards. */
   @Test
   void newRuleRejectsWritesInFlight() {
     createItemsAndRollout();

@@ -207,7 +207,9 @@ class RequestedRolloutsTest {
         requests.publish("n", number, new Actor("ann", any -> {}), auditEvent).join());
   }
 
-  /** Without a rule the plan can be changed directly, which discards its approvals. */
+  /**
+   * While no approvals are required, the plan can be changed directly. That discards its approvals.
+   */
   @Test
   void changingThePlanDiscardsApprovals() {
     startApprovedRollout();
