@@ -106,7 +106,7 @@ class AuditIT {
       JsonNode records = audit(node, "").path("records");
       long newest = records.path(0).path("number").asLong();
       Path file = journal(cluster.nodes().get(0));
-      flipByte(file, newest); // No later record holds its hash.
+      flipByte(file, newest); // The newest record has no successor to hold its hash.
       assertEquals("Record " + newest + " differs from the one that the node wrote.", fault(node));
       flipByte(file, newest);
       assertEquals("", fault(node));

@@ -72,7 +72,7 @@ class ContentionIT {
         });
   }
 
-  /** A control that shows that the checker can fail. */
+  /** Shows that the checker can fail, by running a deliberately broken server. */
   @Test
   void detectsAServerThatIgnoresFences() throws Exception {
     Path control = ControlBuild.with("dev.muster.coordination.sync.FencedStore", data);

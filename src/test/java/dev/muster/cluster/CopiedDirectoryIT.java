@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts members from copies of their data directories. */
+/**
+ * Checks that a member started from an outdated copy of its data cannot erase acknowledged writes.
+ */
 @Tag("extended")
 class CopiedDirectoryIT {
   private static final String NAMESPACE = "/api/v1/namespaces/acknowledged";

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** See {@link Delivery}. The full size runs with {@code -Psoak}. */
+/**
+ * Checks that watchers receive changes in order; see {@link Delivery}. {@code -Psoak} runs the full
+ * size.
+ */
 @Tag("extended")
 class DeliveryIT {
   private final Path logs = Path.of("target", "cluster-logs", "DeliveryIT-" + System.nanoTime());

@@ -131,7 +131,7 @@ final class FakeNodes implements AutoCloseable {
   }
 
   private void put(HttpExchange exchange, String key, String body) throws IOException {
-    // Spare the keys whose last write the workload waits for.
+    // Never lose changes to the polled keys, or the workload would wait for them forever.
     if (!Workload.POLLED.contains(key) && triggers(Bug.LOST_WRITE)) {
       respond(exchange, 200, ++revision, "{}");
       return;
@@ -191,7 +191,7 @@ final class FakeNodes implements AutoCloseable {
         }
         for (; next < events.size(); next++) {
           Event event = events.get(next);
-          // Spare the keys whose last write the workload waits for.
+          // Never lose changes to the polled keys, or the workload would wait for them forever.
           boolean missed = !Workload.POLLED.contains(event.key) && triggers(Bug.MISSED_EVENT);
           if (event.revision > after && !missed) {
             text.append(event(event));

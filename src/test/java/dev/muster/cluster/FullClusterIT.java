@@ -28,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Takes a node to each size limit, first with history and then with live data. */
+/**
+ * Fills a node to each size limit, and checks that essential writes still work and can free space.
+ */
 @Tag("extended")
 class FullClusterIT {
   private static final int LIMIT_BYTES = 1 << 20;
@@ -132,7 +134,7 @@ class FullClusterIT {
     json("PUT", dying, "{'address':'10.0.0.2','port':80,'ttlSeconds':600,'graceSeconds':600}")
         .expect(201);
 
-    // The second term runs the leader tasks of a cluster that was already full.
+    // Restart, so that the leader tasks start on a cluster that is already full.
     fill();
     node.stop();
     node.start().awaitReady();

@@ -12,7 +12,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Clients that renew around the end of their lease, on random nodes, and watch it expire. */
+/**
+ * Renews leases just as they expire, on random nodes, to check that an acknowledged renewal always
+ * extends the lease.
+ */
 final class LateRenewals implements AutoCloseable {
   private static final int TTL_MILLIS = 2_000;
 
@@ -58,7 +61,7 @@ final class LateRenewals implements AutoCloseable {
   }
 
   private void renewLate(RenewalType type, Random random) throws IOException, InterruptedException {
-    // A service each, so that mass-failure protection keeps no instance.
+    // Use a new service for each lease, so that mass-failure protection does not delay its removal.
     String instance = NAMESPACE + "/services/s" + random.nextLong(Long.MAX_VALUE) + "/instances/i";
     Map<String, ?> registration =
         Map.of("address", "10.0.0.1", "port", 80, "ttlSeconds", 2, "graceSeconds", 0);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/membership.md with real processes and the CLI. */
+/** Adds, promotes, replaces and removes members with the CLI, as docs/membership.md describes. */
 @Tag("extended")
 class MembershipIT {
   private static final Duration WITHIN = Duration.ofSeconds(90);

@@ -12,7 +12,10 @@ import java.util.concurrent.locks.LockSupport;
  * time.
  */
 final class Nemesis {
-  /** Longer than FD_ALL3's timeout, so that the others install a new view and elect a leader. */
+  /**
+   * Exceeds the JGroups failure detector's (FD_ALL3) timeout, so that the others elect a new
+   * leader.
+   */
   private static final Duration LONG_PAUSE = Duration.ofSeconds(9);
 
   private static final Duration WRITES_WITHIN = Duration.ofSeconds(60);

@@ -38,7 +38,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two nodes behind the documented nginx configuration, and a third without authentication. */
+/**
+ * Tests two nodes behind the documented nginx configuration, and a third without authentication.
+ */
 @Timeout(120)
 @Tag("extended")
 class NginxIT {
@@ -315,7 +317,7 @@ class NginxIT {
     return response;
   }
 
-  /** Also waits until every node behind the proxy has applied the write. */
+  /** Sends a write and waits until every node behind the proxy has applied it. */
   private static HttpResponse<String> write(int status, HttpRequest.Builder request)
       throws Exception {
     HttpResponse<String> response = send(status, request);

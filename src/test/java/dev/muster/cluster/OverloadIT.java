@@ -121,7 +121,7 @@ class OverloadIT {
     newClientsCanProbeRenewAndWrite();
     assertEquals(200, status(existing));
 
-    // The connection keeps its place. This poll waits for a second and is not rejected.
+    // The connection is already admitted, so its next poll waits for a second and is not rejected.
     etag = client.get(uri, ITEM).etag();
     existing.getOutputStream().write(poll("").replace("wait=60", "wait=1").getBytes(US_ASCII));
     assertEquals(304, status(existing));
@@ -338,15 +338,16 @@ class OverloadIT {
   }
 
   /**
-   * Waits until the node has taken the earlier connections, which it deals to its event loops in
-   * turn. A backlog on one loop could otherwise displace a later connection from the reserve.
+   * Waits until every event loop of the node has processed the earlier connections, which are
+   * assigned round-robin. A backlog on one loop could otherwise evict a later connection from the
+   * memory reserved for new clients.
    */
   private void awaitEventLoops() throws IOException {
     for (int i = 0; i < 2 * Runtime.getRuntime().availableProcessors(); i++) {
       try (Socket socket = send("GET /api/v1/ping HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
         var unused = socket.getInputStream().read();
       } catch (SocketException rejected) {
-        // That shows as well that the loop has caught up.
+        // A rejection also shows that the event loop has caught up.
       }
     }
   }

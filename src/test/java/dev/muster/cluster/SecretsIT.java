@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SecretsIT {
   private static final String PASSWORD = "s3cr/t+horse battery-staple";
 
-  /** A control that is not secret. The same search must find it. */
+  /** A value that is not secret. The search must find it, which shows that the search works. */
   private static final String PLAIN = "pl41n/t+donkey cushion-paper";
 
   private static final String SHOP = "/api/v1/namespaces/shop";
@@ -404,7 +404,7 @@ class SecretsIT {
     return matches;
   }
 
-  /** Returns the encodings of {@code text}, including the plain one, that occur in {@code in}. */
+  /** Returns the encodings of {@code text}, including the plain one, that occur in the haystack. */
   private static List<String> findEncodings(String text, String haystack) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     TreeSet<String> encodings = new TreeSet<>();

@@ -170,7 +170,7 @@ class SecureClusterIT {
     }
   }
 
-  /** A control that shows that the previous test would notice an outsider joining. */
+  /** Shows that the previous test would notice an outsider joining. */
   @Test
   void admitsOutsiderFromAnotherHostWithoutTls() throws Exception {
     PodNetwork.assumePossible();

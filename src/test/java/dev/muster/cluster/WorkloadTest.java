@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A control for the cluster tests: their checkers must detect every bug of a fake cluster. */
+/**
+ * Shows that the cluster tests can fail: their checkers must detect every bug of a fake cluster.
+ */
 @Tag("extended")
 class WorkloadTest {
   private static final int WRITES = 240;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Watches up to {@link Limits#BATCH_ITEMS_MAX} items with consecutive long polls. Adding an item
- * cancels the parked poll and starts another from the known revisions, so no change is missed.
+ * cancels the waiting poll and starts another from the known revisions, so no change is missed.
  * Holds no thread; thread-safe.
  */
 final class BatchPoll {
@@ -96,7 +96,7 @@ final class BatchPoll {
     }
   }
 
-  /** Restarts the poll with all items: now, or after the response that is due immediately. */
+  /** Restarts the poll with all items. In the BUSY phase, first lets the current request finish. */
   void wake() {
     synchronized (this) {
       if (phase == Phase.BUSY) {

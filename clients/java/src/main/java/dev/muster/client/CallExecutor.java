@@ -65,16 +65,14 @@ final class CallExecutor {
     return tryEachServer(call, Long.MAX_VALUE);
   }
 
-  /**
-   * Runs one round as {@link #tryEachServer(Call)} does, and fails after the timeout at the latest.
-   */
+  /** Calls {@link #tryEachServer(Call)} with a timeout for the whole round of servers. */
   CompletableFuture<ApiResponse> tryEachServer(Call call, long timeoutMillis) {
     Round round = new Round(call, timer.nowMillis(), timeoutMillis);
     round.tryNextServer();
     return round.result;
   }
 
-  /** Repeats rounds with backoff until the timeout. */
+  /** Repeats {@link #tryEachServer(Call)} with backoff until the timeout. */
   CompletableFuture<ApiResponse> callWithRetries(Call call, long timeoutMillis) {
     Retries retries = new Retries(call, timer.nowMillis(), timeoutMillis);
     retries.startRound();
@@ -187,7 +185,7 @@ final class CallExecutor {
 
     private void handle(URI server, @Nullable ApiResponse response, @Nullable Throwable failure) {
       if (failure instanceof MusterException unsendable) {
-        // No server can be sent this request, but an earlier attempt may have been applied.
+        // The request is invalid for every server, but an earlier attempt may have been applied.
         result.completeExceptionally(
             mayBeApplied
                 ? unsendable.withUnknownOutcome("an earlier attempt may have succeeded")
@@ -217,7 +215,7 @@ final class CallExecutor {
       } else if (isFinal(response)) {
         servers.markResponsive(server);
         observeRevision(response.revision());
-        result.complete(mayBeApplied ? response.asRetried() : response);
+        result.complete(mayBeApplied ? response.withUncertainEarlierAttempt() : response);
         return;
       } else {
         mayBeApplied |= !call.isRead() && mayHaveApplied(response);
@@ -304,7 +302,7 @@ final class CallExecutor {
           round.whenComplete(
               (response, failure) -> {
                 if (response != null) {
-                  result.complete(mayBeApplied ? response.asRetried() : response);
+                  result.complete(mayBeApplied ? response.withUncertainEarlierAttempt() : response);
                 } else {
                   onFailure(Futures.toMusterException(failure));
                 }

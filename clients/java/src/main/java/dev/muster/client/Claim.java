@@ -47,7 +47,7 @@ record Claim(String namespace, Primitive primitive, List<String> names, String j
     }
 
     /**
-     * Returns whether a holder may acquire it again, and keep its queue position between requests.
+     * Returns whether a holder may acquire it again, and a waiter keeps its place between requests.
      */
     boolean isReentrant() {
       return this != QUEUE && this != DOUBLE_BARRIER;

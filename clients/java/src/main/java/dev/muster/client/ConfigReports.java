@@ -25,7 +25,7 @@ final class ConfigReports {
 
   private final Muster.ClientContext context;
 
-  /** By item. Guarded by this, like the fields below. */
+  /** The latest report for each item. This and the fields below are guarded by {@code this}. */
   private final Map<String, ListenerReport> latest = new HashMap<>();
 
   private final Map<String, Report> unsent = new LinkedHashMap<>();
@@ -67,7 +67,7 @@ final class ConfigReports {
     submit(item, revision);
   }
 
-  /** Makes the next report on an item be sent even if it is a repeat. */
+  /** Forgets the last report sent for an item, so that an identical one is sent again. */
   synchronized void invalidate(String item) {
     sent.remove(item);
   }
@@ -105,7 +105,7 @@ final class ConfigReports {
       if (!context.reportsConfig() || recorded == null || recorded.report.revision != revision) {
         return;
       }
-      // A queued report is always replaced, or it would arrive last.
+      // Always replace a queued report, or the servers would end up with the outdated one.
       if (unsent.containsKey(item) || !recorded.report.equals(sent.get(item))) {
         unsent.put(item, recorded.report);
         if (idle.isDone()) {

@@ -360,7 +360,6 @@ final class DefaultSession implements Session {
         : Futures.join(startAcquisition(claim, max != null, maxMillis).result());
   }
 
-  /** Starts an acquisition. */
   Acquisition startAcquisition(Claim claim, boolean waits, long maxMillis) {
     Acquisition acquisition = new Acquisition(this, claim, waits, maxMillis, context);
     var unused = failOnEnd(acquisition.result());

@@ -35,7 +35,7 @@ final class Drains {
   private ApiResponse send(String method, String service, String id, int waitSeconds) {
     String path = ApiPaths.instance(context.namespace(), service, id) + "/drain";
     Call call = Call.write(method, path, null, true).waiting(waitSeconds);
-    // The close timeout is the shorter one, and a drain usually delays a shutdown.
+    // Uses the shorter close timeout, because a shutdown is usually waiting for the drain.
     ApiResponse response =
         Futures.join(
             context

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Long-polls an effective configuration. Unlike {@link SinglePoll} it treats the ETag as opaque,
- * since an aborted canary returns to an earlier one. Holds no thread; thread-safe.
+ * since aborting a canary rollout restores an earlier ETag. Holds no thread; thread-safe.
  */
 final class EffectivePoll {
   private static final byte[] EMPTY =

@@ -34,8 +34,8 @@ public final class EffectiveQuery {
   }
 
   /**
-   * Adds items and their profile siblings below the application's own. An item must exist unless
-   * its name is followed by {@code ?}.
+   * Adds items and their per-profile variants, with lower precedence than the application's own. An
+   * item must exist unless its name is followed by {@code ?}.
    */
   public EffectiveQuery withItems(List<String> newItems) {
     return new EffectiveQuery(app, profiles, newItems, extensions);

@@ -88,12 +88,12 @@ final class EffectiveWatcher implements EffectiveWatch {
 
   private void deliver(Version version) {
     if (accepted == null && version.config().layers().stream().anyMatch(Layer::isCanary)) {
-      // Begin where the running instances did, so that the canary is judged as an update.
+      // Apply the stable version first, so the listener validates the canary as an update.
       fetchStable().ifPresent(this::apply);
     }
     String rejection = apply(version);
     if (accepted == null && !ready.isDone() && !offerCached()) {
-      writeCache(version); // With no good version to keep, an offline start should see this one.
+      writeCache(version); // Cache the rejected version, since an offline start has no other.
     }
     report(version.config(), rejection);
     if (accepted == null) {
@@ -110,7 +110,7 @@ final class EffectiveWatcher implements EffectiveWatch {
         apply(stable);
         ready.complete(null);
       }
-      // The server reports such a canary on the client's behalf, superseding the last report.
+      // The server reports that canary as failed for this client, so resend our reports later.
       acceptedLayers().forEach(layer -> reports.invalidate(layer.item()));
     }
     if (failure.status() == UNMERGEABLE) {

@@ -9,7 +9,7 @@ public enum Health {
   /** The instance is healthy, but reports a problem. */
   WARNING("warning", "warn"),
 
-  /** The instance gets no new traffic, unless its service is protected. */
+  /** The instance gets no new traffic, unless {@link Standing#isKept()} is true. */
   CRITICAL("critical", "fail");
 
   private final String listValue;

@@ -4,8 +4,8 @@ import dev.muster.client.internal.codec.Texts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance's health, and the status that the servers last acknowledged. Guarded by the
- * registration that owns it.
+ * Tracks an instance's health and the status that the servers last acknowledged, so that heartbeats
+ * send only changes. Guarded by the registration that owns it.
  */
 final class InstanceHealth {
   private Health health = Health.PASSING;
@@ -22,7 +22,7 @@ final class InstanceHealth {
     hasReported = true;
   }
 
-  /** Returns the status that the next heartbeat stands for, even if it has no body. */
+  /** Returns the status that the next heartbeat reports, explicitly or by omitting its body. */
   Health health() {
     return health;
   }

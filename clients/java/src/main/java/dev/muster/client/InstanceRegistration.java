@@ -44,7 +44,7 @@ final class InstanceRegistration implements Registration {
   private long renewedMillis;
   private String lastWarningCode = "";
 
-  /** Whether the next heartbeat is a routine one, which a health change may bring forward. */
+  /** Whether the next heartbeat is a periodic one, which a health change may send early. */
   private boolean isRoutine;
 
   private CompletableFuture<ApiResponse> inFlight = CompletableFuture.failedFuture(new Throwable());

@@ -28,7 +28,9 @@ public final class Limits {
   /** Attempts to read a list that changes between its pages. */
   public static final int INSTANCE_PAGING_TRIES_MAX = 3;
 
-  /** Watched resources per client. Each watched service holds a connection. */
+  /**
+   * The maximum number of watched resources per client. Each watched service holds a connection.
+   */
   public static final int FOLLOWED_MAX = 1_000;
 
   /**
@@ -37,7 +39,7 @@ public final class Limits {
    */
   public static final int BATCH_ITEMS_MAX = 500;
 
-  /** The servers may reject an item name that is longer or deeper, so it is polled separately. */
+  /** The longest item name that servers surely accept. Longer or deeper names are polled alone. */
   public static final int ITEM_NAME_BYTES_SURE = ApiPaths.SAFE_NAME_BYTES_MAX;
 
   public static final int ITEM_NAME_SEGMENTS_SURE = ApiPaths.SAFE_NAME_SEGMENTS_MAX;
@@ -65,7 +67,7 @@ public final class Limits {
   /** Longer waits for a lock are reduced to this. */
   public static final long CLAIM_MILLIS_MAX = 365L * 24 * 60 * 60 * 1_000;
 
-  /** How long an abandoned claim waits for its response before it is withdrawn again. */
+  /** How long a cancelled acquisition awaits its in-flight response before withdrawing again. */
   public static final long CLAIM_SETTLE_MILLIS = 2_000;
 
   /** The extra time for a server to report that a queue stayed empty. */

@@ -245,7 +245,7 @@ public final class Muster implements AutoCloseable {
       return new Written(toResult(response), response.etag());
     }
     boolean isStale = precondition.detectStaleFence(response);
-    if (!response.isRetry()) {
+    if (!response.mayAlreadyBeApplied()) {
       throw MusterException.from(response, Outcome.NOT_DONE);
     }
     if (isStale) { // The lock has a new holder, so a read cannot show what an earlier attempt did.
@@ -277,11 +277,11 @@ public final class Muster implements AutoCloseable {
     ApiResponse response =
         send(precondition.applyTo(Call.write("DELETE", path, null, precondition.isRepeatable())));
     if (response.isSuccess()
-        || (response.isRetry() && response.code().equals(MusterException.UNKNOWN_ITEM))) {
+        || (response.mayAlreadyBeApplied() && response.code().equals(MusterException.UNKNOWN_ITEM))) {
       return new Written(Written.Result.DELETED, Math.max(0, response.revision()));
     }
     var unused = precondition.detectStaleFence(response);
-    throw MusterException.from(response, response.isRetry() ? Outcome.UNKNOWN : Outcome.NOT_DONE);
+    throw MusterException.from(response, response.mayAlreadyBeApplied() ? Outcome.UNKNOWN : Outcome.NOT_DONE);
   }
 
   private static Written.Result toResult(ApiResponse response) {
@@ -444,7 +444,7 @@ public final class Muster implements AutoCloseable {
     watches.close();
     sessions.close();
     registrations.close();
-    context.calls.close(); // Must precede the timer, because in-flight calls rely on its timeouts.
+    context.calls.close(); // Before the timer, whose timeouts in-flight calls rely on.
     if (context.ownTimer != null) {
       context.ownTimer.close();
     }

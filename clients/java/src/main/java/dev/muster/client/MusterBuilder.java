@@ -196,7 +196,7 @@ public final class MusterBuilder {
   }
 
   /** Disables delivery reports, for tests that script every request and timer. */
-  MusterBuilder withoutReports() {
+  MusterBuilder withoutDeliveryReports() {
     reportsConfig = false;
     return this;
   }

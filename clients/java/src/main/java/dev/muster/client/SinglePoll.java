@@ -137,8 +137,8 @@ final class SinglePoll {
   }
 
   /**
-   * Polls for the next change, after a bounded wait for the listeners. The poll's ETag confirms to
-   * the servers that this client uses the list, and a draining instance may stop once it does.
+   * Polls for the next change, after a bounded wait for the listeners. The poll's ETag tells the
+   * servers that this client has applied the list, which lets a draining instance shut down.
    */
   void poll() {
     WatchedResource.Cursor cursor = watched.cursor();

@@ -162,7 +162,7 @@ final class WatchedResource {
   /**
    * Applies a poll's result whose ETag may have advanced without a visible change.
    *
-   * @param unchangedEtag the previous ETag that counts as unchanged
+   * @param unchangedEtag listeners are not notified if the current version has this ETag
    */
   private boolean update(ResourceSnapshot snapshot, boolean mayWait, long unchangedEtag) {
     if (cache != null) {

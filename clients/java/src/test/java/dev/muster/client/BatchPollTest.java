@@ -38,7 +38,7 @@ class BatchPollTest {
   void open() {
     client =
         Muster.builder()
-            .withoutReports()
+            .withoutDeliveryReports()
             .server(server.uri())
             .with(timer, new FixedRandom(0))
             .build();
@@ -212,7 +212,7 @@ class BatchPollTest {
   }
 
   @Test
-  void pollsUnsafeNamesSeparately() throws Exception {
+  void pollsPossiblyInvalidNamesSeparately() throws Exception {
     watchBoth();
     Subscription invalid = listen("x//y");
     server.respondTo(pollsFor(0, Map.of("x//y", 0L)), FakeServer.problem(400, "invalid-path", ""));
@@ -337,7 +337,7 @@ class BatchPollTest {
   }
 
   @Test
-  void detectsUnsafeNames() {
+  void detectsPossiblyInvalidNames() {
     for (String name : List.of("a", "a/b.yaml", "ü", "😀", ".a", "a b", "...")) {
       assertTrue(ApiPaths.isSafeItemName(name), name);
     }

@@ -63,7 +63,7 @@ class ListenTest {
   }
 
   private Muster client(FakeServer... servers) {
-    MusterBuilder builder = Muster.builder().withoutReports().with(timer, new FixedRandom(0));
+    MusterBuilder builder = Muster.builder().withoutDeliveryReports().with(timer, new FixedRandom(0));
     for (FakeServer server : servers) {
       builder.server(server.uri());
     }
@@ -74,7 +74,7 @@ class ListenTest {
   private Muster cachingClient(Path directory) {
     client =
         Muster.builder()
-            .withoutReports()
+            .withoutDeliveryReports()
             .with(timer, new FixedRandom(0))
             .server(one.uri())
             .cacheDirectory(directory)

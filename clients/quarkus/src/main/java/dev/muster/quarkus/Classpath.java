@@ -1,6 +1,6 @@
 package dev.muster.quarkus;
 
-/** Optional libraries. These are constants so that a native build drops the code they guard. */
+/** Detects optional libraries. Constants let a native build drop the code that they guard. */
 public final class Classpath {
   public static final boolean HAS_HEALTH = has("io.smallrye.health.SmallRyeHealthReporter");
   public static final boolean HAS_STORK = has("io.smallrye.stork.Stork");

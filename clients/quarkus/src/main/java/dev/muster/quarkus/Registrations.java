@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** A client's registered instances, one per name. Thread-safe; methods block. */
+/** Keeps one registered instance per name, which can be replaced. Thread-safe; methods block. */
 public final class Registrations {
   private final Muster client;
   private final Map<String, Slot> slots = new ConcurrentHashMap<>();

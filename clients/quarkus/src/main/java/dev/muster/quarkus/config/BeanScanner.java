@@ -75,7 +75,7 @@ final class BeanScanner {
           add(field, field.getGenericType(), type, field.getName());
         }
       }
-      // Initializers, observers and disposers. Producers are beans that may have been removed.
+      // Scan initializers, observers and disposers. Producers are scanned as separate beans.
       Arrays.stream(type.getDeclaredMethods())
           .filter(
               method ->

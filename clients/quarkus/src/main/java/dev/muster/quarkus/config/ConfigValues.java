@@ -93,7 +93,7 @@ record ConfigValues(Set<String> names, Map<String, ConfigValue> values, Set<Stri
     return String.join(",", elements);
   }
 
-  /** Returns this version with the keys that it removes still readable, but not listed. */
+  /** Returns this version on top of the previous one: removed keys stay readable but unlisted. */
   ConfigValues over(ConfigValues previous) {
     Map<String, ConfigValue> both = new HashMap<>(previous.values);
     both.putAll(values);

@@ -14,7 +14,9 @@ import java.util.Set;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
-/** Builds throwaway copies of the application's config with other values from Muster. */
+/**
+ * Builds throwaway copies of the application's config, to validate an update before applying it.
+ */
 final class TrialConfigs {
   private final Settings settings;
   private final SmallRyeConfigBuilder template;
@@ -94,7 +96,9 @@ final class TrialConfigs {
     return trial;
   }
 
-  /** Drops the live defaults, where {@code @ConfigProperties} turns off the unknown key check. */
+  /**
+   * Drops the defaults source, through which {@code @ConfigProperties} disables unknown-key checks.
+   */
   private static List<ConfigSource> isolate(List<ConfigSource> sources) {
     return sources.stream()
         .filter(source -> !DefaultValuesConfigSource.NAME.equals(source.getName()))

@@ -112,7 +112,7 @@ final class UpdateValidator {
         + " is invalid for its config mapping";
   }
 
-  /** A typo in a secret item can turn a value into part of a key. */
+  /** Hides keys of secret items, because a typo can turn a value into part of a key. */
   private static String redact(String key, ConfigValues values) {
     return values.secretNames().stream().anyMatch(name -> name.startsWith(key))
         ? "A key in a secret item"

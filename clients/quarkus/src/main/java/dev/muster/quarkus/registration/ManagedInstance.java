@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** This application's entry in the registry, from first readiness to deregistration. */
+/** Registers this application once it is ready, reports its health and drains it on shutdown. */
 final class ManagedInstance {
   private static final Logger LOG = Logger.getLogger(ManagedInstance.class);
 
@@ -29,7 +29,7 @@ final class ManagedInstance {
     this.instance = instance;
   }
 
-  /** Registers once the application is ready, then reports its health. The next call retries. */
+  /** Registers once ready, then reports health. After a failure, the next call tries again. */
   synchronized void update(Optional<String> readinessFailure) {
     if (stopped) {
       return;
@@ -47,7 +47,7 @@ final class ManagedInstance {
           readinessFailure.orElse("Ready"));
       if (!announced && registration.state() == Registration.State.REGISTERED) {
         Instance registered = registration.instance();
-        // A predecessor that was killed while draining leaves its drain on this id.
+        // An earlier process killed while draining leaves this id marked as draining.
         client.undrain(service, registered.id());
         announced = true;
         LOG.infof("Registered %s at %s:%d", service, registered.address(), registered.port());

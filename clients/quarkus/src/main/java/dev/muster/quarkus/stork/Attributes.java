@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** The attributes of a Stork service discovery or registrar of type {@code muster}. */
+/** Parses the attributes of a Stork service discovery or registrar of type {@code muster}. */
 final class Attributes extends InstanceSettings {
   static final String TYPE = "muster";
   static final String SERVICE = "service";

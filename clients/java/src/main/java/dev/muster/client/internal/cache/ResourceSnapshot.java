@@ -9,9 +9,8 @@ import dev.muster.client.internal.transport.ApiResponse;
  * @param modified the revision that last modified it, or 0 if it does not exist
  * @param contentType empty if it does not exist
  */
-@SuppressWarnings("ArrayRecordComponent")
-public // Never compared or modified.
-record ResourceSnapshot(long asOf, long modified, String contentType, byte[] content) {
+@SuppressWarnings("ArrayRecordComponent") // The array is never compared or modified.
+public record ResourceSnapshot(long asOf, long modified, String contentType, byte[] content) {
   /** The content type when a response has none. */
   public static final String TYPE_UNKNOWN = "application/octet-stream";
 

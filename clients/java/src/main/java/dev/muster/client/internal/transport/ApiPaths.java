@@ -34,8 +34,8 @@ public final class ApiPaths {
   }
 
   /**
-   * Returns whether the name is certainly valid, so that it is safe to poll in a batch. The servers
-   * may accept other names too.
+   * Returns whether the name is certainly valid, so that it cannot make the servers reject a whole
+   * batch poll. The servers may accept other names too.
    */
   public static boolean isSafeItemName(String name) {
     String[] segments = name.split("/", -1);

@@ -9,11 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A server's complete HTTP response.
  *
- * @param isRetry whether an earlier attempt of the same write may have been applied
+ * @param mayAlreadyBeApplied whether an earlier attempt of the same write may have been applied
  */
-@SuppressWarnings("ArrayRecordComponent")
-public // Never compared or modified.
-record ApiResponse(URI server, int status, HttpHeaders headers, byte[] body, boolean isRetry) {
+@SuppressWarnings("ArrayRecordComponent") // The array is never compared or modified.
+public record ApiResponse(URI server, int status, HttpHeaders headers, byte[] body, boolean mayAlreadyBeApplied) {
   static final String REVISION = "Muster-Revision";
 
   /** Returns the store revision that the response was read from, or -1 if the header is missing. */
@@ -38,7 +37,7 @@ record ApiResponse(URI server, int status, HttpHeaders headers, byte[] body, boo
     return seconds <= 0 ? 0 : Math.min(seconds * 1_000, Backoff.RETRY_AFTER_MILLIS_MAX);
   }
 
-  public ApiResponse asRetried() {
+  public ApiResponse withUncertainEarlierAttempt() {
     return new ApiResponse(server, status, headers, body, true);
   }
 

@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param waitSeconds how long the server may hold the request, or 0
  * @param repeatable whether a retry is safe when the outcome of an earlier attempt is unknown
  */
-@SuppressWarnings("ArrayRecordComponent")
-public // Never compared or modified.
-record Call(
+@SuppressWarnings("ArrayRecordComponent") // The array is never compared or modified.
+public record Call(
     Category category,
     String method,
     String path,
