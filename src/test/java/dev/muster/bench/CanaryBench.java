@@ -65,7 +65,7 @@ public final class CanaryBench {
     }
   }
 
-  /** Runs as many fleets of one size as make up the total, side by side. */
+  /** Runs enough fleets of this size concurrently to reach the total number of clients. */
   private String measure(int size) throws Exception {
     List<Fleet> fleets = new ArrayList<>();
     for (int i = 0; i < Math.max(1, CLIENTS_PER_SIZE / size); i++) {
@@ -104,7 +104,9 @@ public final class CanaryBench {
     return CompletableFuture.allOf(fleets.stream().map(action).toArray(CompletableFuture[]::new));
   }
 
-  /** Clients renew their records twice a day. Returns names that will for the next minute. */
+  /**
+   * Returns names of clients whose twice-daily delivery record renewal is due for the next minute.
+   */
   private static List<String> namesDueForRenewal(int count) {
     long now = System.currentTimeMillis();
     return IntStream.iterate(0, number -> number + 1)

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Three running servers of Muster or Consul, and their equivalent requests.
+ * Runs three Muster or Consul servers and supplies equivalent requests for comparing them.
  *
  * @param items the path prefix of configuration items
  * @param registration registers the instance {@code i{serial}} of the service {@code s{key}}
@@ -96,7 +96,7 @@ record HttpCluster(
         () -> "three Consul servers have joined",
         () -> HTTP.get(first, "/v1/catalog/service/consul").json().size() == 3);
     String leader = HTTP.get(first, "/v1/status/leader").json().asText();
-    // The catalog is Consul's replicated write. An agent would only queue the registration.
+    // Register through the catalog, which is replicated. An agent would only queue the write.
     return new HttpCluster(
         nodes,
         nodes.get(raftAddresses.indexOf(leader)),

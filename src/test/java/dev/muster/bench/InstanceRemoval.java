@@ -71,7 +71,7 @@ final class InstanceRemoval {
   private void measureCrash(Latencies firstNotified, Latencies lastNotified) throws Exception {
     String id =
         "killed-"
-            + numbers.incrementAndGet(); // Use a new id, because flapping instances are held back.
+            + numbers.incrementAndGet(); // Use a new id, because flap damping would delay a reused one.
     register(id, TTL_SECONDS);
     List<Connection> connections = load.connect(nodes, SUBSCRIBERS);
     String etag = tag();

@@ -103,7 +103,7 @@ final class Load implements AutoCloseable {
     return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
   }
 
-  /** One closed loop. */
+  /** Sends each connection's next request when its response arrives, until the time is up. */
   private static final class Run {
     private final Latencies latencies = new Latencies();
     private final long startNanos = System.nanoTime();

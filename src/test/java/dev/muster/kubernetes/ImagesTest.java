@@ -54,7 +54,7 @@ class ImagesTest {
     assertTrue(versions.iterator().next() >= needed, versions + " is older than " + needed);
   }
 
-  /** {@code ImageIT} covers the files that the build produces. */
+  /** Checks only checked-in sources; {@code ImageIT} covers the files that the build produces. */
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
   void copySourcesExist(String file) throws IOException {

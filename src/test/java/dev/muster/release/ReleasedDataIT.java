@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Opens data directories that each release wrote. See {@link ReleasedData}. */
+/**
+ * Checks that this version serves the data directories that earlier releases wrote. See {@link
+ * ReleasedData}.
+ */
 class ReleasedDataIT {
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
@@ -35,7 +38,7 @@ class ReleasedDataIT {
             FileSystems.newFileSystem(ReleasedData.FIXTURES.resolve(release).resolve(fixture));
         MusterProcess node = ReleasedData.node(directory.resolve("data"))) {
       ReleasedData.copy(zip.getPath("data"), node.data());
-      // The stored check points at a port that is no longer ours.
+      // Disable health checks: the stored one targets a port that another process may now use.
       node.set("muster.checks.allow", "").start().awaitReady();
       assertEquals(replaysWholeLog, node.output().contains("snapshot at 0"), node::output);
 

@@ -22,7 +22,7 @@ public final class RenewalChecker {
     renewedAtNanos.merge(lease, sentAtNanos, Math::max);
   }
 
-  /** Records that the lease has just been seen to have ended. */
+  /** Records the time at which a client first finds the lease expired. */
   public void gone(String lease) {
     goneAtNanos.putIfAbsent(lease, System.nanoTime());
   }

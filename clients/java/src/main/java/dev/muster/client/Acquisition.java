@@ -10,10 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to acquire a {@link Claim}, such as a lock, for a session. Repeats the request while
- * the session is in the wait queue. On timeout, failure or cancellation it withdraws the claim, and
- * the session's next attempt on the same claim waits for that withdrawal. Holds no thread;
- * thread-safe.
+ * One attempt to acquire a {@link Claim} for a session. Repeats the request while the session is in
+ * the wait queue. On timeout, failure or cancellation it withdraws the claim, and the session's
+ * next attempt on the same claim waits for that withdrawal. Holds no thread; thread-safe.
  */
 final class Acquisition {
   static final long NO_TIMEOUT = Long.MAX_VALUE;

@@ -46,9 +46,7 @@ record Claim(String namespace, Primitive primitive, List<String> names, String j
       this.release = release;
     }
 
-    /**
-     * Returns whether a holder may acquire it again, and a waiter keeps its place between requests.
-     */
+    /** Returns whether a holder may reacquire it, and a waiter keeps its place between requests. */
     boolean isReentrant() {
       return this != QUEUE && this != DOUBLE_BARRIER;
     }

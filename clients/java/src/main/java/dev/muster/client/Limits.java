@@ -28,9 +28,7 @@ public final class Limits {
   /** Attempts to read a list that changes between its pages. */
   public static final int INSTANCE_PAGING_TRIES_MAX = 3;
 
-  /**
-   * The maximum number of watched resources per client. Each watched service holds a connection.
-   */
+  /** The maximum number of watched resources per client. Each watched service uses a connection. */
   public static final int FOLLOWED_MAX = 1_000;
 
   /**

@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Barriers and double barriers. */
+/** Tests barriers and double barriers against a scripted server. */
 @Timeout(60)
 class BarrierTest extends SessionFixture {
   private static final String MEMBER = "/api/v1/namespaces/shop/double-barriers/test/members/a1";

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The client's name, which servers use to track drain confirmations. */
+/** Tests the client's name, which servers use to track drain confirmations. */
 @Timeout(60)
 class ClientNameTest {
   @Test

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Delivery reports for item listeners. */
+/** Tests that the client reports whether its listeners applied each revision of an item. */
 @Timeout(60)
 class ConfigReportsTest {
   private static final FakeServer.Response ACKNOWLEDGED = FakeServer.json(200, 8, "{}");

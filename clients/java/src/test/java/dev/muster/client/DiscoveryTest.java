@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Heartbeats, expired and replaced registrations, and instance lists during outages. */
+/** Tests heartbeats, expired and replaced registrations, and instance lists during outages. */
 @Timeout(60)
 class DiscoveryTest extends ClientFixture {
   private static final String INSTANCE =

@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The wire behaviour of an effective configuration watch. */
+/** Tests the requests and reports that an effective configuration watch sends. */
 @Timeout(60)
 class EffectiveWatchTest extends ClientFixture {
   private final List<String> accepted = new CopyOnWriteArrayList<>();

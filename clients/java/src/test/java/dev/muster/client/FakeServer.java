@@ -78,7 +78,7 @@ final class FakeServer implements AutoCloseable {
     }
   }
 
-  private record PendingRequest(Request requests, CompletableFuture<Response> response) {}
+  private record PendingRequest(Request request, CompletableFuture<Response> response) {}
 
   private static final int BACKLOG = 1_024;
 
@@ -197,7 +197,7 @@ final class FakeServer implements AutoCloseable {
   /** Responds to the first matching request that is waiting, and returns whether there was one. */
   synchronized boolean tryRespondTo(Predicate<Request> matches, Response response) {
     for (PendingRequest pending : waiting) {
-      if (matches.test(pending.requests)) {
+      if (matches.test(pending.request)) {
         waiting.remove(pending);
         return pending.response.complete(response);
       }

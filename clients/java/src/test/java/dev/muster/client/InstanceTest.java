@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Instance fields, server-reported status, health reports and selections. */
+/** Tests instance fields, server-reported status, health reports and selections. */
 @Timeout(60)
 class InstanceTest extends ClientFixture {
   private static final Instance CART =

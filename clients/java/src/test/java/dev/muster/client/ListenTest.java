@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The events that listeners receive and their order, including during outages. */
+/** Tests which events listeners receive and in which order, including during outages. */
 @Timeout(60)
 class ListenTest {
   // A 503 instead of a disconnect, because the JDK client retries a GET on a closed connection.

@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two clients of a real node that compete for locks, permits and leadership. */
+/** Tests two clients of a real node that compete for locks, permits and leadership. */
 @Timeout(180)
 class LocksIT extends TwoClientFixture {
   private CompletableFuture<Optional<Held>> acquireAsync(Lock lock, Duration max) {

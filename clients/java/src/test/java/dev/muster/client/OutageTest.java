@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hanging servers, reordered responses and rejections. */
+/** Tests the client against hanging servers, reordered responses and rejections. */
 @Timeout(60)
 class OutageTest {
   private static final FakeServer.Response UNAVAILABLE = FakeServer.problem(503, "unavailable", "");

@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Counters, queues, barriers and groups against a real node. */
+/** Tests counters, queues, barriers and groups against a real node. */
 @Timeout(180)
 class RecipesIT extends TwoClientFixture {
   private static final Duration LONG = Duration.ofMinutes(1);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Server selection, failover and retries. */
+/** Tests server selection, failover and retries. */
 @Timeout(60)
 class RetryTest {
   // A 503 instead of a disconnect, because the JDK client retries a GET on a closed connection.

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** An application's lifecycle against a node: configuration, registration, discovery and outage. */
+/**
+ * Tests an application against a real node: configuration, registration, discovery and an outage.
+ */
 @QuarkusTest
 @QuarkusTestResource(value = RealNode.class, restrictToAnnotatedClass = true)
 class AppIT {

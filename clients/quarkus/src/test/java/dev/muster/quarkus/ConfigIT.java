@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Validation, reports and change events in a Quarkus application with the default client name. */
+/**
+ * Tests validation, reports and change events in a Quarkus application with the default client
+ * name.
+ */
 @QuarkusTest
 @QuarkusTestResource(value = RealNode.class, restrictToAnnotatedClass = true)
 class ConfigIT {

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Starts a node with configuration and a bad canary in progress before the test application starts.
- * The application gets its process id, to kill it.
+ * Starts a node with configuration and an invalid canary before the test application starts. Passes
+ * the node's process id to the application, so that a test can kill the node.
  */
 public final class RealNode implements QuarkusTestResourceLifecycleManager {
   private MusterNode node;

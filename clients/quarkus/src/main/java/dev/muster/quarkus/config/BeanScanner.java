@@ -75,7 +75,7 @@ final class BeanScanner {
           add(field, field.getGenericType(), type, field.getName());
         }
       }
-      // Scan initializers, observers and disposers. Producers are scanned as separate beans.
+      // Initializers, observers and disposers. Skip producers: ArC may have removed them as unused.
       Arrays.stream(type.getDeclaredMethods())
           .filter(
               method ->

@@ -14,9 +14,7 @@ import java.util.Set;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds throwaway copies of the application's config, to validate an update before applying it.
- */
+/** Builds throwaway copies of the application's config, to validate updates before use. */
 final class TrialConfigs {
   private final Settings settings;
   private final SmallRyeConfigBuilder template;
@@ -96,9 +94,7 @@ final class TrialConfigs {
     return trial;
   }
 
-  /**
-   * Drops the defaults source, through which {@code @ConfigProperties} disables unknown-key checks.
-   */
+  /** Drops the live defaults, through which {@code @ConfigProperties} skips unknown-key checks. */
   private static List<ConfigSource> isolate(List<ConfigSource> sources) {
     return sources.stream()
         .filter(source -> !DefaultValuesConfigSource.NAME.equals(source.getName()))

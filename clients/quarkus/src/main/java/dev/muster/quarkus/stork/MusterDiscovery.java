@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  */
 final class MusterDiscovery implements ServiceDiscovery {
   /** How long a lookup waits for the first list. */
-  private static final Duration FIRST_TIMEOUT =
+  private static final Duration FIRST_LIST_TIMEOUT =
       Duration.ofMillis(Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT);
 
   private static final Cleaner CLEANER = Cleaner.create();
@@ -121,7 +121,7 @@ final class MusterDiscovery implements ServiceDiscovery {
         .emitOn(
             Infrastructure.getDefaultWorkerPool()) // Subscribers may block the client's threads.
         .ifNoItem()
-        .after(FIRST_TIMEOUT)
+        .after(FIRST_LIST_TIMEOUT)
         .failWith(
             () ->
                 new IllegalStateException(

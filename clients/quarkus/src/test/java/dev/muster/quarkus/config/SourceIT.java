@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The config source in plain SmallRye Config, against a real node. */
+/** Tests the config source in plain SmallRye Config, against a real node. */
 class SourceIT {
   private static final URI UNREACHABLE = URI.create("http://127.0.0.1:1");
   private static final String APP = "muster.app=checkout";

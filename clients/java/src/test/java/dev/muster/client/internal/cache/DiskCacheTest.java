@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Failed writes, shared directories and file permissions. */
+/** Tests failed writes, shared directories and file permissions. */
 class DiskCacheTest {
   private static final String ITEM = "namespaces/shop/configs/a";
 
