@@ -43,7 +43,7 @@ public final class AccessLimits {
 
   public static final long REQUESTS_PER_SECOND_MAX = 10_000_000;
 
-  /** An idle client may send this many seconds' worth of requests at once. */
+  /** An idle client may send a burst of this many seconds of its rate limit. */
   public static final int BURST_SECONDS = 10;
 
   /** The number of rate limit buckets on a node. */
@@ -95,7 +95,7 @@ public final class AccessLimits {
 
   private AccessLimits() {}
 
-  /** Fails if the number of existing tokens, users or roles leaves no space for another. */
+  /** Fails if the number of existing tokens, users or roles has reached the limit. */
   public static void checkCount(String kind, int count, int max) {
     if (count >= max) {
       throw new MusterException(

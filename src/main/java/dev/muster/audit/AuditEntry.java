@@ -57,7 +57,7 @@ public record AuditEntry(
     facts = Collections.unmodifiableSortedMap(sanitized);
   }
 
-  /** Creates an entry for something that the node did to its own audit log. */
+  /** Creates an entry for the node's own maintenance of its audit log. */
   public static AuditEntry system(String action, Map<String, String> facts) {
     return system(action, "audit", facts);
   }

@@ -28,7 +28,7 @@ public final class AuditLimits {
   /** The denied or failed requests recorded per address and window. Further ones are counted. */
   public static final int FAILURES_PER_ADDRESS_MAX = 60;
 
-  /** The same limit for all addresses together. */
+  /** The denied or failed requests recorded per window for all addresses together. */
   public static final int FAILURES_MAX = 600;
 
   static final long FAILURE_WINDOW_MILLIS = 60_000;

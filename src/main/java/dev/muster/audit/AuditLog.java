@@ -49,7 +49,7 @@ public final class AuditLog implements AutoCloseable {
 
   private record QueuedEntry(AuditEntry entry, CompletableFuture<Void> written) {}
 
-  /** Old files are deleted at this age, or once all files but the newest exceed this size. */
+  /** The age, and the total size without the newest file, at which old files are deleted. */
   public record Retention(Duration time, long bytes) {}
 
   /** Opens or creates a node's log for appending. The clock returns epoch milliseconds. */

@@ -48,7 +48,7 @@ record AuditLogTail(@Nullable AuditFile file, AuditPosition last, String hash) {
         : new AuditPosition(parsed.atMillis(), node, parsed.number());
   }
 
-  /** Returns the index after the last newline before an index, or 0 if there is none. */
+  /** Returns the offset after the last newline preceding {@code before}, or 0 if there is none. */
   private static int endOfLine(byte[] bytes, int before) {
     int end = before;
     while (end > 0 && bytes[end - 1] != '\n') {

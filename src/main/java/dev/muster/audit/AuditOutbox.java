@@ -154,7 +154,7 @@ public final class AuditOutbox implements LeaderTask {
 
   /**
    * Handles a failed write. Rethrows the failure to retry the batch or, if the outbox is full,
-   * replaces the batch with one event that counts it.
+   * replaces the batch with one event that reports how many were lost.
    */
   private static List<Change> dropIfFull(int count, boolean isFull, Throwable failure) {
     if (!isFull) {

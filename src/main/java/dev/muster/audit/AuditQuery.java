@@ -5,7 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A search of one node's log. It continues after a position, or starts over if that is null. */
+/** A search of one node's log. It continues after a position, or from the start if that is null. */
 public record AuditQuery(
     AuditFilter filter, boolean newestFirst, @Nullable AuditPosition after, int limit) {
   boolean isAfterStart(AuditPosition position) {

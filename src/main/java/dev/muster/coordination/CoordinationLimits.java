@@ -27,7 +27,7 @@ public final class CoordinationLimits {
 
   public static final long LOCK_DELAY_MILLIS_MAX = 10 * 60_000;
 
-  /** The size of a candidate's address and data as JSON. */
+  /** The size of an election candidate's address and data as JSON. */
   public static final int PROCLAMATION_BYTES_MAX = 32 << 10;
 
   public static final int QUEUE_ITEM_BYTES_MAX = 64 << 10;
@@ -47,7 +47,7 @@ public final class CoordinationLimits {
 
   private CoordinationLimits() {}
 
-  /** Returns the name of an object of a kind such as {@code lock}, or fails if it is invalid. */
+  /** Returns the name of a primitive, or fails if it is invalid. The error names the kind. */
   public static String checkName(String kind, String name) {
     if (!NAME.matcher(name).matches()) {
       throw new MusterException(

@@ -51,9 +51,7 @@ public final class DiscoveryLimits {
   public static final long TTL_MILLIS_DEFAULT = 15_000;
   public static final long GRACE_MILLIS_MAX = 24L * 60 * 60 * 1_000;
 
-  /**
-   * A service with fewer serving instances is never protected, because any failure is a large part.
-   */
+  /** A service with fewer serving instances is never protected: one failure is a large fraction. */
   public static final int PROTECTED_INSTANCES_MIN = 3;
 
   /** A zone is protected when more than this fraction of its serving instances expire together. */
@@ -81,7 +79,7 @@ public final class DiscoveryLimits {
   public static final int REASON_BYTES_MAX = 100;
 
   /**
-   * The attempts of a write that conflicts with others. Each failure means that another succeeded.
+   * The maximum attempts of an optimistic write. Each conflict means that another write succeeded.
    */
   public static final int ATTEMPTS_MAX = 8;
 

@@ -7,12 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Stores the names of other products' clients, which may have any characters, as valid service
- * names and instance ids. A valid name stays as it is. In others, {@code $} and two hexadecimal
+ * Escapes names from other products' clients, which may have any characters, into valid service
+ * names and instance ids. A valid name is unchanged. In others, {@code $} and two hexadecimal
  * digits stand for a byte: {@code my app} is {@code my$20app}.
  */
 public final class ForeignNames {
-  /** Begins a name that would not begin with a letter or digit. */
+  /** Prepended to a name that would not begin with a letter or digit. */
   private static final String START = "0$$";
 
   private static final Pattern UNSAFE = Pattern.compile("[^A-Za-z0-9._:@#-]");

@@ -38,8 +38,7 @@ public record ClientIdentity(@Nullable String client, String address, String age
 
   /**
    * Truncates a text to {@link SubscriberLimits#TEXT_LENGTH_MAX} characters, ending in a hash of
-   * the whole text. Without the hash, clients or queries with a common prefix would confirm for
-   * each other.
+   * the whole text. Without the hash, clients or queries with a common prefix would share an entry.
    */
   static String shorten(String text) {
     if (text.length() <= SubscriberLimits.TEXT_LENGTH_MAX) {

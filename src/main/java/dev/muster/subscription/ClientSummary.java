@@ -66,7 +66,7 @@ public record ClientSummary(
     return lastSeen.identity;
   }
 
-  /** Combines two nodes' summaries of a client. Only the nodes it is connected to are added up. */
+  /** Merges two nodes' summaries of a client. Counts add up only if it is connected to both. */
   ClientSummary merge(ClientSummary other) {
     ClientSummary latest = lastSeen.idleMillis <= other.lastSeen.idleMillis ? this : other;
     if (connected != other.connected) {

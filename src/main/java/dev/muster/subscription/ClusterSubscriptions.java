@@ -32,7 +32,7 @@ public final class ClusterSubscriptions {
   /** The timeout of a request about one service, in addition to any time it is asked to wait. */
   private static final long TIMEOUT_MILLIS = 1_000;
 
-  /** How long the nodes wait in one round of a drain check, before moved clients are looked up. */
+  /** The wait in one round of a drain check, after which clients that moved are looked up. */
   private static final long ROUND_MILLIS = 1_000;
 
   /** The minimum length of a round, because an unreachable node fails the request at once. */
@@ -65,7 +65,7 @@ public final class ClusterSubscriptions {
    *
    * @param unconfirmed some of the subscribers that may still hold an older revision
    * @param untracked how many requests exceeded a limit and are not tracked
-   * @param silentNodes nodes that did not respond, or started too recently to know
+   * @param silentNodes nodes that did not respond, or started too recently to know their clients
    */
   public record DrainCheckResult(
       List<SubscriberStatus> unconfirmed,

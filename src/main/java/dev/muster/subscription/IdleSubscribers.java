@@ -11,8 +11,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Anonymous subscribers between two requests that have the same address, user agent, kind and
- * query. Only their revisions distinguish them. Guarded by their {@link SubscriberTable}.
+ * Matches an anonymous poll with the entry of the same client's previous poll. Holds the idle
+ * entries that share an address, user agent, kind and query, so only their revisions differ.
+ * Guarded by their {@link SubscriberTable}.
  */
 final class IdleSubscribers {
   /** Entries that confirmed everything they were sent, by the confirmed revision. */

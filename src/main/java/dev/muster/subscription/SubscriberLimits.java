@@ -18,7 +18,7 @@ public final class SubscriberLimits {
   /** The subscribers listed in one response. Those beyond the limit are only counted. */
   static final int LISTED_MAX = 1_000;
 
-  /** The same limit for the response to a drain check. */
+  /** The unconfirmed subscribers listed in the response to a drain check. */
   static final int UNCONFIRMED_LISTED_MAX = 256;
 
   /** The item paths retained between polls. Lists that clients share are not counted. */

@@ -46,7 +46,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
   /** Separate from the timer, so that a long scan does not delay a drain. */
   private final ScheduledExecutorService scanner = newThread("muster-listeners");
 
-  /** The cluster's revision when this process started. Its predecessor sent nothing newer. */
+  /** The cluster's revision at startup. Before the restart, this node sent nothing newer. */
   private volatile long startRevision = Long.MAX_VALUE;
 
   /** Creates the registry of the named node. The clock must be monotonic. */

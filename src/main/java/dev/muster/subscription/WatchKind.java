@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** How a client watches. */
 public enum WatchKind {
-  /** The client repeats a request. The revision that it sends with each one is a confirmation. */
+  /** The client repeats a request. The revision in each request confirms that the client has it. */
   POLL,
   /** The server pushes changes. The client confirms them in a separate request, if at all. */
   STREAM;

@@ -18,7 +18,7 @@ public interface WatchTargets {
   /** Returns the index of the target that covers a path, or {@code -insertionPoint - 1}. */
   int indexOf(String path);
 
-  /** Returns an object whose identity is shared by requests that share their list of paths. */
+  /** Returns an identity key, which is the same object for requests that share a path list. */
   Object sharedPaths();
 
   /** Returns a hash of the paths, without the revisions. */

@@ -1,6 +1,9 @@
 package dev.muster.audit;
 
-/** Keeps tests that share a server from using up each other's allowance of audited denials. */
+/**
+ * Resets the audit log's limit on recorded denials, so that tests that share a server do not
+ * exhaust it.
+ */
 public final class DenialBudget {
   private DenialBudget() {}
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.pcollections.TreePMap;
 
-/** Two nodes that share a store. Queries go to the first. */
+/** Tests listener tracking on two nodes that share a store. Queries go to the first node. */
 @Timeout(60)
 class ConfigListenersTest {
   private static final String FOLDER = "/config/shop/";

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.pcollections.TreePMap;
 
-/** Two nodes that share a store. Queries go to the first. */
+/**
+ * Tests subscriber tracking and drain checks on two nodes that share a store. Queries go to the
+ * first node.
+ */
 @Timeout(60)
 class ServiceSubscribersTest {
   private static final Path SERVICE = Path.of("/services/shop/cart");

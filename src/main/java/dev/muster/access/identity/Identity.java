@@ -8,7 +8,7 @@ import java.util.Locale;
  *
  * @param name identifies the caller in audit events and release histories
  * @param roles role names; a role that does not exist grants nothing
- * @param unassigned the principals from the identity provider, if none of them has a role
+ * @param unassigned the principals from the identity provider, set only if none has a role
  */
 public record Identity(Kind kind, String name, List<String> roles, List<Principal> unassigned) {
   public static final String ADMIN_ROLE = "admin";

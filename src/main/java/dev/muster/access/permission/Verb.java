@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /** The operations that a grant can allow. No verb implies another. */
 public enum Verb {
-  /** Read and watch a resource, and confirm the delivery of its changes. */
+  /** Read and watch a resource, and acknowledge the revisions that a watch delivers. */
   READ,
   /** Read the content of secret items. Also requires {@link #READ}. */
   REVEAL,
@@ -21,7 +21,7 @@ public enum Verb {
   REGISTER,
   /** Use locks, elections, semaphores and the other coordination primitives. */
   LOCK,
-  /** Manage namespaces, cluster settings and access control, and force operations. */
+  /** Manage namespaces, cluster settings and access control, and run forced operations. */
   ADMIN;
 
   private final String text = name().toLowerCase(Locale.ROOT);

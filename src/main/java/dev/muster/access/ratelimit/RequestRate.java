@@ -4,9 +4,9 @@ import dev.muster.store.core.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A limit on the requests per second that each node accepts for one identity or namespace. A client
- * that sends one request at a time never reaches the defaults. One that saturates them still leaves
- * more than half of a small node's capacity to others.
+ * A limit on the requests per second that each node accepts for one identity or namespace. A
+ * sequential client never reaches the defaults, and a client at the defaults uses less than half of
+ * a small node's capacity.
  */
 public enum RequestRate {
   IDENTITY_READS("identityReads", 10_000),

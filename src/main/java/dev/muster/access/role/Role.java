@@ -45,7 +45,7 @@ public record Role(
   private static final String DESCRIPTION = "description";
   private static final String HOLDERS = "holders";
 
-  /** Stored separately, because nodes without SASL support fail on an unknown kind of principal. */
+  /** Holds SASL principals separately, because nodes without SASL fail on an unknown kind. */
   private static final String SASL_HOLDERS = "sasl-holders";
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");

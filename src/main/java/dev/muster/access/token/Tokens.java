@@ -83,8 +83,8 @@ public final class Tokens {
   }
 
   /**
-   * Returns a token for a caller that has already proved its right to it in another way. Fails if
-   * the token does not exist or has expired.
+   * Returns a token without checking its secret, for a caller that was authenticated in another
+   * way. Fails if the token does not exist or has expired.
    */
   public Token assume(String name) {
     Node node = store.local().tree().find(PATH.child(name));

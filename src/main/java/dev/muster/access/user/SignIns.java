@@ -73,8 +73,8 @@ public final class SignIns {
    * A successful sign-in.
    *
    * @param secret authenticates later requests
-   * @param device the device secret, which exempts later sign-ins from the delays that other
-   *     clients' failures cause
+   * @param device the device secret, which exempts later sign-ins from throttling caused by other
+   *     clients
    */
   public record SignedIn(Identity identity, String secret, String device, long revision) {
     /** Omits the secrets, so that it is safe to log. */

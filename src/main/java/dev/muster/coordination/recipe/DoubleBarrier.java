@@ -28,7 +28,7 @@ public final class DoubleBarrier {
   /** The attribute that holds the creation revision of the round's last member, or {@link #ALL}. */
   private static final String OPEN_TO = "open-to";
 
-  /** Admits every member up to and including the revision that set the attribute. */
+  /** The {@link #OPEN_TO} value that admits every member created up to the revision that set it. */
   private static final String ALL = "all";
 
   private static final Comparator<Member> BY_AGE = Comparator.comparingLong(Member::revision);

@@ -154,10 +154,7 @@ final class SyncPlan {
     }
   }
 
-  /**
-   * Detaches a held claim from another request, whose end must not release what this request
-   * reports as held.
-   */
+  /** Detaches a held claim from another request, whose cancellation must not release it. */
   void detachHolder(SyncKey key, long session, long request) {
     Contender holder = read(key).holder(session);
     if (holder != null && holder.belongsToOtherThan(request)) {

@@ -50,7 +50,7 @@ public record ServiceSettings(
   private static final StoredJson<SettingsDocument> JSON = new StoredJson<>(SettingsDocument.class);
   private static final int CACHE_BYTES_MAX = 1 << 20;
 
-  /** By node identity. Every lookup and every stream event needs the weight rules. */
+  /** Caches decoded settings by node identity, because every lookup and stream event needs them. */
   private static final Cache<Node, ServiceSettings> PARSED =
       Caffeine.newBuilder()
           .executor(Runnable::run)

@@ -106,7 +106,7 @@ public final class CriticalReaper implements LeaderTask {
                 });
   }
 
-  /** The next scan retries a failure. The instance's lease, if it has one, expires by itself. */
+  /** Deletes the instance. The next scan retries a failure. Any lease expires by itself. */
   private void remove(Path path, Node node) {
     var unused =
         store.submit(

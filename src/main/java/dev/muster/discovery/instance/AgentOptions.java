@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * Makes a registration behave as if an agent on the instance's host had made it. Such an instance
- * keeps its health and its drain when it registers again.
+ * Makes a registration behave as if a Consul agent on the instance's host had made it. Such an
+ * instance keeps its health and its drain when it registers again.
  *
- * @param host the agent's address; maintenance of that host applies whatever address the instance
- *     advertises
+ * @param host the agent's address; that host's maintenance applies even if the instance advertises
+ *     another
  * @param reported the self-reported health: initial for a leased instance, fixed for any other
  * @param removeAfterMillis by status component, how long it may stay critical before {@link
  *     CriticalReaper} removes the instance

@@ -10,7 +10,7 @@ import dev.muster.store.replicated.RejectedException;
 public final class DiscoveryErrors {
   private DiscoveryErrors() {}
 
-  /** Throws for a rejection that another attempt cannot avoid. */
+  /** Throws unless the rejection is a conflict, which a retry may resolve. */
   public static void throwUnlessConflict(Reply.Rejected rejected) {
     switch (rejected.reason()) {
       case NODE_EXISTS,

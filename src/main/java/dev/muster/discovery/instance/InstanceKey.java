@@ -11,8 +11,8 @@ import java.util.SortedMap;
 /** Identifies an instance and its node in the tree. The constructor validates the names. */
 public record InstanceKey(String namespace, String service, String id) {
   /**
-   * The parent of all namespaces' services. ZooKeeper clients' own nodes here are never stored
-   * under an instance id, so scans for instances skip them.
+   * The parent of all namespaces' services. Scans for instances skip the other nodes that ZooKeeper
+   * clients create here, because those are never named like an instance id.
    */
   public static final Path SERVICES = Path.of("/services");
 

@@ -32,8 +32,8 @@ public final class StoredInstance {
   private static final byte[] LEGACY_START = Bytes.utf8("{\"health\":\"passing\",").array();
 
   /**
-   * The stored fields. Checks and the original come last, so that lists can cut them off. Optional
-   * strings are objects, because any other value in their place counts as missing.
+   * The stored fields. Checks and the original payload come last, so that lists can cut them off.
+   * Optional strings are typed {@code Object}, so that a non-string value can count as missing.
    */
   record InstanceDocument(
       String address,
@@ -170,9 +170,7 @@ public final class StoredInstance {
     return -1;
   }
 
-  /**
-   * Returns the offset of the comma before the original, or -1. No other last field is a string.
-   */
+  /** Returns the offset of the comma before the payload, or -1. No other last field is a string. */
   private static int originalOffset(Bytes stored) {
     byte[] array = stored.array();
     return array.length > 2 && array[array.length - 2] == '"'

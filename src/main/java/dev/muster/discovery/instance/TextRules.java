@@ -53,7 +53,7 @@ public final class TextRules {
     return Collections.unmodifiableSortedSet(new TreeSet<>(tags));
   }
 
-  /** Allows values of several lines, and bounds only the total. */
+  /** Validates instance metadata. Values may span lines, and only the total size is limited. */
   static SortedMap<String, String> checkInstanceMetadata(Map<String, String> metadata) {
     checkMetadataSize(metadata, INSTANCE_METADATA_MAX, INSTANCE_METADATA_BYTES_MAX);
     metadata.forEach(

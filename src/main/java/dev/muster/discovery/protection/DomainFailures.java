@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * the TTL apart.
  */
 final class DomainFailures {
-  /** How long a count of the domain's instances is reused to rule out a protection. */
+  /** How long a cached instance count may be used to rule out a mass failure. */
   static final long COUNT_VALID_MILLIS = 1_000;
 
   private final Map<Path, ExpiredLease> recent = new LinkedHashMap<>();
@@ -38,14 +38,14 @@ final class DomainFailures {
   /** The protection's deadline by the clock of the leader term, because the wall clock can jump. */
   private long deadlineMillis;
 
-  /** Until when a write of the protection may still commit. */
+  /** The last time at which a submitted write of the protection may still commit. */
   private long lateCommitUntilMillis = Long.MIN_VALUE;
 
   private int countedTotal;
 
   private long countedMillis = Long.MIN_VALUE / 2;
 
-  /** Since when the failures have been within the threshold, or negative if they exceed it. */
+  /** When the failures fell within the threshold, or negative if they exceed it. */
   private long recoveredSinceMillis = -1;
 
   /** Records the expiry of an instance that was serving. */

@@ -138,7 +138,7 @@ final class ExpiredLease {
         : null;
   }
 
-  /** Returns the protection mark for an instance, or null if it is not protected. */
+  /** Returns the scope, service or zone, that protects the instance, or null if none does. */
   InstanceStatus.@Nullable ProtectionScope protectionScope(OwnedInstance instance) {
     FailureDomain domain = protectedBy.get(instance.path());
     return domain == null ? null : domain.scope();

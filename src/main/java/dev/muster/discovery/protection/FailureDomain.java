@@ -22,7 +22,7 @@ sealed interface FailureDomain {
 
   InstanceCounts count(State state, ZoneCounter zoneCounter);
 
-  /** Returns the mark for the instances that this domain's protection keeps in traffic. */
+  /** Returns the scope, service or zone, that is stored in the status of protected instances. */
   InstanceStatus.ProtectionScope scope();
 
   /** Returns the changes that store the protection and create its parent node. */

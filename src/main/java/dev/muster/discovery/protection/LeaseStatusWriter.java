@@ -60,9 +60,7 @@ final class LeaseStatusWriter {
 
   private final Map<Long, Long> dampedSince = new HashMap<>();
 
-  /**
-   * For each session whose expiry was written with an unknown outcome, until when that may commit.
-   */
+  /** By session, the time until which an expiry write with an unknown outcome may still commit. */
   private final Map<Long, Long> unconfirmedUntil = new HashMap<>();
 
   private LeaderTerm leaderTerm = new LeaderTerm(0);

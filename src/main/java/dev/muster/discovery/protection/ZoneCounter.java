@@ -92,7 +92,7 @@ final class ZoneCounter {
   }
 
   /**
-   * Returns whether a service takes part in zone protection. Disabling its own disables that too.
+   * Returns whether a service takes part in zone protection, which requires its own to be enabled.
    */
   static boolean allowsProtection(@Nullable Node service) {
     return ServiceSettings.of(service).protectionThreshold() < 1;

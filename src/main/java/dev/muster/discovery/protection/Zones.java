@@ -17,7 +17,7 @@ public final class Zones {
 
   private final ZoneCounter counter = new ZoneCounter();
 
-  /** A zone with its instance counts across all services. */
+  /** A zone's instance counts. {@code kept} counts those that a protection keeps in traffic. */
   public record Zone(
       String zone,
       int instances,

@@ -14,7 +14,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import org.pcollections.PSortedMap;
 
 /**
- * Admits an instance for a protocol adapter that writes it in a transaction of its own.
+ * The result of validating an instance that a protocol adapter writes in its own transaction.
  *
  * @param guard holds as long as the attributes are up to date
  * @param attributes the attributes to store with the instance

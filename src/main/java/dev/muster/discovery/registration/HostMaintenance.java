@@ -142,7 +142,7 @@ public final class HostMaintenance {
         .thenComposeAsync(done -> updateInstances(found, to, reason, guard), workers);
   }
 
-  /** An affected instance. If it has a second host, that may be in maintenance too. */
+  /** An affected instance, with the maintenance reason of its other (agent or advertised) host. */
   private record HostedInstance(InstanceKey key, long created, @Nullable String otherReason) {}
 
   private static List<HostedInstance> findInstances(

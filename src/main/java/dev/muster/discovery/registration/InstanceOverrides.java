@@ -79,7 +79,7 @@ public final class InstanceOverrides {
     Map<String, String> override = edit.change(previous);
     List<Change> changes = new ArrayList<>();
     Node node = state.tree().find(key.path());
-    // Without an instance, a stand-in shows whether the override would be valid for one.
+    // If the instance is absent, validate the override against a placeholder.
     Instance current =
         node == null ? Instance.of("localhost", 1) : StoredInstance.decode(node.data());
     Instance changed = edit.apply(current, previous, override);

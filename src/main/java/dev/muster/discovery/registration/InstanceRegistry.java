@@ -40,7 +40,7 @@ public final class InstanceRegistry {
   private final AddressPolicy policy;
   private final RegistrationWriter writer;
 
-  /** Uses the default limits. */
+  /** Creates a registry with the default limits. */
   public InstanceRegistry(
       ReplicatedStore store,
       Sessions sessions,

@@ -15,7 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
-/** A leader task that removes the {@link InstanceOverrides} of instances that did not return. */
+/** A leader task that removes the {@link InstanceOverrides} of instances that stay unregistered. */
 public final class OverrideReaper implements LeaderTask {
   /** How long an override outlives its instance, as in Nacos. */
   static final long RETENTION_MILLIS = 60_000;
@@ -80,7 +80,7 @@ public final class OverrideReaper implements LeaderTask {
     }
   }
 
-  /** The next scan retries a failure. */
+  /** Deletes the override without waiting. The next scan retries a failure. */
   private void remove(Orphan orphan, Path instance) {
     Path path = InstanceOverrides.ALL.child(orphan.name);
     var unused =

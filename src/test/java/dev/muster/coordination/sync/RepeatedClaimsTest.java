@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A request times out or disconnects while the session repeats its claim in another request. */
+/** Tests a request that times out or disconnects while the session repeats its claim in another. */
 class RepeatedClaimsTest {
   private static final SyncKey A = lock("a");
   private static final List<SyncKey> ONLY_A = List.of(A);

@@ -99,7 +99,7 @@ public abstract class LeaseFixture {
     expiry.tick(now);
   }
 
-  /** Advances the clock. The sessions in {@code alive} send a heartbeat every five seconds. */
+  /** Advances both clocks. Heartbeating sessions send a heartbeat every five seconds. */
   public void advance(long millis) {
     for (long end = now + millis; now < end; ) {
       now += STEP;

@@ -95,7 +95,7 @@ class HostMaintenanceTest {
   @Test
   void beginDuringEndWins() {
     hosts.begin(HOST, "disk").join();
-    store.beforeNextCommand(() -> {}); // the deletion of the host's record
+    store.beforeNextCommand(() -> {}); // Lets the deletion of the host's record pass.
     store.beforeNextCommand(() -> otherNode.begin(HOST, "disk again").join());
     hosts.end(HOST).join();
     assertEquals(1_200, drainedCount());
@@ -103,7 +103,7 @@ class HostMaintenanceTest {
 
   @Test
   void endDuringBeginWins() {
-    store.beforeNextCommand(() -> {}); // the write of the host's record
+    store.beforeNextCommand(() -> {}); // Lets the write of the host's record pass.
     store.beforeNextCommand(() -> otherNode.end(HOST).join());
     hosts.begin(HOST, "disk").join();
     assertEquals(0, drainedCount());

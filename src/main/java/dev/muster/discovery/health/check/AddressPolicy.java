@@ -115,7 +115,7 @@ public final class AddressPolicy {
     return (local ? isOwn(address) : isIn(allowed, address)) && !isAlwaysDenied(address);
   }
 
-  /** Not cached, because a laptop's addresses change with its network. */
+  /** Returns whether this machine has the address. Not cached: a laptop's addresses change. */
   private static boolean isOwn(InetAddress address) {
     try {
       return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;

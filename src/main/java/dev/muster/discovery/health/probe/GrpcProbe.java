@@ -22,9 +22,9 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of {@code grpc.health.v1.Health/Check}, see
- * https://github.com/grpc/grpc/blob/master/doc/health-checking.md. Its two messages have one field
- * each, so that they are written and read without generated classes.
+ * Calls {@code grpc.health.v1.Health/Check} once. Its two messages have one field each, so they are
+ * encoded without generated classes. See
+ * https://github.com/grpc/grpc/blob/master/doc/health-checking.md.
  */
 final class GrpcProbe {
   private static final ServiceName HEALTH = ServiceName.create("grpc.health.v1.Health");

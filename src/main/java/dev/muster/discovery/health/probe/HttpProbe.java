@@ -21,8 +21,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends each request over a new connection, because accepting one is part of being healthy, and
- * reads no more than it needs. A redirect never leads to another address or port.
+ * Runs an HTTP check. Each request opens a new connection, because a healthy instance must accept
+ * one. Reads only as much as needed, and never follows a redirect to another address or port.
  */
 final class HttpProbe {
   private static final int TOO_MANY_REQUESTS = 429;

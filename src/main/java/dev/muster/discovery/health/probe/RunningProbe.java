@@ -116,7 +116,7 @@ final class RunningProbe {
   }
 
   /**
-   * Returns a socket address for the approved IP address, so that no second lookup happens.
+   * Returns a socket address for an IP address that the policy allowed, avoiding a second lookup.
    *
    * @param name the server name for the request and for TLS
    */

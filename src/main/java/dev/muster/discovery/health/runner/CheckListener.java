@@ -5,7 +5,7 @@ public interface CheckListener {
   /**
    * Reports a finished probe.
    *
-   * @param outcome passing, warning, critical or not_asked
+   * @param outcome passing, warning, critical, or not_asked if the probe was skipped
    */
   default void probed(String type, String outcome, long nanos) {}
 

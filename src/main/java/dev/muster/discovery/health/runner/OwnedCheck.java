@@ -19,9 +19,7 @@ final class OwnedCheck {
 
   HealthThresholds thresholds;
 
-  /**
-   * Since when the results have been better than the stored health, or negative if they are not.
-   */
+  /** When the results became better than the stored health, or negative if they are not better. */
   long betterSinceMillis = -1;
 
   /** The last probe's result, or null before the first. */

@@ -323,7 +323,7 @@ class ProbeTest {
       assertTimesOut(
           "no response within %d ms",
           server, millis -> new CheckSpec.Grpc(settings(millis), "", null));
-      int all = server.connections() + 1; // Includes the connection that counts.
+      int all = server.connections() + 1; // Includes the extra connection that connections() opens.
       Await.until("all connections are closed", () -> closed.get() == all);
     }
   }
