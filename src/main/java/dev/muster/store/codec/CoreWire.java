@@ -56,7 +56,7 @@ final class CoreWire {
 
   /**
    * Encodes revisions and times relative to the node's creation. Most nodes never change, so each
-   * takes one byte instead of up to six.
+   * field takes one byte instead of up to six.
    */
   static final Wire<Stat> STAT = Wire.of(CoreWire::writeStat, CoreWire::readStat);
 

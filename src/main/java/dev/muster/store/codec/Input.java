@@ -20,7 +20,10 @@ final class Input {
   private int position;
   private String writer;
 
-  /** A publish carries its content twice, for the item and its release, which then share it. */
+  /**
+   * The last value read. A publish stores the same content in an item and its release, so both
+   * share one copy.
+   */
   private Bytes lastBytes = Bytes.EMPTY;
 
   /**
@@ -135,7 +138,6 @@ final class Input {
     return value;
   }
 
-  /** Fails if any bytes remain. */
   void expectEnd() {
     if (position != limit) {
       throw damaged(remaining() + " unexpected trailing bytes");

@@ -23,7 +23,10 @@ final class ReplyWire {
   static final Wire<RejectionReason> REJECTION_REASON =
       enumeration("refusal", RejectionReason.values(), RejectionReason::number);
 
-  /** The flags after a result's path. They announce a stat, a sum, or both in that order. */
+  /**
+   * Flags after a result's path that indicate which fields follow: a stat, a sum, or both in that
+   * order.
+   */
   private static final int WITH_STAT = 1;
 
   private static final int WITH_SUM = 2;

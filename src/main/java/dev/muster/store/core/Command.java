@@ -33,7 +33,7 @@ public sealed interface Command {
       if (rejected != null) {
         return rejected;
       }
-      // Blames the change that exceeded the budget, unless a later change frees enough.
+      // Reports the change that first exceeded the budget, unless a later change frees enough.
       Reply.@Nullable Rejected overBudget = null;
       for (int i = 0; i < changes.size(); i++) {
         rejected = changes.get(i).applyTo(draft);

@@ -11,7 +11,9 @@ public enum Feature {
   /** Deletions, health changes, sign-ins and leader tasks are accepted at the data budget. */
   BUDGET_RESERVE(2),
 
-  /** Stored data that follows other products' rules, such as Consul's nodes and longer metadata. */
+  /**
+   * Allows catalog data that other products' APIs need, such as Consul's nodes and longer metadata.
+   */
   EXTENDED_CATALOG(3);
 
   private final int number;

@@ -24,7 +24,9 @@ public final class Limits {
   /** The transaction size for bulk work that can be split, so that other writes can interleave. */
   public static final int BATCH_CHANGES_MAX = 128;
 
-  /** Fits two nodes of maximum size, an item and its release, with their paths and attributes. */
+  /**
+   * Fits two nodes of maximum size (a config item and its release) with their paths and attributes.
+   */
   public static final int TRANSACTION_BYTES_MAX = (2 << 20) + (64 << 10);
 
   public static final long SESSION_TTL_MILLIS_MIN = 2_000;
@@ -50,7 +52,7 @@ public final class Limits {
   public static final long DATA_BUDGET_BYTES_MIN = 1L << 20;
   public static final long DATA_BUDGET_BYTES_MAX = 1L << 40;
 
-  /** The entries that one proposer may have in flight. The state retains the replies to as many. */
+  /** The entries that one proposer may have in flight, and whose replies the state retains. */
   public static final int ENTRIES_IN_FLIGHT_MAX = 2;
 
   /** The proposers that the state tracks. A cluster has up to seven members. */
@@ -153,14 +155,12 @@ public final class Limits {
     return bytes;
   }
 
-  /** Throws if the value is above the maximum. */
   public static void atMost(String limit, long value, long max, String unit) {
     if (value > max) {
       throw new LimitExceededException(limit, value, 0, max, unit);
     }
   }
 
-  /** Throws if the value is outside the inclusive bounds. */
   public static void between(String limit, long value, long min, long max, String unit) {
     if (value < min || value > max) {
       throw new LimitExceededException(limit, value, min, max, unit);

@@ -44,7 +44,10 @@ public final class HeartbeatRelay implements Heartbeats {
   /** A node that has known no leader for this long stops retrying, so that clients move on. */
   static final long LEADERLESS_MILLIS_MAX = 3_000;
 
-  /** How long the leader relies on a read. Less than the tick that every expiry is delayed by. */
+  /**
+   * How long the leader trusts a linearizable read. Less than the one tick that delays every
+   * expiry.
+   */
   static final long CONFIRMATION_MILLIS = LeaderTasks.TICK_MILLIS * 4 / 5;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -234,7 +237,6 @@ public final class HeartbeatRelay implements Heartbeats {
     }
   }
 
-  /** Handles a batch on the leader. */
   private CompletableFuture<byte[]> respond(byte[] request) {
     LeaderTerm term = expiry.leaderTerm();
     if (term == null) {
@@ -252,7 +254,10 @@ public final class HeartbeatRelay implements Heartbeats {
             });
   }
 
-  /** Completes once this node's state is recent enough to show whether the claim still holds. */
+  /**
+   * Completes once this node's state is recent enough to show whether it still runs the leader
+   * tasks.
+   */
   private CompletableFuture<?> confirm(LeaderTerm term) {
     long now = clockMillis.getAsLong();
     Confirmation last = confirmation;

@@ -14,14 +14,13 @@ import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
 /**
- * The store that all leader tasks submit to. They have no caller who would see an error, so it
- * counts their rejected commands and logs each reason at most once a minute.
+ * Wraps the store for leader tasks, which have no caller to see an error. Counts their rejected
+ * commands and logs each reason at most once a minute.
  */
 public final class ReportingStore extends ForwardingStore {
   private static final Logger LOG = Logger.getLogger(ReportingStore.class);
   private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Why a command was rejected. */
   public enum Reason {
     /** Another write came first. That is routine, and is logged only at the debug level. */
     CONFLICT,

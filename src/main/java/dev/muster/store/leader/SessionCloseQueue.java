@@ -43,7 +43,6 @@ final class SessionCloseQueue<S> {
     return waitingWeight >= QUEUED_WEIGHT_MAX;
   }
 
-  /** Queues a session that owns the given number of ephemeral nodes. */
   void add(S session, int owned) {
     waiting.add(new Waiting<>(session, owned));
     waitingWeight += weight(owned);

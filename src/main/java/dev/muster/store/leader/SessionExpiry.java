@@ -181,7 +181,7 @@ public final class SessionExpiry implements LeaderTask {
     scanCursor = 0;
   }
 
-  /** Returns the claim under which this node records heartbeats, or null if it has none. */
+  /** Returns the term in which this node records heartbeats, or null if it is not the leader. */
   synchronized @Nullable LeaderTerm leaderTerm() {
     return leading ? leaderTerm : null;
   }
@@ -224,7 +224,7 @@ public final class SessionExpiry implements LeaderTask {
     return true;
   }
 
-  /** Returns the latest time that the clock can show at the next tick, so no TTL is cut short. */
+  /** Returns an upper bound on the clock at the next tick, so that no TTL is cut short. */
   private long latestNow() {
     return nowMillis + LeaderTasks.TICK_ADVANCE_MILLIS_MAX;
   }

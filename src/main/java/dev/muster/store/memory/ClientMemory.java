@@ -5,12 +5,12 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
- * The heap budget for everything that clients make a node hold. Thread-safe.
+ * The heap budget for client connections, requests and watches. Thread-safe.
  *
  * <p>Each {@link Use} has a guaranteed part, and the rest is a common pool. A use may hold at most
  * {@value #POOL_FACTOR} times what is still free in the pool, so one use can take most of the
- * budget, but never all of it. Switches divide their packet buffers by the same rule, known as
- * dynamic thresholds.
+ * budget, but never all of it. Network switches divide their packet buffers by the same rule, known
+ * as dynamic thresholds.
  */
 public final class ClientMemory {
   private static final int POOL_FACTOR = 8;
@@ -23,7 +23,7 @@ public final class ClientMemory {
     HTTP_RESERVE(4),
     /** Large request heads, small bodies, and pipelined or multiplexed requests. */
     REQUESTS(2),
-    /** The item lists and responses that long polls compare with. */
+    /** The item lists and responses that long polls retain to detect a change. */
     POLL_DATA(1),
     SUBSCRIBERS(1),
     ZOOKEEPER_CONNECTIONS(1),

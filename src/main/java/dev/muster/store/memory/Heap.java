@@ -4,12 +4,13 @@ package dev.muster.store.memory;
 public final class Heap {
   private static final long BYTES = Runtime.getRuntime().maxMemory();
 
-  /** The framework, the log's window and one large parse. */
+  /** Fixed overhead: the framework, the Raft log's entry cache and one large parse. */
   private static final long BASELINE_BYTES = 96L << 20;
 
   /**
-   * The largest tree. It can occupy twice its nominal size, and installing a snapshot holds two
-   * trees. The last fifth is for the buffers below.
+   * The maximum size of the tree: a fifth of the remaining heap. A tree can occupy twice its
+   * nominal size, installing a snapshot holds two trees, and the last fifth is for the buffers
+   * below.
    */
   public static final long DATA_BYTES = Math.max(BYTES / 16, (BYTES - BASELINE_BYTES) / 5);
 
@@ -27,7 +28,7 @@ public final class Heap {
   /** Limits concurrent imports and exports. Each can hold 100 MiB. */
   public static final int TRANSFERS = (int) Math.max(1, BYTES / (512 << 20));
 
-  /** Limits concurrent publish checks. Each holds parsed layers and their merge. */
+  /** Limits concurrent validations of config publishes. Each holds the parsed and merged layers. */
   public static final int PUBLISH_CHECKS = (int) Math.max(1, BYTES / (256 << 20));
 
   /** The budget for connections, waiting requests, watches and subscribers. */
@@ -39,12 +40,11 @@ public final class Heap {
   /** The buffered input or output at which a node stops reading from a connection. */
   public static final long CONNECTION_BUFFER_BYTES = BYTES / 512;
 
-  /** The heap size at which tables reach their full size. */
   private static final long FULL_SIZE_BYTES = 2L << 30;
 
   private Heap() {}
 
-  /** Returns the size of a table that has {@code entriesMax} entries on a large heap. */
+  /** Scales a table's maximum size down in proportion on heaps below 2 GiB. */
   public static int scaled(int entriesMax) {
     return (int) (entriesMax * Math.min(BYTES, FULL_SIZE_BYTES) / FULL_SIZE_BYTES);
   }

@@ -6,7 +6,7 @@ package dev.muster.store.memory;
  * Thread-safe.
  */
 public final class MemoryAccount implements AutoCloseable {
-  /** Enough for a client to set about a thousand watches again. */
+  /** Enough for a client to re-register about a thousand watches. */
   public static final long WATCHES_RETAINED_BYTES = 512 << 10;
 
   private final ClientMemory memory;

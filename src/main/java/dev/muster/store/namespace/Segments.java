@@ -8,7 +8,6 @@ public final class Segments {
     return name.replace("%", "%25").replace("/", "%2F");
   }
 
-  /** Reverses {@link #of}. */
   public static String name(String segment) {
     return segment.replace("%2F", "/").replace("%25", "%");
   }

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Stores the newest committed configuration beside the log, so that wrong or stale settings cannot
+ * Stores the newest committed membership beside the log, so that wrong or stale settings cannot
  * split the cluster.
  *
- * <p>A founding member's file holds only the names until the first change. Versions without
- * membership changes accept that form and fail to start on the other.
+ * <p>Until the first membership change, a founding member's file holds only the names. Versions
+ * without membership changes can read only that form.
  */
 final class MembersFile {
   private static final String FILE = "members";

@@ -46,7 +46,7 @@ public final class RaftChannel implements AutoCloseable {
   /** How long a restarted member waits for its previous process to leave the others' view. */
   private static final long REJOIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
-  /** A renewed certificate is loaded by the second check that finds it. */
+  /** A renewed certificate is loaded once two consecutive checks see the same files. */
   private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofSeconds(5);
 
   private static final long REJOIN_PAUSE_MILLIS = 100;
@@ -192,10 +192,10 @@ public final class RaftChannel implements AutoCloseable {
   }
 
   /**
-   * Restores the state machine from the log and joins a view, possibly alone.
+   * Restores the state machine from the log and joins a JGroups view, possibly alone.
    *
    * <p>Retries while {@code NO_DUPES} rejects the member because its previous process is still in
-   * the view (fault 10).
+   * the view (fault 10 in docs/raft.md).
    */
   public void connect() throws Exception {
     long deadlineNanos = System.nanoTime() + REJOIN_NANOS_MAX;

@@ -208,7 +208,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   @Override
   public CompletableFuture<Applied> propose(Command command) {
     State state = local();
-    // Only members that announce their capabilities support a feature beyond the baseline.
+    // Any feature beyond the baseline implies that all members have announced their capabilities.
     if (state.settings().features().size() <= 1) {
       List<String> outdated = capabilities.withoutAnnouncement(members(raftChannel.status()));
       Optional<String> unsupported =

@@ -31,7 +31,9 @@ final class ReadIndex {
   /** The response of a member that is in another term or configuration, or has lost its disk. */
   private static final long DISAGREES = -2;
 
-  /** The response of a member that agrees, but cannot vouch for a revision. */
+  /**
+   * The response of a member that agrees, but is not an up-to-date leader and so has no revision.
+   */
   private static final long AGREES = -1;
 
   private final ReplicatedStore store;

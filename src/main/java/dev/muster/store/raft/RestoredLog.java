@@ -21,9 +21,10 @@ public final class RestoredLog {
   private RestoredLog() {}
 
   /**
-   * Creates the directory atomically. Its member abstains, so the first election needs all members.
+   * Creates the directory atomically. The member withholds its vote, so the first election needs
+   * all members.
    *
-   * @param state its position is the time of the restore in Unix seconds
+   * @param state a state whose log position is the time of the restore in Unix seconds
    */
   public static void create(Path directory, State state) throws IOException {
     if (Files.exists(directory)) {

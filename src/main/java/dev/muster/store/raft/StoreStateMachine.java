@@ -17,7 +17,7 @@ import java.io.InputStream;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Applies committed entries to the store's state, under GuardedRaft or the stock protocol. */
+/** Applies committed entries to the store's state, under GuardedRaft or unmodified jgroups-raft. */
 final class StoreStateMachine implements IndexedStateMachine {
   private static final Logger LOG = Logger.getLogger(StoreStateMachine.class);
 
@@ -26,7 +26,7 @@ final class StoreStateMachine implements IndexedStateMachine {
   private final DivergenceDetector divergence;
   private final Halt halt;
 
-  /** The index from {@link #setIndex}, or 0 under the stock protocol. */
+  /** The index from {@link #setIndex}, or 0 under unmodified jgroups-raft. */
   private long logIndex;
 
   StoreStateMachine(LiveState live, Proposals proposals, DivergenceDetector divergence, Halt halt) {
@@ -44,7 +44,7 @@ final class StoreStateMachine implements IndexedStateMachine {
   /** Applies an entry and returns null: the proposer receives the replies from its own apply. */
   @Override
   public byte @Nullable [] apply(byte[] data, int offset, int length, boolean serializeResponse) {
-    // Counting entries is deterministic too, because snapshots include the count.
+    // Without an index, count entries. That is deterministic, because snapshots include the count.
     long index = logIndex == 0 ? live.local().applied() + 1 : logIndex;
     Entry entry;
     try {

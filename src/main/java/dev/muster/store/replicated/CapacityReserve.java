@@ -5,8 +5,8 @@ import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 
 /**
- * The space above one size limit that keeps a full cluster correct and lets operators empty it. It
- * is half of the limit, and at least {@link #BYTES_MIN}.
+ * Headroom above a size limit, so that a full cluster can still run essential writes and operators
+ * can free space. It is half of the limit, and at least {@link #BYTES_MIN}.
  *
  * <p>A limit can drop far below the data, when the budget is lowered or a member has a small heap.
  * The reserve therefore starts at the size at which this node found the limit exceeded.
@@ -39,7 +39,7 @@ public final class CapacityReserve {
     return startBytes;
   }
 
-  /** Returns the command that gives a transaction its share of the data budget's reserve. */
+  /** Wraps a transaction so that it may use the data budget's reserve, if its priority allows. */
   public Command extendBudget(Command.Transact transaction, TransactionCost cost, State state) {
     if (cost.priority() == WritePriority.DATA || !state.settings().has(Feature.BUDGET_RESERVE)) {
       return transaction;

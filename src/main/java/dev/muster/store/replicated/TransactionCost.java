@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param payloadBytes the data and attributes that it carries
  * @param growthBytes what it adds to the tree, or 0 if it frees at least as much
- * @param priority {@link WritePriority#DATA} also if no change adds anything
+ * @param priority the lowest among the changes that add bytes, or {@link WritePriority#DATA} if
+ *     none does
  */
 public record TransactionCost(long payloadBytes, long growthBytes, WritePriority priority) {
   public static TransactionCost of(Command.Transact transaction, Tree tree) {

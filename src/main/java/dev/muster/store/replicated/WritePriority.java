@@ -96,7 +96,7 @@ public enum WritePriority {
                   && "deleted".equals(release.attributes().get("action"))));
     }
 
-    /** A consumer claims an item before it deletes it. */
+    /** Returns whether a consumer is claiming a queue item, which precedes deleting it. */
     private static boolean takesQueueItem(Change change) {
       return change instanceof Change.Create claim
           && claim.lifetime().isEphemeral()

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes data that version 0.1.0 replicates but misreads. It has no {@code Feature}, because
- * the next version already writes it and cannot decode a new feature's number.
+ * Detects data that version 0.1.0 replicates but misreads. No {@code Feature} gates this data: the
+ * version after 0.1.0 already writes it, and could not decode a new feature number.
  */
 public final class FirstReleaseData {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");

@@ -18,8 +18,9 @@ import java.util.function.LongSupplier;
 
 /**
  * Rejects transactions that would outgrow the smallest member's heap. It decides before a command
- * enters the log, so applying the log never depends on a heap size. The same {@link WritePriority}
- * opens the {@link CapacityReserve} above the heap's capacity and the one above the data budget.
+ * enters the log, so applying the log never depends on a heap size. A write's {@link WritePriority}
+ * sets how much {@link CapacityReserve} it may use, above both the heap's capacity and the data
+ * budget.
  */
 public final class HeapAdmission {
   /**

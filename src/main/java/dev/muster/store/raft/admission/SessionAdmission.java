@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  * that a client can still connect to a full cluster and delete data.
  */
 public final class SessionAdmission {
-  /** The data capacity that allows one session, which itself occupies 460 to 950 bytes. */
+  /** One session is allowed per this much data capacity. A session occupies 460 to 950 bytes. */
   private static final long CAPACITY_BYTES_PER_SESSION = 1 << 10;
 
   /** Fits any heap, however low an operator sets the data capacity. */
@@ -35,7 +35,7 @@ public final class SessionAdmission {
     this.capacityBytes = capacityBytes;
   }
 
-  /** Proposes the command, unless it opens one session too many. */
+  /** Proposes the command, unless it would exceed the session limit. */
   public CompletableFuture<Applied> admit(
       Command command, Function<Command, CompletableFuture<Applied>> propose) {
     if (!(command instanceof Command.OpenSession)) {

@@ -20,7 +20,7 @@ final class Dispute {
     RIGHT,
     /** A majority has another hash. */
     WRONG,
-    /** No majority is known, and another group is closer to one or none is possible. */
+    /** No majority is known, and either another group is closer to one or none is possible. */
     LOST,
     /** No majority is known, and this node's group may still reach one. */
     OPEN

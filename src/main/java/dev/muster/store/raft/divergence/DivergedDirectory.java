@@ -40,7 +40,7 @@ public final class DivergedDirectory {
     };
   }
 
-  /** Repeated divergence indicates a bug, and every copy uses disk space. */
+  /** Fails at the limit: repeated divergence indicates a bug, and every copy uses disk space. */
   private static void checkCopyLimit(Path directory) throws IOException {
     String prefix = directory.getFileName() + ".diverged-";
     try (Stream<Path> siblings = Files.list(directory.toAbsolutePath().getParent())) {

@@ -44,8 +44,9 @@ public final class DivergenceDetector {
   /**
    * A member's last contact.
    *
-   * @param awaited its first report of an index that this node has not applied yet. Later reports
-   *     must not replace it, because under load every report is ahead
+   * @param awaited its first report for an index that this node has not applied yet. Later reports
+   *     must not replace it: under load every report is ahead of this node, so none would be
+   *     compared
    */
   private record LastReport(@Nullable Report awaited, long atNanos) {}
 

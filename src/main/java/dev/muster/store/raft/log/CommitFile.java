@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Stores a lower bound of the commit index, as 8 bytes in a {@link TwoSlotFile} file.
+ * Stores a lower bound of the commit index, as 8 bytes in a {@link TwoSlotFile}.
  *
  * <p>Each commit writes it without an fsync. That survives a process crash. A power loss can revert
  * it by some seconds, which is safe because committed entries are already on disk.

@@ -168,12 +168,12 @@ final class Segment implements Closeable {
     return header.firstIndex();
   }
 
-  /** Returns {@code firstIndex() - 1} for an empty segment. */
+  /** Returns the last entry's index, or {@code firstIndex() - 1} if the segment is empty. */
   long lastIndex() {
     return header.firstIndex() + count - 1;
   }
 
-  /** Returns 0 for an empty segment. */
+  /** Returns the last entry's term, or 0 if the segment is empty. */
   long lastTerm() {
     return lastTerm;
   }

@@ -241,7 +241,6 @@ final class Segments implements Closeable {
     return next;
   }
 
-  /** Creates the first segment of an empty log. */
   void begin(long firstIndex, long previousTerm) throws IOException {
     ByteBuffer origin =
         ByteBuffer.allocate(2 * Long.BYTES).putLong(firstIndex).putLong(previousTerm);

@@ -9,9 +9,9 @@ import org.jgroups.protocols.raft.LogEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements the {@link Log} methods that only the stock protocol calls.
+ * Implements the {@link Log} methods that only unmodified ("stock") jgroups-raft calls.
  *
- * <p>That protocol passes a snapshot first and its index later, through {@link #truncate} or {@link
+ * <p>It passes a snapshot first and its index later, through {@link #truncate} or {@link
  * #reinitializeTo}. The snapshot stays in memory until its index is known.
  */
 abstract class StockLogAdapter extends AbstractDurableLog {

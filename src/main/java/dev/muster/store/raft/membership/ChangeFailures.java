@@ -4,7 +4,7 @@ import dev.muster.store.replicated.MembershipException;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.UnavailableException.Outcome;
 
-/** The failures of a membership request that depend on timing instead of its content. */
+/** Creates the errors for membership requests that fail because of timing, not their content. */
 public final class ChangeFailures {
   private ChangeFailures() {}
 

@@ -62,7 +62,9 @@ public record Configuration(long version, SortedMap<String, Member> members) {
     return 2 * names.stream().filter(this::isVoter).count() > voters().size();
   }
 
-  /** Returns whether a node whose committed configuration this is has been removed. */
+  /**
+   * Returns whether the named node has been removed, given that this configuration is committed.
+   */
   public boolean excludes(String name) {
     return version > 0 && !contains(name);
   }

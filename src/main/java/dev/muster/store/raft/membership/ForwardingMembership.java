@@ -79,7 +79,7 @@ public final class ForwardingMembership implements ClusterMembership {
         .thenCompose(promoted -> removeReplaced(voter, learner));
   }
 
-  /** The promotion has committed, so no failure may claim that nothing has changed. */
+  /** Removes the old voter. The promotion has committed, so a failure has an unknown outcome. */
   private CompletableFuture<Void> removeReplaced(String voter, String learner) {
     return remove(voter)
         .exceptionally(

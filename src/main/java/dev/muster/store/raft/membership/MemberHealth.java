@@ -6,7 +6,8 @@ import java.util.Set;
  * The leader's view of the members while it checks a change.
  *
  * @param reachable the members heard from recently
- * @param healthy those that have stored an entry appended after the request and do not abstain
+ * @param healthy those that have stored an entry appended after the request and do not withhold
+ *     their vote
  * @param outdated the reachable members that have not announced support for membership changes
  */
 public record MemberHealth(

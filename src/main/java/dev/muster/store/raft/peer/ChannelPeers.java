@@ -170,8 +170,8 @@ public final class ChannelPeers implements Peers, Receiver {
         // Requests are few, bounded and unordered, so they skip ordering and flow control.
         message.setFlag(Message.Flag.OOB, Message.Flag.NO_FC);
       } else if (type != PROPOSE) {
-        // These are small and may be sent by the thread that receives credits, which must not
-        // block.
+        // These are small, and may be sent by the thread that receives flow control credits and so
+        // must not block.
         message.setFlag(Message.Flag.NO_FC);
       }
       channel.send(message);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Sends requests to other nodes and matches their responses by id.
  *
  * <p>A request is {@code version(1) id(8) topic(1) payload}, and a response has a status instead of
- * the topic. The id never moves, so any node can reject a version that it does not support.
+ * the topic. The id's offset is fixed, so any node can reject a version that it does not support.
  */
 final class PeerRequests {
   static final byte VERSION = 1;

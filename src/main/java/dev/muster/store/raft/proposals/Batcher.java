@@ -23,9 +23,8 @@ final class Batcher {
   /**
    * The result of encoding.
    *
-   * @param consumed how many proposals were consumed
+   * @param consumed how many queued proposals were encoded or failed
    * @param batch null if none of them could be encoded
-   * @param unencodable the proposals that could not be encoded
    */
   record Encoded(
       int consumed,

@@ -11,7 +11,7 @@ final class PendingProposal {
   final long submittedNanos;
   final CompletableFuture<Applied> result = new CompletableFuture<>();
 
-  /** Whether the caller was already failed. Guarded by the lock of {@link Proposals}. */
+  /** Whether the proposal has timed out. Guarded by the lock of {@link Proposals}. */
   boolean expired;
 
   PendingProposal(@Nullable Command command, long submittedNanos) {

@@ -16,7 +16,7 @@ public interface IndexedStateMachine extends StateMachine {
 
   /**
    * Sets the log index of the entry or snapshot that is passed next. Indexes increase, with gaps
-   * for Raft's internal entries. The stock protocol never calls this method.
+   * for Raft's internal entries. Unmodified jgroups-raft never calls this.
    */
   void setIndex(long index);
 

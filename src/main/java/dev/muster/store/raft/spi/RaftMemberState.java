@@ -6,7 +6,8 @@ import dev.muster.store.raft.membership.Configuration;
  * A member's Raft state, read on the Raft thread. Unlike {@link RaftStatus}, it is never older than
  * the request for it.
  *
- * @param abstaining whether the member may have forgotten a later term
+ * @param abstaining whether it withholds its vote because it may have lost a later term with its
+ *     data
  * @param upToDateLeader whether it leads, has committed an entry in its term, and has applied all
  *     that it committed
  */
