@@ -30,7 +30,7 @@ public enum ErrorCode {
   WAIT_TOO_LONG(400, "Wait time too long"),
   BAD_REQUEST(400, "Bad request"),
 
-  // The message
+  // HTTP message framing
   MALFORMED_REQUEST(400, "Malformed request"),
   INVALID_CONTENT_LENGTH(400, "Malformed Content-Length"),
   AMBIGUOUS_LENGTH(400, "Ambiguous body length"),

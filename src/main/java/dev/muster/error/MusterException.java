@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public class MusterException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** The detail that says whether a failed write may have been applied. */
+  /** The name of the detail that says whether a failed write may have been applied. */
   public static final String OUTCOME = "outcome";
 
   public static final String NOT_DONE = "not-done";
@@ -52,13 +52,12 @@ public class MusterException extends RuntimeException {
     return text.endsWith(".") ? text : text + ".";
   }
 
-  /** Adds a machine-readable detail. */
+  /** Adds a machine-readable detail, which RFC 9457 calls an extension member. */
   public MusterException with(String member, Object value) {
     members.put(member, value);
     return this;
   }
 
-  /** Adds machine-readable details. */
   public MusterException with(Map<String, ?> more) {
     members.putAll(more);
     return this;
@@ -86,13 +85,12 @@ public class MusterException extends RuntimeException {
     return this;
   }
 
-  /** Marks the target as absent, which is a version that clients can long-poll on. */
+  /** Marks the target as absent by setting its version to 0, on which clients can long-poll. */
   public MusterException absent() {
     version = 0;
     return this;
   }
 
-  /** Overrides the code's HTTP status. */
   public MusterException withStatus(int newStatus) {
     status = newStatus;
     return this;
@@ -124,7 +122,6 @@ public class MusterException extends RuntimeException {
     return members;
   }
 
-  /** Returns one detail, or null if it is missing. */
   public @Nullable Object member(String name) {
     return members.get(name);
   }

@@ -61,7 +61,7 @@ final class Workload {
     return random.nextInt(6) == 0 ? List.of(guard(state)) : List.of();
   }
 
-  /** Returns a guard that holds in the state or, one time in four, just fails. */
+  /** Returns a guard that holds in the state or, one time in four, is off by one. */
   private Guard guard(State state) {
     Path path = existingPath(state, 3);
     Node node = Objects.requireNonNull(state.tree().find(path));

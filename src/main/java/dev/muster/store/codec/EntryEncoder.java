@@ -39,7 +39,6 @@ public final class EntryEncoder {
     }
   }
 
-  /** Returns the encoded size of the commands added so far. */
   public int bytes() {
     return commands.size();
   }

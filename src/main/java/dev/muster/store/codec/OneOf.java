@@ -63,7 +63,6 @@ final class OneOf<T> implements Wire<T> {
     return row != null && byType.get(row.type()) != row;
   }
 
-  /** Returns the type of each number. */
   Map<Integer, Class<?>> numbers() {
     Map<Integer, Class<?>> numbers = new HashMap<>();
     for (Row<?> row : byNumber) {

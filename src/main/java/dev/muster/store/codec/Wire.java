@@ -18,11 +18,7 @@ import org.pcollections.TreePMap;
 interface Wire<T> {
   void write(Output out, T value);
 
-  /**
-   * Reads a value.
-   *
-   * @throws UnreadableException if the input is invalid
-   */
+  /** Reads a value, or throws {@link UnreadableException} if the input is invalid. */
   T read(Input in);
 
   /** A variable-length number, short if it is near zero. */

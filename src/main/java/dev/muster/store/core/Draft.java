@@ -230,7 +230,7 @@ public final class Draft {
       return Reply.Rejected.of(
           RejectionReason.NOT_EMPTY, path + " has " + node.children().size() + " children");
     }
-    return deleteAll(path); // No node limit is needed: the limit on changes per transaction bounds single deletions.
+    return deleteAll(path); // The limit on changes per transaction bounds single deletions.
   }
 
   Reply.@Nullable Rejected deleteSubtree(Path path) {

@@ -108,11 +108,7 @@ public final class Path implements Comparable<Path> {
     Limits.atMost("path.bytes", Limits.utf8Length(text), Limits.PATH_BYTES_MAX, "bytes");
   }
 
-  /**
-   * Validates and returns a single segment.
-   *
-   * @throws InvalidPathException if it is invalid
-   */
+  /** Returns a single segment, or throws {@link InvalidPathException} if it is invalid. */
   public static String checkSegment(String segment) {
     checkNotEmpty(segment);
     if (segment.equals(".") || segment.equals("..")) {

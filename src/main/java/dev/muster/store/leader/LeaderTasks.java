@@ -124,7 +124,6 @@ public final class LeaderTasks implements AutoCloseable {
     claimFailureLogged = false;
   }
 
-  /** Calls every task, even if one of them throws. */
   private void forEachTask(Consumer<LeaderTask> action) {
     leaderTasks.forEach(task -> runLoggingErrors(() -> action.accept(task)));
   }

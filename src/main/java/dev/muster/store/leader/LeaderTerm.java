@@ -40,7 +40,7 @@ public record LeaderTerm(long claimedRevision) {
             new Change.Put(PATH, Bytes.utf8(claim), Change.attributes(Map.of()))));
   }
 
-  /** Returns whether no other claim has been made up to this state. */
+  /** Returns whether this is still the latest claim in the given state. */
   boolean isCurrent(State state) {
     Node claim = state.tree().find(PATH);
     return claim != null && claim.stat().modifiedRevision() == claimedRevision;

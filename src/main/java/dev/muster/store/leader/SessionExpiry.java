@@ -347,7 +347,6 @@ public final class SessionExpiry implements LeaderTask {
     }
   }
 
-  /** Proposes queued closes, up to the in-flight limit. */
   private void proposeQueued() {
     if (closing) {
       return; // A command completed synchronously, inside the loop below.

@@ -31,7 +31,6 @@ public record RaftConfig(
     @Nullable MemberTlsFiles tls,
     boolean join) {
 
-  /** The default cluster name. */
   public static final String CLUSTER = "muster";
 
   private static final String NAME = Configuration.NAME_PATTERN;
@@ -93,7 +92,6 @@ public record RaftConfig(
         false);
   }
 
-  /** Returns whether this node listens for other members. */
   public boolean hasClusterPort() {
     return join || !initialHosts.isEmpty();
   }

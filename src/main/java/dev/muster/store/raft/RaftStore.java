@@ -378,7 +378,6 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     }
   }
 
-  /** Sends this node's entries to the local or remote leader. */
   private final class LeaderForwarder implements Proposals.LeaderTransport {
     @Override
     public boolean hasLeader() {

@@ -72,13 +72,11 @@ public record ClusterStatus(
       boolean reachable,
       @Nullable Long lag,
       Set<Feature> features) {
-    /** Creates a member that supports every feature. */
     public Member(
         String name, @Nullable String address, Role role, boolean reachable, @Nullable Long lag) {
       this(name, address, role, reachable, lag, EnumSet.allOf(Feature.class));
     }
 
-    /** Creates a voter without an address. */
     public Member(String name, boolean reachable, @Nullable Long lag) {
       this(name, null, Role.VOTER, reachable, lag);
     }

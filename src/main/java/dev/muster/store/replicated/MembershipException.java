@@ -12,13 +12,11 @@ public final class MembershipException extends MusterException {
   public enum Reason {
     /** The name, address or role is malformed. */
     INVALID,
-    /** No member has this name. */
     UNKNOWN_MEMBER,
     /** A member already has this name or address. */
     DUPLICATE_MEMBER,
     /** The member's role does not allow the operation. */
     WRONG_ROLE,
-    /** The cluster has reached its limit of voters or members. */
     TOO_MANY_MEMBERS,
     /** The member is unreachable or still catching up. */
     NOT_CAUGHT_UP,

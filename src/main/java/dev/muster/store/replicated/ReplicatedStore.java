@@ -68,7 +68,6 @@ public interface ReplicatedStore {
   /** Returns an applied revision's events in order. Empty if it had none or was compacted. */
   List<Event> events(long revision);
 
-  /** Returns the number of watches waiting on this node. */
   int waitingWatches();
 
   ClusterStatus status();

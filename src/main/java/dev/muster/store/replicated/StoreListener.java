@@ -13,9 +13,7 @@ public interface StoreListener {
   /** Reports that a command or read barrier from this node failed as unavailable. */
   default void onUnavailable(UnavailableException.Outcome outcome) {}
 
-  /** Reports that this node batched commands into an entry. */
   default void onBatch(int commands, int bytes) {}
 
-  /** Reports an fsync and its duration. */
   default void onFsync(long nanos) {}
 }

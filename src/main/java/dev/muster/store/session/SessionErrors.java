@@ -3,7 +3,7 @@ package dev.muster.store.session;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 
-/** The errors of session operations. */
+/** Creates the errors of session operations. */
 public final class SessionErrors {
   private SessionErrors() {}
 

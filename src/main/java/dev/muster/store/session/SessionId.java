@@ -3,7 +3,7 @@ package dev.muster.store.session;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
-/** Session ids are written in hexadecimal, because JSON numbers lose precision at 63 bits. */
+/** Formats and parses session ids as hexadecimal, because JSON numbers cannot hold 63 bits. */
 public final class SessionId {
   private static final Pattern FORMAT = Pattern.compile("[0-9a-f]{1,16}");
 

@@ -48,7 +48,6 @@ public final class EventLog implements AutoCloseable {
   private final Executor executor;
   private volatile @Nullable RuntimeException closed;
 
-  /** Creates a log with the default limits. */
   public EventLog(Executor executor) {
     this(
         EVENTS_MAX,

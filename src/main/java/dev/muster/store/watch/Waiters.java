@@ -75,7 +75,6 @@ final class Waiters {
     return size.get();
   }
 
-  /** Returns the number of watched paths, counted once per scope. */
   int paths() {
     return groups.values().stream().mapToInt(scopeGroups -> scopeGroups.byPath.size()).sum();
   }

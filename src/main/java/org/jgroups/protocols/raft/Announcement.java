@@ -20,7 +20,7 @@ record Announcement(
   /** Stands in for the announcement of a version that sends none. */
   static final Announcement NONE = new Announcement(Configuration.NONE, Configuration.NONE, null);
 
-  /** Returns a member's generation. An older version's passes every check. */
+  /** Returns a member's generation, or the maximum if the sender's version has no generations. */
   long generationOf(String member) {
     return generations == null ? Long.MAX_VALUE : generations.getOrDefault(member, 0L);
   }

@@ -10,8 +10,8 @@ import org.jgroups.util.DefaultThreadFactory;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Runs the work that must not block the Raft thread (fault 11): writing snapshots, transferring
- * them and notifying the listener. Each kind has one thread, which keeps its tasks in order.
+ * Runs work that must not block the Raft thread (fault 11 in docs/raft.md): writing and
+ * transferring snapshots, and notifying the listener. One thread per kind keeps tasks in order.
  */
 @NullMarked
 final class BackgroundExecutors {

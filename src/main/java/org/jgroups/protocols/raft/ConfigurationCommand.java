@@ -11,8 +11,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The library's membership command, followed by the whole resulting configuration. The library's
- * part names the voter that is added or removed; it has no notion of addresses or listed learners.
+ * Encodes a membership entry: jgroups-raft's command, which names only the added or removed voter,
+ * followed by the whole resulting configuration with its addresses and learners.
  */
 @NullMarked
 final class ConfigurationCommand {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * Tracks the committed configuration and the one pending in the log, and keeps the library's voter
  * list and majority in step. Confined to the Raft thread.
  *
- * <p>A configuration takes effect when it is appended (Raft dissertation, section 4.1; fault 13). A
+ * <p>A configuration takes effect when it is appended (Raft dissertation, section 4.1; fault 13 in docs/raft.md). A
  * committed one may also be adopted ahead of the log. That is safe because a majority of its voters
  * holds its entry, so a member without the entry cannot be elected by them.
  */
@@ -45,7 +45,7 @@ final class Configurations {
     return latest;
   }
 
-  /** Returns whether to listen to a node. One whose removal is pending may still become leader. */
+  /** Returns whether to accept a node's messages. One whose removal is pending may still lead. */
   boolean isMember(String name) {
     return latest.contains(name) || committed.contains(name);
   }

@@ -75,7 +75,7 @@ final class Election {
   private long lastLogNanos;
   private List<String> abstainers = List.of();
 
-  /** The target of a leadership transfer, who wins a tie in this round. */
+  /** The target of a leadership transfer, which wins a tie in this round. */
   private @Nullable Address preferred;
 
   private final Map<Address, RaftSignal> preVotes = new LinkedHashMap<>();
@@ -205,7 +205,9 @@ final class Election {
     lastLogNanos = now;
   }
 
-  /** An empty single node with a cluster port may be the first node of a cluster that has grown. */
+  /**
+   * Returns whether this empty single node may be the founder of a cluster that has since grown.
+   */
   private boolean mayBelongToACluster() {
     return raft.last_appended == 0
         && raft.configurations.isSoleFounder()
@@ -331,7 +333,7 @@ final class Election {
     if (!votes.keySet().containsAll(expectedVoters) && !timedOut) {
       return;
     }
-    // Among versions without generations, only its age rules out a vote from a lost disk.
+    // Versions without generations can rule out a vote from a lost disk only by its age.
     boolean tooLate = now - roundDeadlineNanos >= ROUND_NANOS;
     Address elected = tooLate ? null : winner(votes, live);
     long term = roundTerm;
@@ -392,7 +394,6 @@ final class Election {
     return new Random(Objects.hash(raft.raftId(), raft.currentTerm())).nextInt(BACKOFF_MILLIS_MAX);
   }
 
-  /** Abandons the pre-vote or round in progress, if any. */
   void end() {
     preferred = null;
     preVoting = false;

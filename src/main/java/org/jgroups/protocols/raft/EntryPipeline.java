@@ -28,7 +28,6 @@ final class EntryPipeline {
     }
   }
 
-  /** Applies the entries up to this index that have not been applied yet. */
   void commitTo(long index) {
     if (index > raft.commit_index) {
       raft.commitLogTo(index, false);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The leader's view of a follower, like etcd's {@code tracker.Progress}. The window bounds the
  * memory and flow control credits that a hung follower can hold, so that it cannot stall the others
- * (fault 8). Confined to the Raft thread.
+ * (fault 8 in docs/raft.md). Confined to the Raft thread.
  */
 @NullMarked
 final class FollowerProgress {
@@ -28,7 +28,7 @@ final class FollowerProgress {
   /** The commit index last sent. */
   long sentCommitIndex;
 
-  /** Whether it claims a commit beyond the leader's log. Its responses are then ignored. */
+  /** Whether it reported a commit beyond the leader's log. Its responses are then ignored. */
   boolean diverged;
 
   Mode mode = Mode.REPLICATE;

@@ -83,7 +83,7 @@ final class Generations {
     if (own > of(self) || (!claimed && clusterExists && raft.recovery.isTermUnknown())) {
       raft.recovery.restartAbstention();
       claimed = true;
-      // The lower half separates two processes that claim the same successor.
+      // The low 32 bits distinguish two processes that claim the same next generation.
       next.put(self, (((own >>> 32) + 1) << 32) | (raft.getAddress().hashCode() & 0xFFFF_FFFFL));
     }
     if (!next.equals(newest)) {

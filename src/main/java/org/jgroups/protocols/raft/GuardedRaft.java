@@ -107,7 +107,6 @@ public class GuardedRaft extends SingleThreadedRaft {
     return this;
   }
 
-  /** Sets whether this node was started to join an existing cluster. */
   public GuardedRaft joining(boolean joining) {
     election.joining(joining);
     return this;
@@ -395,7 +394,7 @@ public class GuardedRaft extends SingleThreadedRaft {
   }
 
   private Message withAnnouncement(Address to, RaftSignal signal) {
-    // An empty founder announces no members, so that joining nodes never help to found a cluster.
+    // An empty founder announces no committed members, so joining nodes never help found a cluster.
     boolean founding = last_appended == 0 && configurations.latest().version() == 0;
     Announcement announcement =
         new Announcement(

@@ -23,7 +23,7 @@ public final class Lineage {
 
   private final GuardedRaft raft;
 
-  /** The last process of each member that was logged as foreign. */
+  /** The last address of each member that was logged as belonging to another lineage. */
   private final Map<String, Address> reported = new HashMap<>();
 
   Lineage(GuardedRaft raft) {

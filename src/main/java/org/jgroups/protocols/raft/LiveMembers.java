@@ -112,7 +112,6 @@ final class LiveMembers {
     return live(raft.configurations.latest()::isVoter);
   }
 
-  /** Records what a member's ping says about it. */
   void onPing(String member, boolean abstaining, @Nullable Announcement announcement) {
     MemberProcess process = processes.get(member);
     if (process != null) {
@@ -135,7 +134,7 @@ final class LiveMembers {
     return process != null && process.announced && process.address.equals(address);
   }
 
-  /** Combines the members that are up to date with what their pings say. */
+  /** Combines the up-to-date members with the state reported in their pings. */
   MemberHealth health(Set<String> upToDate) {
     Set<String> healthy = new TreeSet<>(upToDate);
     Set<String> outdated = new TreeSet<>();
@@ -151,7 +150,6 @@ final class LiveMembers {
     return new MemberHealth(raft.raftId(), reachable.keySet(), healthy, outdated);
   }
 
-  /** Returns the reachable members by name. */
   Map<String, Address> reachable() {
     return reachable;
   }
@@ -209,7 +207,6 @@ final class LiveMembers {
     return true;
   }
 
-  /** Records that a process has announced its shutdown. */
   void onLeaving(Address from) {
     markLeft(from);
     refresh(raft.nanoTime());

@@ -108,7 +108,10 @@ final class MessageDispatcher {
     raft.configurations.reset();
   }
 
-  /** Version 0.1.0 would count its quorum among the founders, and bring old data to a restore. */
+  /**
+   * Rejects version 0.1.0 after a membership change or a restore: it would count its quorum among
+   * the founders, or bring back old data.
+   */
   private boolean isCompatible(Address from, String member, RaftHeader header) {
     if ((raft.configurations.latest().version() == 0 && !lineage.isRestored())
         || raft.liveMembers.hasAnnounced(from, member)) {

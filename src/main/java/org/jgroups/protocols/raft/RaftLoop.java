@@ -35,7 +35,6 @@ final class RaftLoop {
     this.reporter = reporter;
   }
 
-  /** Resets the loop before the thread starts. */
   void start() {
     inbox.clear();
     nextTickNanos = raft.nanoTime();

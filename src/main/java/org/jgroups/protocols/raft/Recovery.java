@@ -56,7 +56,7 @@ final class Recovery {
     return recovered;
   }
 
-  /** Restores the snapshot, and applies only the committed entries after it (fault 3). */
+  /** Restores the snapshot and applies only later committed entries (fault 3 in docs/raft.md). */
   void recoverFromLog() {
     DurableLog log = raft.durableLog();
     long stored = raft.commit_index;
@@ -159,7 +159,9 @@ final class Recovery {
                 .allMatch(this::hasEnoughReports);
   }
 
-  /** A majority overlaps every majority of this configuration and of the next one. */
+  /**
+   * Returns whether a non-abstaining majority, which overlaps every quorum, or all voters reported.
+   */
   private boolean hasEnoughReports(Configuration configuration) {
     return configuration.isQuorum(
             reported.keySet().stream()

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Routes all work through the {@link RaftInbox} to the Raft thread, and halts the process if that
- * thread throws. Disables the superclass's other paths to the log.
+ * thread throws. Disables the superclass's other paths to the log. The numbered faults are listed
+ * in docs/raft.md.
  */
 @NullMarked
 abstract class SingleThreadedRaft extends RAFT {

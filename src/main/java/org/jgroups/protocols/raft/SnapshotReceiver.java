@@ -51,7 +51,8 @@ final class SnapshotReceiver {
   void onChunk(Message message, RaftSignal chunk) {
     Address from = message.src();
     if (chunk.index <= raft.commitIndex()) {
-      // A stale snapshot would roll this member back (fault 6). Report the commit index instead.
+      // A stale snapshot would roll this member back (fault 6 in docs/raft.md). Report the commit
+      // index.
       abort();
       raft.respond(from, new AppendResult(AppendResult.Result.OK, raft.commitIndex()));
       return;
@@ -134,7 +135,6 @@ final class SnapshotReceiver {
             .part(current.receivedBytes, current.size));
   }
 
-  /** Discards the transfer in progress, if any. */
   void abort() {
     Transfer current = transfer;
     transfer = null;

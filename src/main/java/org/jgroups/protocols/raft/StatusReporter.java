@@ -26,7 +26,7 @@ final class StatusReporter {
     this.listener = listener;
   }
 
-  /** Thread-safe. */
+  /** Returns the last published status. Thread-safe. */
   RaftStatus status() {
     return Objects.requireNonNull(status, "Raft has not started.");
   }

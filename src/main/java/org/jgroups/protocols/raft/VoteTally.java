@@ -57,7 +57,10 @@ final class VoteTally {
     return votes.stream().filter(vote -> BY_LOG.compare(vote, candidate) <= 0).count();
   }
 
-  /** After a membership change, an empty log means lost data and not a new cluster. */
+  /**
+   * Returns whether the candidate has our voters. After a membership change it also needs a log,
+   * because an empty one then means lost data and not a new cluster.
+   */
   private static boolean isEligible(RaftSignal candidate, Configurations configurations) {
     boolean sameVoters = candidate.offset == configurations.votersHash();
     return configurations.latest().version() == 0

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The follower n2 renews session 1 on the leader n1. */
+/** Tests how the follower n2 relays renewals of session 1 to the leader n1. */
 class HeartbeatRelayTest {
   private static final long TTL = 15_000;
 

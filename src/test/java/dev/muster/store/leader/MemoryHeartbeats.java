@@ -18,7 +18,7 @@ public final class MemoryHeartbeats implements Heartbeats {
   }
 
   /**
-   * Creates heartbeats for a lagging store, which each renewal makes catch up, as the relay does.
+   * Creates heartbeats that run {@code catchUp} on each renewal, as the relay syncs a lagging node.
    */
   public MemoryHeartbeats(Runnable catchUp) {
     this.catchUp = catchUp;

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Membership changes on real logs and sockets, under write load and with leader crashes. */
+/** Tests membership changes on real logs and sockets, under write load and with leader crashes. */
 @Timeout(300)
 class OnlineMembershipTest {
   @TempDir Path directory;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A client keeps renewing its session on a node that is cut off from the other two. */
+/** Checks that a partitioned node acknowledges no renewal that the majority would not honor. */
 @Timeout(300)
 @Tag("extended")
 class PartitionedRenewalsTest {

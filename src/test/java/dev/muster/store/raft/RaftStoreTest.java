@@ -341,7 +341,7 @@ class RaftStoreTest {
     }
   }
 
-  /** Blocks every non-Raft message until it is opened. */
+  /** Blocks every non-Raft message until the {@code open} latch is released. */
   private static final class BlockingSends extends Protocol {
     final CountDownLatch checkpoint = new CountDownLatch(1);
     final CountDownLatch open = new CountDownLatch(1);

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The follower "b" reads, and believes that "a" is the leader of term 5. */
+/** Tests reads on the follower "b", which believes that "a" is the leader of term 5. */
 class ReadIndexTest {
   private static final Configuration THREE = Configuration.initial(List.of("a", "b", "c"), n -> "");
   private static final RaftMemberState LEADER = new RaftMemberState(5, THREE, false, true);

@@ -225,7 +225,7 @@ class EventLogStressTest {
       assertTrue(log.events() <= 64);
     }
     log.append(REVISIONS + 1L, List.of(EventLogTest.event(REVISIONS + 1L, PATHS.get(0))));
-    // Every reader must see a compaction, but one may cover several restores.
+    // Every reader must see a compaction. A slow one may see several resets as a single compaction.
     for (Future<Integer> reader : readers) {
       assertTrue(reader.get(TIMEOUT_SECONDS, TimeUnit.SECONDS) > 0, "the reader saw a compaction");
     }

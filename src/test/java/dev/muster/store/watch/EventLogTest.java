@@ -234,8 +234,7 @@ class EventLogTest {
         .get(20, TimeUnit.SECONDS);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
     while (log.waitingCount() > 0 && System.nanoTime() < deadline) {
-      Thread.onSpinWait(); // The timeout thread completes the future just before it removes the
-      // waiter.
+      Thread.onSpinWait(); // The timeout thread removes the waiter after completing it.
     }
     assertEquals(0, log.waitingCount());
     assertEquals(0, log.watchedPaths());

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The safety rules of membership changes, and where the stock class breaks them (fault 13). */
+/**
+ * Tests the safety rules of membership changes, and shows where unmodified ("stock") jgroups-raft
+ * breaks them (fault 13 in docs/raft.md).
+ */
 class ReconfigurationTest {
   private static final List<String> FOUNDERS = List.of("a", "b", "c");
   private static final Configuration INITIAL = Configuration.initial(FOUNDERS, name -> name + ":1");

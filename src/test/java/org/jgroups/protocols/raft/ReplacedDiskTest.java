@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Members that start on an empty disk, in scripted schedules. Each process has its own clock, which
- * stands still while it is not scheduled, as in a suspended virtual machine.
+ * Tests members that start on an empty disk, in scripted schedules. Each process has its own clock,
+ * which stands still while it is not scheduled, as in a suspended virtual machine.
  */
 class ReplacedDiskTest {
   private static final Configuration THREE = founders("a", "b", "c");

@@ -17,7 +17,10 @@ import org.jgroups.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Why the library's threading and lifecycle methods are overridden (faults 10, 11 and 14). */
+/**
+ * Shows why GuardedRaft overrides the threading and lifecycle methods of unmodified ("stock")
+ * jgroups-raft (faults 10, 11 and 14 in docs/raft.md).
+ */
 class StockThreadingTest {
   private static final List<String> MEMBERS = List.of("a", "b", "c");
   private final Address a = RaftHarness.address("a");

@@ -55,7 +55,6 @@ public final class DivergedDirectory {
     }
   }
 
-  /** Moves a marked directory aside. Fails if too many copies exist. */
   public static void moveAside(Path directory) throws IOException {
     if (!Files.exists(directory.resolve(MARKER))) {
       return;

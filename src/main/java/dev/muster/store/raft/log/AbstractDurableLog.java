@@ -146,7 +146,6 @@ public abstract class AbstractDurableLog implements Log {
     }
   }
 
-  /** Returns the entry from the segments, or null. */
   final @Nullable LogEntry readEntry(long index) {
     LogFiles files = files();
     try {

@@ -37,7 +37,6 @@ public final class AtomicFile {
     rename(staged, file);
   }
 
-  /** Renames a file or directory atomically and durably. */
   public static void rename(Path staged, Path file) throws IOException {
     Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     forceDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));

@@ -86,7 +86,6 @@ final class LogDirectory {
     Files.delete(path);
   }
 
-  /** Writes a small file atomically. */
   void write(Path file, ByteBuffer content) throws IOException {
     Path staged = staged(file);
     try (LogFile out = LogFile.create(staged)) {

@@ -57,7 +57,6 @@ public record Configuration(long version, SortedMap<String, Member> members) {
     return members.keySet().stream().filter(this::isVoter).toList();
   }
 
-  /** Returns whether the names include a majority of the voters. */
   public boolean isQuorum(Collection<String> names) {
     return 2 * names.stream().filter(this::isVoter).count() > voters().size();
   }

@@ -113,7 +113,6 @@ final class InFlightEntries {
     return known != null && known.incarnation() >= next.incarnation();
   }
 
-  /** Removes and returns the batches that the state has already applied. */
   List<ProposalBatch> removeApplied(Proposer known) {
     List<ProposalBatch> included = new ArrayList<>();
     while (known.incarnation() == next.incarnation()

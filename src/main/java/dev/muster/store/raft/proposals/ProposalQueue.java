@@ -56,7 +56,6 @@ final class ProposalQueue {
     return true;
   }
 
-  /** Removes and returns the proposals that have timed out. */
   List<PendingProposal> removeExpired(long nowNanos, long timeoutNanos) {
     List<PendingProposal> expired = new ArrayList<>();
     while (!queue.isEmpty() && queue.getFirst().isOlderThan(nowNanos, timeoutNanos)) {

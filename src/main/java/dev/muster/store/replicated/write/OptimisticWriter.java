@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Runs writes in a {@link RetryLoop}, one at a time for each path. Thread-safe and non-blocking.
  */
 public final class OptimisticWriter {
-  /** Only writes from other nodes can cause a retry. */
+  /** The attempts per write. Local writes are queued, so only other nodes can cause a retry. */
   public static final int ATTEMPTS_MAX = 64;
 
   private final ReplicatedStore store;

@@ -30,7 +30,7 @@ final class OutageTracker {
     return nanos.getAsLong();
   }
 
-  /** Runs the work, unless it was queued through the latest timeout. */
+  /** Runs the work, unless it was queued for at least half of the latest timeout. */
   <T> CompletableFuture<T> runUnlessTimedOut(long sinceNanos, Supplier<CompletableFuture<T>> work) {
     Timeout timeout = last;
     if (timeout != null && timeout.covers(sinceNanos)) {

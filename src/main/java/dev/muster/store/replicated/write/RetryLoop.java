@@ -55,7 +55,10 @@ public final class RetryLoop {
                     : store.linearizable().thenCompose(decide));
   }
 
-  /** Ends an attempt of {@link #run}: retries if a linearizable read finds what was missing. */
+  /**
+   * Ends an attempt of {@link #run} that missed something locally: returns null to retry if a
+   * linearizable read finds it, and otherwise fails.
+   */
   public static <T> CompletableFuture<@Nullable T> retryIfFound(
       ReplicatedStore store, Predicate<State> found, RuntimeException otherwise) {
     return store

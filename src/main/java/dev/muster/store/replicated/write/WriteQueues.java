@@ -68,7 +68,6 @@ public final class WriteQueues {
     return first[0];
   }
 
-  /** Returns the number of paths with work in progress. */
   int activePaths() {
     return queues.size();
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.pcollections.TreePMap;
 
-/** The data budget and the heap's capacity have the same reserve. */
+/** Checks that the same reserve applies above the data budget and above the heap's capacity. */
 class ReserveTest {
   private static final int INSTANCES = 200;
 

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A request of two steps never reports that nothing happened once the first has committed. */
+/** Checks that a two-step request never reports "not done" once its first step has committed. */
 class ForwardingMembershipTest {
   private final LocalStore local = new LocalStore();
 

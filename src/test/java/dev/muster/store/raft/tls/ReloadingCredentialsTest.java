@@ -156,7 +156,6 @@ class ReloadingCredentialsTest {
         () -> description + ": " + rejected.getMessage());
   }
 
-  /** Captures log messages. */
   private static final class LogCapture extends Handler implements AutoCloseable {
     private final Logger logger = Logger.getLogger(ReloadingCredentials.class.getName());
     private final List<String> messages = new ArrayList<>();

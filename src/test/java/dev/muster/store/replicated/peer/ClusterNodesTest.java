@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two nodes with separate stores. The first is the leader and collects the reports. */
+/** Tests status collection on two nodes with separate stores. The first leads and collects. */
 @Timeout(60)
 class ClusterNodesTest {
   private final LocalStore store = new LocalStore();
