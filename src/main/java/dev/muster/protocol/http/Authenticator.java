@@ -41,7 +41,6 @@ public class Authenticator {
     this.singleSignOn = singleSignOn;
   }
 
-  /** Returns the request's credentials, for {@link HttpProtocol#credentials}. */
   public Uni<Supplier<Identity>> credentials(RoutingContext context) {
     String header = context.request().getHeader(HttpHeaderNames.AUTHORIZATION);
     if (header == null && authenticationMode != AuthenticationMode.TOKENS) {
@@ -73,7 +72,10 @@ public class Authenticator {
     return token.isEmpty() ? () -> byCertificate(request) : () -> authentication.bySecret(token);
   }
 
-  /** Returns the credentials for a secret, which a protocol may carry in a header of its own. */
+  /**
+   * Returns the credentials for a token or sign-in secret that was already extracted from the
+   * request.
+   */
   public Uni<Supplier<Identity>> secret(RoutingContext context, String secret) {
     long seenRevision = Headers.revision(context, Headers.MIN_REVISION);
     return ready(() -> authentication.bySecret(secret, seenRevision));
@@ -83,7 +85,7 @@ public class Authenticator {
    * Returns the credentials of another product's client. A node without authentication ignores
    * them, because applications still send those of the server that Muster replaces.
    *
-   * @param token what the protocol carries in its own way, or an empty string
+   * @param token the token from the protocol's own header or parameter, or an empty string
    */
   public Uni<Supplier<Identity>> adapterCredentials(RoutingContext context, String token) {
     String sent =
@@ -100,7 +102,7 @@ public class Authenticator {
     return anonymous(context, Caller.UNAUTHENTICATED);
   }
 
-  /** Adds the ways to authenticate to a 401 error. */
+  /** Adds the supported authentication methods to a 401 error. */
   public void addChallenge(MusterException error) {
     error.header("WWW-Authenticate", "Bearer realm=\"muster\"");
     if (singleSignOn.isEnabled()) {

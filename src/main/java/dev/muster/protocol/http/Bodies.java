@@ -17,7 +17,7 @@ import java.util.Locale;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Reads request bodies, never past their limit. */
+/** Reads request bodies and enforces their size and time limits. */
 public final class Bodies {
   private static final Logger LOG = Logger.getLogger(Bodies.class);
 

@@ -7,9 +7,14 @@ import dev.muster.store.replicated.UnavailableException;
 import io.vertx.ext.web.RoutingContext;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bounds the large request bodies that a node holds, from their arrival until their response. */
+/**
+ * Limits the memory that large request bodies occupy on a node, from their arrival until their
+ * response.
+ */
 public final class BodyBudget {
-  /** Heartbeats, registrations and most items are smaller, and are never rejected. */
+  /**
+   * Bodies up to this size, such as heartbeats, registrations and most items, are never rejected.
+   */
   static final int EXEMPT_BYTES = 16 << 10;
 
   private static final String KEY = BodyBudget.class.getName();
@@ -17,7 +22,10 @@ public final class BodyBudget {
 
   private final AtomicLong reservedBytes = new AtomicLong();
 
-  /** Grows this request's reservation. An archive counts as at most half of the budget. */
+  /**
+   * Grows the reservation to the body's size, capped at half of the budget. Returns false on
+   * failure.
+   */
   boolean reserve(RoutingContext context, long bytes) {
     long more = Math.min(bytes, Heap.REQUEST_BODY_BYTES / 2) - reservedBytes.get();
     if (bytes <= EXEMPT_BYTES || more <= 0) {

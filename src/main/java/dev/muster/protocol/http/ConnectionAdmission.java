@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Admits HTTP connections while there is memory for them. Thread-safe.
  *
- * <p>An admitted connection has reserved enough for one request at a time, including a long poll.
- * Beyond the limit, a connection from a small reserve serves one request that does not wait, so
- * probes, heartbeats and administration keep working.
+ * <p>An admitted connection has memory for one request at a time, including a long poll. Beyond the
+ * limit, new connections use a small reserve and serve one request each, without long polling, so
+ * that probes, heartbeats and administration keep working.
  */
 final class ConnectionAdmission {
   static final ConnectionAdmission NODE = new ConnectionAdmission(Heap.CLIENTS);
 
-  /** An idle connection, as measured with a heap histogram. */
+  /** The heap size of an idle connection, as measured with a heap histogram. */
   private static final long CONNECTION_BYTES = 4 << 10;
 
   private static final long TLS_BYTES = 8 << 10;
@@ -53,7 +53,7 @@ final class ConnectionAdmission {
     this.memory = memory;
   }
 
-  /** The memory of one connection. */
+  /** The memory reservation of one connection. */
   final class Admission {
     private final Channel channel;
     private final MemoryAccount account;
@@ -65,12 +65,12 @@ final class ConnectionAdmission {
       this.account = account;
     }
 
-    /** Returns the account for waiting requests, which is closed on a reserve connection. */
+    /** Returns the account that long polls are charged to. It is closed on a reserve connection. */
     MemoryAccount account() {
       return account;
     }
 
-    /** Returns whether the connection must close after one response. */
+    /** Returns whether the connection uses the reserve, and so must close after one response. */
     boolean isReserve() {
       return reserve != null;
     }
@@ -85,7 +85,7 @@ final class ConnectionAdmission {
       }
     }
 
-    /** Responds without reading a request. A request that has just begun is left to finish. */
+    /** Sends a 503 and closes the connection, unless a request has arrived in the meantime. */
     private void evict() {
       ChannelHandlerContext encoder = channel.pipeline().context(StrictRequests.ENCODER);
       if (encoder == null) {
@@ -110,7 +110,10 @@ final class ConnectionAdmission {
     }
   }
 
-  /** Returns the connection's admission, and decides it on the first call. Call on its loop. */
+  /**
+   * Returns the connection's admission, which the first call decides. Call on the channel's event
+   * loop.
+   */
   Admission of(Channel channel) {
     Admission known = channel.attr(KEY).get();
     if (known != null) {
@@ -135,8 +138,8 @@ final class ConnectionAdmission {
   }
 
   /**
-   * Closes connections that have sent no request if necessary, so that they cannot fill the
-   * reserve.
+   * Takes memory from the reserve, evicting its oldest idle connections if needed so that they
+   * cannot fill it.
    */
   private boolean enterReserve(Admission admission, long bytes) {
     MemoryAccount reserve = memory.account(Use.HTTP_RESERVE);

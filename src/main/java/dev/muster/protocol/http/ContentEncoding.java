@@ -12,7 +12,7 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Response compression and its negotiation (RFC 9110, 8.4 and 12.5.3). */
+/** Negotiates and applies response compression (RFC 9110, 8.4 and 12.5.3). */
 final class ContentEncoding {
   static final String GZIP = "gzip";
 
@@ -33,7 +33,7 @@ final class ContentEncoding {
 
   private ContentEncoding() {}
 
-  /** Excludes small bodies, and binary types, which are usually compressed already. */
+  /** Returns false for small bodies, and for binary types, which are usually compressed already. */
   static boolean isCompressible(@Nullable String contentType, int bytes) {
     if (contentType == null || bytes < BYTES_MIN) {
       return false;
@@ -46,7 +46,7 @@ final class ContentEncoding {
         || type.endsWith("+yaml");
   }
 
-  /** Returns whether the client accepts gzip with a weight no lower than identity's. */
+  /** Returns whether the client accepts gzip and does not prefer uncompressed responses. */
   static boolean acceptsGzip(HttpServerRequest request) {
     List<String> headers = request.headers().getAll(HttpHeaderNames.ACCEPT_ENCODING);
     return !headers.isEmpty() && acceptsGzip(String.join(",", headers));
@@ -94,7 +94,7 @@ final class ContentEncoding {
     return compressed.toByteArray();
   }
 
-  /** Twice as fast as the default, for a few per cent more bytes. */
+  /** Compresses twice as fast as the default level, for a few per cent more bytes. */
   private static final class FastGzipStream extends GZIPOutputStream {
     FastGzipStream(ByteArrayOutputStream out) throws IOException {
       super(out, 8 << 10);

@@ -6,7 +6,7 @@ import io.vertx.core.http.CookieSameSite;
 import io.vertx.ext.web.RoutingContext;
 import org.jspecify.annotations.Nullable;
 
-/** The browser's sign-in cookies, which scripts cannot read. */
+/** Reads and sets the browser's sign-in cookies, which are HttpOnly. */
 public final class Cookies {
   /** Marks a browser that the user has signed in with before. It outlives a sign-out. */
   private static final String DEVICE = "muster-browser";
@@ -33,7 +33,7 @@ public final class Cookies {
   }
 
   static void clear(RoutingContext context, String name) {
-    // The cookie may date from before the proxy reported a prefix.
+    // Also clears it at "/": it may have been set before the proxy reported a path prefix.
     context.response().addCookie(Cookie.cookie(name, "").setMaxAge(0).setPath("/"));
     add(context, Cookie.cookie(name, "").setMaxAge(0));
   }
@@ -45,7 +45,8 @@ public final class Cookies {
 
   private static void add(RoutingContext context, Cookie cookie) {
     Forwarding forwarding = Forwarding.of(context);
-    // Any peer may ask for Secure, which only restricts its own cookie.
+    // Even an untrusted peer's header counts here, because Secure only restricts that peer's own
+    // cookie.
     boolean secure =
         Forwarding.clientView(context).request().isSSL()
             || "https".equalsIgnoreCase(context.request().getHeader(TrustedProxies.PROTO));

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Conditions on entity tags. A tag is a revision in quotes: a node's own modified revision, or a
- * collection's subtree revision. {@code "0"} stands for what does not exist.
+ * Formats ETags and parses conditional headers. An ETag is a quoted revision: a node's modified
+ * revision, or a collection's subtree revision. {@code "0"} means that the resource does not exist.
  */
 public final class EntityTag {
 

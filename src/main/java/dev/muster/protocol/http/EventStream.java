@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's stream of server-sent events. The next batch is fetched only after the last one is
- * written, so a slow reader holds at most one batch of references. Confined to its event loop.
+ * Streams changes to one client as server-sent events. The next batch is fetched only after the
+ * last one is written, so a slow reader retains at most one batch. Confined to its event loop.
  *
  * <p>Only the last event of a revision has an {@code id:}, so a client that resumes has either seen
  * the whole revision or receives all of it again.
@@ -77,7 +77,10 @@ public final class EventStream {
         new Timeouts(RequestLimits.STREAM_BOOKMARK_MILLIS, RequestLimits.STREAM_STALL_MILLIS);
   }
 
-  /** Starts with the missed changes if they are ready, or else with a bookmark. */
+  /**
+   * Starts the stream with the changes that the client missed if they are ready, or else with a
+   * bookmark.
+   */
   public void begin() {
     if (response.closed()) {
       end();
@@ -243,7 +246,7 @@ public final class EventStream {
 
   /** Closes the stream if access was revoked, and returns whether it is still open. */
   private boolean checkAccess() {
-    if (!closed && !response.writeQueueFull()) { // Otherwise checked once the queue drains.
+    if (!closed && !response.writeQueueFull()) { // With a full queue, access is checked when it drains.
       try {
         source.call().reauthorize();
       } catch (MusterException rejected) {

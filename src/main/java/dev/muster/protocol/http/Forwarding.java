@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 record Forwarding(String client, @Nullable String scheme, @Nullable String host, String prefix) {
   private static final String KEY = Forwarding.class.getName();
 
-  /** Returns null if the request did not come from a trusted proxy. */
+  /**
+   * Returns the forwarding information, or null if the request did not come from a trusted proxy.
+   */
   static @Nullable Forwarding of(RoutingContext context) {
     return context.get(KEY);
   }

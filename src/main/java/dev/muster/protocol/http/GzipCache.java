@@ -6,7 +6,10 @@ import dev.muster.service.RequestLimits;
 import dev.muster.store.memory.Heap;
 import org.jspecify.annotations.Nullable;
 
-/** Compressed bodies by the identity of their plain bytes, so a popular item is compressed once. */
+/**
+ * Caches compressed bodies by the identity of the uncompressed array, so a popular item is
+ * compressed once.
+ */
 final class GzipCache {
   private static final Cache<byte[], byte[]> COMPRESSED =
       Caffeine.newBuilder()

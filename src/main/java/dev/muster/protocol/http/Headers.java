@@ -15,7 +15,7 @@ import java.util.Locale;
 import org.jboss.resteasy.reactive.common.util.MediaTypeHelper;
 import org.jspecify.annotations.Nullable;
 
-/** Request headers, read strictly. */
+/** Parses request headers and rejects malformed values. */
 public final class Headers {
   private static final String WANTS_EVENTS = Headers.class.getName() + ".wantsEvents";
 
@@ -55,7 +55,9 @@ public final class Headers {
     return revision;
   }
 
-  /** Returns the capped seconds of {@code Prefer: wait=N}, or 0 if it was not sent. */
+  /**
+   * Returns the seconds in {@code Prefer: wait=N}, capped at the maximum, or 0 if it was not sent.
+   */
   public static int waitSeconds(RoutingContext context) {
     return (int) Math.min(requestedSeconds(context), RequestLimits.WAIT_SECONDS_MAX);
   }
@@ -129,7 +131,7 @@ public final class Headers {
   }
 
   /**
-   * Hides Accept from the framework, whose negotiation costs a tenth of a read and cannot handle
+   * Hides Accept from the framework, whose negotiation adds 10% to a read's cost and cannot handle
    * types that depend on the stored content. RFC 9110 (12.5.1) allows ignoring the header, so it
    * only selects event streams.
    */

@@ -28,8 +28,8 @@ public interface HttpProtocol {
   }
 
   /**
-   * Validates the path and returns the subject of its audit events, or null to use the address of
-   * the service operation.
+   * Validates the path and returns the resource to name in audit events, or null to use the address
+   * of the service operation.
    */
   default @Nullable Address subject(RoutingContext context) {
     return null;
@@ -37,7 +37,7 @@ public interface HttpProtocol {
 
   /**
    * Extracts the request's credentials, usually with {@link Authenticator}. The supplier verifies
-   * them, and runs again whenever the request has waited.
+   * them, and runs again after each wait, such as a long poll.
    */
   Uni<Supplier<Identity>> credentials(RoutingContext context);
 

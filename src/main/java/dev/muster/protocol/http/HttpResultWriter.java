@@ -135,7 +135,8 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
   }
 
   /**
-   * Sends what a resource returned. A success that no service authorized is a bug, and is withheld.
+   * Sends a resource method's result, or an error if no service authorized the request, which is a
+   * bug.
    */
   static void writeEntity(RoutingContext context, @Nullable Object entity) {
     Call call = HttpCalls.find(context);

@@ -114,7 +114,7 @@ public final class Json {
     }
   }
 
-  /** Jackson would otherwise detect UTF-16 and UTF-32 by their zero bytes and accept them. */
+  /** Rejects UTF-16 and UTF-32, which Jackson would detect by their zero bytes and accept. */
   private static void requireUtf8(byte[] json) {
     boolean hasForeignBytes = json.length > 2 && json[0] == (byte) 0xEF && json[1] == (byte) 0xBB;
     for (byte b : json) {

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Content types as clients send them. */
+/** Validates and normalizes the Content-Type of requests. */
 public final class MediaTypes {
   public static final String DEFAULT = Content.TYPE_DEFAULT;
 

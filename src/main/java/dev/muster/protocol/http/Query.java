@@ -71,7 +71,8 @@ public final class Query {
   }
 
   /**
-   * Reads one parameter early. Unlike {@link #of}, this ignores unknown and repeated parameters.
+   * Reads one parameter before validation. Unlike {@link #of}, this ignores unknown and repeated
+   * parameters.
    */
   public static String peek(@Nullable String raw, String name, String defaultValue) {
     if (raw == null || raw.isEmpty()) {

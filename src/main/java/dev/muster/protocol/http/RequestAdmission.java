@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Accounts for the requests of one HTTP/1 connection, from their arrival until their response.
- * Vert.x itself queues pipelined requests without a limit. A request that does not fit gets a 503
- * in its turn, and the connection closes. {@link BodyBudget} accounts for large bodies.
+ * Limits the memory that the requests of one HTTP/1 connection occupy until their response. Vert.x
+ * itself queues pipelined requests without a limit. A request that does not fit gets a 503 in
+ * pipeline order, and the connection closes. {@link BodyBudget} accounts for large bodies.
  */
 final class RequestAdmission extends ChannelDuplexHandler {
   /** Covers an ordinary request, such as a heartbeat, which is therefore never rejected. */
@@ -34,21 +34,27 @@ final class RequestAdmission extends ChannelDuplexHandler {
   /** Vert.x buffers this much of a body that no handler reads yet. */
   private static final long READ_AHEAD_BYTES = 128 << 10;
 
-  /** The heap that one byte of a head can occupy, if all of its headers are as short as can be. */
+  /**
+   * The most heap bytes per byte of request headers, reached when all headers are as short as
+   * possible.
+   */
   private static final long HEAD_EXPANSION_MAX = 40;
 
-  /** Lets a client that is still sending its body read the response. */
+  /**
+   * The delay before closing, so that a client that is still sending its body can read the
+   * response.
+   */
   private static final long LINGER_MILLIS = 200;
 
   private final ConnectionAdmission.Admission connection;
   private final MemoryAccount account;
 
-  /** The cost of each request that has no complete response yet. */
+  /** The estimated heap bytes of each request that has no complete response yet. */
   private final Deque<Long> costs = new ArrayDeque<>(1);
 
   private long requestBytes;
 
-  /** The decoder's line buffer never shrinks. */
+  /** The longest line so far. It stays charged, because the decoder's line buffer never shrinks. */
   private long longestLine;
 
   private boolean isRejected;

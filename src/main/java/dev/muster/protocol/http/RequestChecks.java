@@ -7,7 +7,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 
-/** Errors in the HTTP message itself, which do not depend on the protocol. */
+/** Detects errors in the HTTP message itself, whichever API it addresses. */
 final class RequestChecks {
   private RequestChecks() {}
 

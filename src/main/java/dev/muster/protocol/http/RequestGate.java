@@ -91,8 +91,9 @@ public class RequestGate {
   }
 
   /**
-   * The gate reports authentication failures itself. If Quarkus REST finds the default handler for
-   * them, it rebuilds its routing table on every request, which costs a tenth of a read.
+   * Removes Quarkus' default handler for authentication failures, which this class reports itself.
+   * With it, Quarkus REST rebuilds its routing table on every request, which adds 10% to a read's
+   * cost.
    */
   private static void dropAuthFailureHandler(RoutingContext context) {
     context.remove(QuarkusHttpUser.AUTH_FAILURE_HANDLER);

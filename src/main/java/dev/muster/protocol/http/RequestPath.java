@@ -11,11 +11,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The segments of a request's path, from the raw request line: split at slashes, percent-decoded
+ * The segments of a request's path, from the raw request line: split at slashes and percent-decoded
  * once, as strict UTF-8. The framework's own path parameters drop trailing slashes, collapse {@code
- * //}, cut {@code ;...} and resolve {@code ..}: names would silently become other names.
+ * //}, cut {@code ;...} and resolve {@code ..}, which would silently change names.
  *
- * @param segments decoded, the first is {@code api}
+ * @param segments the decoded segments, starting with {@code api}
  */
 public record RequestPath(List<String> segments) {
   /** Hangul fillers, which are invisible although Unicode classifies them as letters. */

@@ -29,7 +29,7 @@ final class ResponseBudget extends ChannelOutboundHandlerAdapter {
   /** Smaller responses are never rejected, as long as their client keeps reading. */
   private static final int EXEMPT_BYTES = 16 << 10;
 
-  /** A response's head and queue entries. */
+  /** The estimated size of a response's headers and write queue entries. */
   private static final int OVERHEAD_BYTES = 512;
 
   private static final AtomicLong UNSENT = new AtomicLong();

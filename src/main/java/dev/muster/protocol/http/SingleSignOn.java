@@ -76,7 +76,10 @@ public class SingleSignOn {
     return enabled && !cookieNames(context).isEmpty();
   }
 
-  /** Verifies the request's token or session. The supplier returns its names until it expires. */
+  /**
+   * Verifies the request's token or session. The supplier returns the username and groups until it
+   * expires.
+   */
   Uni<Supplier<List<Principal>>> verify(RoutingContext context) {
     return authenticate(context)
         .onItem()
@@ -144,7 +147,7 @@ public class SingleSignOn {
   }
 
   private static Step toDashboard(RoutingContext context, SecurityIdentity identity) {
-    Cookies.clearSession(context); // That cookie would take precedence over the sign-on.
+    Cookies.clearSession(context); // Muster's own session cookie would take precedence.
     // A relative location keeps a proxy's path prefix.
     HttpResult redirect = HttpResult.of(303).withHeader("Location", "../../../");
     return new Step(redirect.withHeader("Cache-Control", "no-store"), names(identity));

@@ -23,8 +23,8 @@ import javax.crypto.SecretKey;
 
 /**
  * Keeps the single sign-on cookie small. Quarkus puts the provider's tokens into the cookie, which
- * needs no quorum, but a token that lists many groups overflows a proxy's buffers. Such a value is
- * replicated instead, and the cookie refers to it.
+ * needs no quorum, but a token that lists many groups overflows a proxy's buffers. Such tokens go
+ * into the replicated store instead, and the cookie refers to them.
  */
 @Singleton
 @Alternative
@@ -33,7 +33,10 @@ public class SsoTokenStore extends DefaultTokenStateManager {
   /** nginx allows 4 KiB for all response headers by default. */
   private static final int COOKIE_CHARS_MAX = 2_800;
 
-  /** A session's secret, and the revision that last wrote the session. */
+  /**
+   * Matches a cookie that refers to a stored session: its secret, and the revision that last wrote
+   * it.
+   */
   private static final Pattern REFERENCE = Pattern.compile("([\\w-]+)~(\\d{1,18})");
 
   private static final String KEY = SsoTokenStore.class.getName();
@@ -126,7 +129,10 @@ public class SsoTokenStore extends DefaultTokenStateManager {
         .getString("sub", "");
   }
 
-  /** The value is a valid cookie, so it is stored under a key that only the browser has. */
+  /**
+   * Derives the encryption key from the browser's secret, because the stored value would work as a
+   * cookie.
+   */
   private static SecretKey key(String secret) {
     return OidcUtils.createSecretKeyFromDigest(secret);
   }

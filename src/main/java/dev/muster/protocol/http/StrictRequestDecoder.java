@@ -38,7 +38,7 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
 
   private final RequestAdmission admission;
 
-  /** The bytes consumed since the last complete head or chunk. */
+  /** The bytes consumed since the last complete header section or chunk. */
   private long partialBytes;
 
   StrictRequestDecoder(HttpServerOptions options, RequestAdmission admission) {
@@ -71,7 +71,10 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
     }
   }
 
-  /** Netty calls this after reading the headers and before choosing how to read the body. */
+  /**
+   * Validates the headers. Netty calls this after reading them and before choosing how to read the
+   * body.
+   */
   @Override
   protected boolean isContentAlwaysEmpty(HttpMessage message) {
     HttpHeaders headers = message.headers();

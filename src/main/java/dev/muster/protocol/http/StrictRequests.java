@@ -85,7 +85,7 @@ public final class StrictRequests extends ChannelInitializerExtension {
         context.pipeline().remove(this);
         return;
       }
-      // A client may send nothing after the handshake. Vert.x adds the decoder when that ends.
+      // Vert.x adds the decoder after the TLS handshake, and the client may never send anything.
       SslHandler tls = context.pipeline().get(SslHandler.class);
       if (tls != null) {
         var unused =

@@ -14,7 +14,7 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whose {@code X-Forwarded-*} headers to believe.
+ * Applies the {@code X-Forwarded-*} headers of trusted proxies.
  *
  * <p>Quarkus' own support takes the first address in X-Forwarded-For, which the client controls if
  * the proxy appends to the header. This class takes the last one that is not a trusted proxy.

@@ -1,4 +1,4 @@
-/** What all HTTP protocols share: credentials, proxies, request limits and response encoding. */
+/** Authentication, proxy support, request limits and response encoding for all HTTP protocols. */
 @NullMarked
 package dev.muster.protocol.http;
 

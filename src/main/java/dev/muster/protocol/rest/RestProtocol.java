@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Connects the REST API to the request gate. */
+/** Defines how {@code RequestGate} authenticates, dispatches and rejects REST API requests. */
 @Singleton
 public class RestProtocol implements HttpProtocol {
   /** The segments of {@code /api/v1}, which audit subjects omit. */
@@ -83,7 +83,7 @@ public class RestProtocol implements HttpProtocol {
       context.next();
       return;
     }
-    // JAX-RS would list the methods of the whole resource class.
+    // Handles OPTIONS here, because JAX-RS would list the methods of the whole resource class.
     Set<String> allowed = endpoints.methodsAt(context.request().path());
     if (allowed.isEmpty()) {
       throw unmatched(context.request());

@@ -116,7 +116,7 @@ public final class Exchange {
         .replaceWith(this);
   }
 
-  /** Returns a response that discloses no stored data, and therefore needs no permission. */
+  /** Returns a fixed response that discloses no stored data, and therefore needs no permission. */
   public Uni<HttpResult> constant(HttpResult result) {
     return call()
         .perform(Action.BROWSE)

@@ -50,8 +50,8 @@ public abstract class HttpAdapter implements HttpProtocol {
   /**
    * Creates an adapter without routes.
    *
-   * @param name as in its settings, such as {@code consul}
-   * @param basePath with both slashes, such as {@code /v1/}
+   * @param name the protocol's name in its settings, such as {@code consul}
+   * @param basePath the path with a leading and a trailing slash, such as {@code /v1/}
    */
   protected HttpAdapter(String name, String basePath, AdapterConfig config, Support support) {
     this.name = name;

@@ -4,8 +4,8 @@ import dev.muster.discovery.instance.Safeguards;
 import io.smallrye.config.WithDefault;
 
 /**
- * The settings of an adapter that registers instances. Each defaults to off, unless the adapter's
- * mapping overrides it because the original server has the same rule.
+ * The health settings of an adapter that registers instances. Each is off by default; an adapter
+ * turns it on if the server that it replaces behaves that way.
  */
 public interface SafeguardsConfig extends AdapterConfig {
   /** Whether the recovery of an instance that fails often is delayed. */

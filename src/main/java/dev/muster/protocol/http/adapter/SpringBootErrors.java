@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The error format of servers that are built on Spring Boot. */
+/** Encodes errors in Spring Boot's format, for adapters that replace a server built on it. */
 public final class SpringBootErrors {
   private SpringBootErrors() {}
 

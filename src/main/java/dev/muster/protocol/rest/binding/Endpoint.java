@@ -21,7 +21,9 @@ import java.util.regex.Pattern;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** What a resource method declares. Request validation and the OpenAPI document both use it. */
+/**
+ * The path, parameters, headers and body of a resource method, for request validation and OpenAPI.
+ */
 public final class Endpoint {
   private final Method method;
   private final String httpMethod;
@@ -85,18 +87,21 @@ public final class Endpoint {
     }
   }
 
-  /** A hierarchical variable, such as {@code {item:.+}}, becomes the pattern's only group. */
+  /**
+   * Compiles a path template. Its only group captures the variable that spans segments, such as
+   * {@code {item:.+}}.
+   */
   private static Pattern pathPattern(String template) {
     return Pattern.compile(
         template.replaceAll("\\{\\w+}", "[^/]+").replaceAll("\\{\\w+: ?([^}]+)}", "($1)"));
   }
 
   boolean matches(String rawPath) {
-    // A hierarchical variable may be empty.
+    // A multi-segment variable may be empty.
     return path.matcher(rawPath).matches() || path.matcher(rawPath + "/").matches();
   }
 
-  /** Returns where the hierarchical variable starts in the path, or -1 if there is none. */
+  /** Returns where the multi-segment variable starts in the path, or -1 if there is none. */
   int hierarchyStart(String rawPath) {
     Matcher matcher = path.matcher(rawPath);
     return matcher.groupCount() > 0 && matcher.matches() ? matcher.start(1) : -1;

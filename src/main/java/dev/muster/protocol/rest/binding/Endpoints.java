@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The REST API's endpoints. Lookups by path are linear, and meant for requests that cannot be
- * routed.
+ * Indexes the REST endpoints. Lookups by path are linear, so they are meant for unroutable
+ * requests.
  */
 @Singleton
 public class Endpoints {
@@ -82,7 +82,8 @@ public class Endpoints {
   }
 
   /**
-   * Parses a path. Generated clients encode the slashes in hierarchical names, so that is allowed.
+   * Parses a path. Accepts {@code %2F} in multi-segment names, because generated clients encode
+   * their slashes.
    */
   public RequestPath parse(String rawPath) {
     Matcher slash = ENCODED_SLASH.matcher(rawPath);

@@ -33,13 +33,13 @@ public record PageParams(
     return cursor("");
   }
 
-  /** Returns the cursor of a list whose names all have a prefix. */
+  /** Returns the cursor for a list that is filtered by name prefix. */
   public Cursor cursor(String prefix) {
     return new Cursor(
         listing(RequestPath.of(context()), RequestBinder.query(context())), token, prefix, limit);
   }
 
-  /** Identifies the listing. Values are length-prefixed to keep the text unambiguous. */
+  /** Identifies the list that a cursor belongs to. Values are length-prefixed to be unambiguous. */
   private static String listing(RequestPath path, Query query) {
     StringBuilder text = new StringBuilder(String.join("/", path.segments()));
     for (Map.Entry<String, String> parameter : new TreeMap<>(query.all()).entrySet()) {

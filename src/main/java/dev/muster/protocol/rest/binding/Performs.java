@@ -15,7 +15,7 @@ import java.lang.annotation.Target;
 public @interface Performs {
   Action value();
 
-  /** Other actions that the query selects. The first match wins. */
+  /** Actions that replace {@link #value} for certain query parameters. The first match wins. */
   Variant[] unless() default {};
 
   /**

@@ -21,7 +21,7 @@ public record PollParams(
         @Schema(enumeration = {"local", "linearizable"})
         @Nullable String consistency) {
 
-  /** Returns the options, with the wait capped at the limit. */
+  /** Returns the read options, with the long-poll timeout capped at the maximum. */
   public ReadOptions options() {
     return options(Headers.waitSeconds(context()));
   }
@@ -32,7 +32,7 @@ public record PollParams(
         .waitingFor(EntityTag.cachedRevisions(context()), Duration.ofSeconds(waitSeconds));
   }
 
-  /** Returns the options, and fails if the wait exceeds the limit. */
+  /** Returns the read options, or fails if the long-poll timeout exceeds the maximum. */
   public ReadOptions strictOptions() {
     return options(Headers.strictWaitSeconds(context()));
   }

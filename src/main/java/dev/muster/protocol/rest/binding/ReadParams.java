@@ -11,7 +11,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters of a read. */
+/** The parameters that select the consistency of a read. */
 @Accepts(ApiHeader.MIN_REVISION)
 public record ReadParams(
     @Parameter(description = ReadParams.CONSISTENCY)

@@ -19,7 +19,8 @@ public record StreamParams(
     @Parameter(description = "Starts the stream after this revision") @RestQuery
         @Nullable Long from) {
   /**
-   * Returns whether the client asked for a stream, and rejects parameters of the other mode.
+   * Returns whether the client requested a stream, and rejects parameters that do not apply to its
+   * choice.
    *
    * @param supported the endpoint's own parameters that apply to streams
    */

@@ -45,7 +45,7 @@ public class ClusterResource {
     this.settings = settings;
   }
 
-  /** Omitted settings keep their values. */
+  /** The cluster settings to change. Omitted settings keep their values. */
   @Schema(minProperties = 1)
   public record SettingsBody(
       @Schema(

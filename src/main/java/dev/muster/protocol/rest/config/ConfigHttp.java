@@ -16,7 +16,7 @@ import dev.muster.service.config.Tracking;
 import io.vertx.core.http.HttpMethod;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP conventions that the configuration resources share. */
+/** Parameter and response helpers for the configuration resources. */
 public final class ConfigHttp {
   private ConfigHttp() {}
 
@@ -28,7 +28,6 @@ public final class ConfigHttp {
     return canary ? response.withHeader("Muster-Rollout", "true") : response;
   }
 
-  /** Validates the length of a search parameter. */
   public static @Nullable String searchText(String parameter, @Nullable String text) {
     if (text != null && (text.isEmpty() || text.length() > RequestLimits.SEARCH_CHARS_MAX)) {
       throw MusterException.invalidParameter(

@@ -59,7 +59,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** The content of one item. */
+/** Reads, watches, publishes and deletes a configuration item. */
 @Path("/api/v1/namespaces/{namespace}/configs/{item:.+}")
 @Tag(name = "Configuration")
 public class ConfigItemResource {
@@ -189,7 +189,7 @@ public class ConfigItemResource {
     return content == null ? head : head.withContent(content.type(), content.data());
   }
 
-  // JSON is not listed: generated clients would prefer it for every item.
+  // The body types omit JSON, because generated clients would then send it for every item.
   @PUT
   @Operation(
       operationId = "putConfig",

@@ -33,7 +33,7 @@ import org.jboss.resteasy.reactive.RestPath;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** The items of a namespace. */
+/** Lists, searches and watches the items of a namespace. */
 @Path("/api/v1/namespaces/{namespace}/configs")
 @Tag(name = "Configuration")
 public class ConfigsResource {

@@ -6,7 +6,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** The parameter that selects one document of an item. */
+/** The parameter that selects one document of a multi-document item, by line number. */
 public record DocumentParam(
     @Parameter(
             description =

@@ -29,7 +29,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** An item's owner, description and labels. */
+/** Reads and replaces an item's owner, description and labels. */
 @Path("/api/v1/namespaces/{namespace}/metadata/{item:.+}")
 @Tag(name = "Configuration")
 public class MetadataResource {

@@ -8,7 +8,10 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters of a list that is paginated by descending number. */
+/**
+ * The pagination parameters for releases and change requests, which are listed by descending
+ * number.
+ */
 public record NumberedPageParams(
     @Parameter(description = "The maximum number of results")
         @RestQuery

@@ -18,7 +18,7 @@ public record PollBody(
     @Schema(maxItems = Watchlist.ITEMS_MAX) List<@Nullable PolledItem> items,
     @Nullable Boolean content,
     @Nullable Long revision) {
-  /** An item and the client's revision of it, which is 0 or omitted if it has none. */
+  /** An item to watch and the revision that the client has: 0 or omitted if it has none. */
   public record PolledItem(String namespace, String name, @Nullable Long revision) {}
 
   long minRevision() {

@@ -39,7 +39,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** One long poll for many items, across namespaces. */
+/** Long-polls many items, across namespaces, in one request. */
 @Path("/api/v1/poll")
 @Tag(name = "Configuration")
 public class PollResource {
@@ -78,7 +78,7 @@ public class PollResource {
     RoutingContext context = context();
     ReadOptions options =
         read.options().waitingFor(List.of(), Duration.ofSeconds(Headers.waitSeconds(context())));
-    // A body parameter would stay in memory for as long as the poll waits.
+    // Reads the body here: a method parameter would stay in memory for as long as the poll waits.
     return Handoff.run(
             Bodies.json(context, PollBody.class, RequestLimits.POLL_BODY_BYTES_MAX)
                 .flatMap(body -> prepare(call, body, options))

@@ -41,7 +41,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** One property of an item, by its dotted key. */
+/** Reads, sets and removes one property of an item, by its dotted key. */
 @Path("/api/v1/namespaces/{namespace}/properties/{item:.+}")
 @Tag(name = "Configuration")
 public class PropertiesResource {

@@ -7,7 +7,10 @@ import dev.muster.service.Workers;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 
-/** Encodes a page once for all the polls that a service returns it to. */
+/**
+ * Caches the JSON of a page, so that long polls that receive the same page object share one
+ * encoding.
+ */
 @Singleton
 public class SharedPages {
   public static final String DESCRIPTION =

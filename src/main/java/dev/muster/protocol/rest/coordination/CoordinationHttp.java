@@ -84,14 +84,17 @@ public final class CoordinationHttp {
     return Duration.ofSeconds(Headers.strictWaitSeconds(context()));
   }
 
-  /** Responds with 200 if the session got what it asked for, or 202 while it is queued. */
+  /** Responds with 200 if the request was granted, or 202 while the session is queued. */
   static HttpResult okIf(boolean granted, Versioned<?> result) {
     return HttpResult.of(granted ? 200 : 202)
         .withRevision(result.revision())
         .withJson(result.get());
   }
 
-  /** Returns the token of a claim on a single object, or null. */
+  /**
+   * Returns the fencing token if the claim holds exactly one lock, election or semaphore, or else
+   * null.
+   */
   static @Nullable Long token(ClaimStatus claim) {
     return claim.tokens().size() == 1 ? claim.tokens().get(claim.tokens().firstKey()) : null;
   }

@@ -49,7 +49,9 @@ public class BulkResource {
     this.registrations = registrations;
   }
 
-  /** Entries are decoded one by one, so that a malformed entry does not fail the others. */
+  /**
+   * A bulk request. Entries stay raw JSON here, so that a malformed one does not fail the others.
+   */
   public record BulkBody(
       @Schema(implementation = BulkRegister[].class, maxItems = BULK_MAX)
           @Nullable List<JsonNode> register,

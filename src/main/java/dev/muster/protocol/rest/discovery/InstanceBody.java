@@ -67,7 +67,7 @@ public record InstanceBody(
     // Duplicates count towards the limit.
     Limits.between("instance.tags", sentTags.size(), 0, DiscoveryLimits.TAGS_MAX, "");
     int main = port == null && !named.isEmpty() ? named.get(0).number() : required("port", port);
-    // Only other products' clients register without a port.
+    // Only the adapters for other products allow an instance without a port.
     Limits.between("instance.port", main, DiscoveryLimits.PORT_MIN, DiscoveryLimits.PORT_MAX, "");
     var instance =
         new Instance(

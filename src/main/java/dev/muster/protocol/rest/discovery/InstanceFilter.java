@@ -40,7 +40,7 @@ public record InstanceFilter(
         @RestQuery
         @Nullable String port) {
 
-  /** The parameters that order and trim the list for a consumer. */
+  /** The parameters that order instances by proximity to the client and select a subset. */
   public record Preferences(
       @Parameter(description = "The consumer's zone. The nearest instances are listed first")
           @RestQuery

@@ -101,7 +101,7 @@ public class InstancesResource {
           @Nullable Integer limit,
       @Parameter(description = "The `next` value of the previous page") @RestQuery
           @Nullable String cursor) {
-    /** Defaults to the largest page, for consumers that do not paginate. */
+    /** Returns the cursor. The limit defaults to the maximum, for clients that do not paginate. */
     Cursor page() {
       if (form != null && (limit != null || cursor != null)) {
         throw invalidParameter("form", "cannot be combined with 'limit' or 'cursor'; use 'subset'");
@@ -158,7 +158,8 @@ public class InstancesResource {
     Function<ServiceView, Observation<byte[]>> render =
         service -> {
           Observation<byte[]> list = json.apply(service);
-          // The ETag covers all pages, so one unchanged page is no reason to keep waiting.
+          // The ETag covers all pages, so a poll may ignore a change only if this response is the
+          // whole list.
           boolean complete = compact || (firstPage && service.size() <= page.limit());
           return complete ? list.withFingerprint(list.value()) : list;
         };

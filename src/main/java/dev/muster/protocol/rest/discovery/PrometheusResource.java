@@ -27,7 +27,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** Prometheus HTTP service discovery. Unhealthy instances are included by default. */
+/** Serves Prometheus HTTP service discovery. Unhealthy instances are included by default. */
 @Path("/api/v1/prometheus/sd")
 @Tag(name = "Services")
 public class PrometheusResource {

@@ -118,7 +118,7 @@ public class ApiDescriptions implements OASFilter {
             (status, response) -> addExamples(response, examples.getOrDefault(status, Map.of())));
   }
 
-  /** Copies the content first, because an operation's successful responses share theirs. */
+  /** Adds examples to a copy of the content, which an operation's successful responses share. */
   private static void addExamples(APIResponse response, Map<String, Object> byType) {
     if (byType.isEmpty() || response.getContent() == null) {
       return;

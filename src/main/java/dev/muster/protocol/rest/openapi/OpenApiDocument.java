@@ -32,7 +32,10 @@ import org.jboss.jandex.IndexView;
 /** Completes the OpenAPI document that SmallRye derives from the resources, at build time. */
 @OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD)
 public class OpenApiDocument implements OASFilter {
-  /** Every GET supports HEAD, but it is only useful for raw content. */
+  /**
+   * The operations for which HEAD is documented. Every GET supports it, but only raw content
+   * benefits.
+   */
   private static final Set<String> WITH_HEAD = Set.of("getConfig", "readNode");
 
   /** Java types that the scanner finds but that are never sent. */
@@ -100,7 +103,10 @@ public class OpenApiDocument implements OASFilter {
         .operationId();
   }
 
-  /** Only the value of a {@code Versioned} is in the body. The rest goes into headers. */
+  /**
+   * Replaces {@code Versioned<T>} schemas with {@code T}, because the other fields are sent as
+   * headers.
+   */
   private static void unwrapResults(Operation operation, Components components) {
     for (APIResponse response : operation.getResponses().getAPIResponses().values()) {
       MediaType json =
@@ -117,7 +123,9 @@ public class OpenApiDocument implements OASFilter {
     }
   }
 
-  /** Requires the components that are not nullable, unless the record only shares the name. */
+  /**
+   * Marks non-nullable components as required. Skips an unrelated record with the schema's name.
+   */
   private static void markRequired(Schema schema, Class<?> record) {
     List<Component> components = properties(record).toList();
     Set<String> names = components.stream().map(Component::name).collect(Collectors.toSet());

@@ -16,7 +16,7 @@ import org.eclipse.microprofile.openapi.models.media.Content;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.eclipse.microprofile.openapi.models.responses.APIResponses;
 
-/** Adds to an operation what follows from its {@link Endpoint}. */
+/** Adds the headers, request body and statuses of an {@link Endpoint} to its OpenAPI operation. */
 final class OperationDocs {
   private static final String COMMON_EVENTS =
       ". Also `bookmark` (`revision`): all changes up to this revision were sent; `reset`"

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Documents statuses that do not follow from an endpoint's method, headers and body. */
+/** Documents status codes that cannot be derived from an endpoint's method, headers and body. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Statuses {

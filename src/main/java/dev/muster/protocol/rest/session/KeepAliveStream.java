@@ -15,11 +15,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews a session while an SSE stream is open, and sends a comment for each renewal that the
- * leader has recorded. Runs on a single event loop.
+ * Renews a session while an SSE stream is open, and sends an SSE comment for each renewal that the
+ * leader has recorded. A {@code moved} event asks the client to reconnect. Runs on a single event
+ * loop.
  */
 final class KeepAliveStream {
-  /** The end of the session is reported within this time. */
+  /** The longest interval between checks for the end of the session. */
   private static final long TICK_MILLIS = 500;
 
   private final HttpServerResponse response;
@@ -74,7 +75,8 @@ final class KeepAliveStream {
       return;
     }
     if (response.writeQueueFull()) {
-      // Comments are tiny, so a client that reads none for a whole TTL is gone.
+      // Comments are tiny, so a buffer that stays full for a whole TTL means that the client is
+      // gone.
       if (now - writableAtMillis > session.ttlMillis()) {
         disconnected();
         response.reset();
@@ -126,7 +128,7 @@ final class KeepAliveStream {
     }
   }
 
-  /** Returns false if the stream was already closed. */
+  /** Releases the timer and the ticket. Returns false if the stream was already closed. */
   private boolean close() {
     boolean wasOpen = !closed;
     closed = true;

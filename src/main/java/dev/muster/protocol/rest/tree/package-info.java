@@ -1,4 +1,4 @@
-/** REST endpoints for the raw tree. */
+/** REST endpoints for direct access to the store's tree of nodes. */
 @NullMarked
 package dev.muster.protocol.rest.tree;
 

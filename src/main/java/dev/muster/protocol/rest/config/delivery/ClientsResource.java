@@ -19,7 +19,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** The clients that watch configuration or services. */
+/** Lists the clients that watch configuration or services. */
 @Path("/api/v1/clients")
 @Tag(name = "Cluster")
 public class ClientsResource {

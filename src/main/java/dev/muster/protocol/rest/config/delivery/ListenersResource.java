@@ -21,7 +21,7 @@ import org.jboss.resteasy.reactive.RestPath;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** The clients that watch the items of a namespace. */
+/** Lists the listeners of items: the clients that currently watch them. */
 @Path("/api/v1/namespaces/{namespace}/listeners")
 @Tag(name = "Configuration")
 public class ListenersResource {

@@ -25,7 +25,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** The delivery status of an item per client. */
+/** Records and lists the clients' reports on whether they applied an item. */
 @Path("/api/v1/namespaces/{namespace}/reports/{item:.+}")
 @Tag(name = "Configuration")
 public class ReportsResource {

@@ -13,7 +13,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestPath;
 
-/** The applications that have configuration in a namespace. */
+/** Lists the applications that have configuration in a namespace. */
 @Path("/api/v1/namespaces/{namespace}/applications")
 @Tag(name = "Configuration")
 public class ApplicationsResource {

@@ -44,7 +44,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
 
-/** An application's configuration, merged from all items that apply to it. */
+/** Serves an application's effective configuration, merged from all items that apply to it. */
 @Path("/api/v1/namespaces/{namespace}/effective/{app:.+}")
 @Tag(name = "Configuration")
 public class EffectiveResource {

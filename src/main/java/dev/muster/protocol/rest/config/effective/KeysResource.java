@@ -22,7 +22,7 @@ import org.jboss.resteasy.reactive.RestPath;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** The property keys of all items in a namespace. */
+/** Searches the property keys of all items in a namespace. */
 @Path("/api/v1/namespaces/{namespace}/keys")
 @Tag(name = "Configuration")
 public class KeysResource {
