@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that a malformed request gets problem details and closes its connection. Uses a bare
- * server, because Netty finds the extension only if both share a class loader, as in production.
+ * server, because Netty loads {@link StrictRequests} only from its own class loader, as in
+ * production.
  */
 public class UnreadableRequestsTest {
   private static final AtomicInteger reached = new AtomicInteger();

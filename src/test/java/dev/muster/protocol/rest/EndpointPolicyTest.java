@@ -41,8 +41,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Calls every endpoint without permissions, and generates the permission and audit tables in the
- * docs from what its service required. Run it with {@code -Ddocs.update} to rewrite them.
+ * Calls every endpoint without permissions, and checks the permission and audit tables in the docs
+ * against what each service required. Run it with {@code -Ddocs.update} to rewrite them.
  */
 @QuarkusTest
 @TestProfile(TokensOnly.class)
@@ -98,7 +98,7 @@ class EndpointPolicyTest {
   @ConfigProperty(name = "muster.data.dir")
   Path data;
 
-  /** Gives the test the call of its latest request. */
+  /** Captures the routing context of the test's latest request. */
   @Singleton
   static class LastRequest {
     volatile RoutingContext context;

@@ -113,7 +113,7 @@ class EventStreamsTest extends WaitingRequests {
     Http.put(namespace, "x/sub", "two");
     try (Socket socket = open(Http.item(namespace, "x"), "Last-Event-ID", "" + revision)) {
       Http.readUntil(socket, "event: bookmark\n");
-      watchers.drain(true); // Only a registered stream is ended by this.
+      watchers.drain(true); // Draining ends only registered streams.
       Http.readUntil(socket, "\r\n0\r\n\r\n");
     } finally {
       watchers.drain(false);

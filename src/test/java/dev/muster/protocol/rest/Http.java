@@ -32,7 +32,7 @@ public final class Http {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private static final AtomicInteger NAMES = new AtomicInteger();
 
-  /** REST Assured would add a charset of its own choice to content types. */
+  /** Sends content types unchanged. By default, REST Assured appends a charset. */
   public static final RestAssuredConfig AS_IS =
       RestAssuredConfig.config()
           .encoderConfig(

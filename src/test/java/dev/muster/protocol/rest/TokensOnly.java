@@ -5,7 +5,7 @@ import dev.muster.config.secret.TestMasterKeys;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import java.util.Map;
 
-/** A node that requires tokens even on loopback, and has a master key for secrets. */
+/** Configures a node that requires tokens even on loopback, and has a master key for secrets. */
 public class TokensOnly implements QuarkusTestProfile {
   @Override
   public Map<String, String> getConfigOverrides() {

@@ -30,7 +30,7 @@ class UnavailableTest {
     store.resume();
   }
 
-  /** Fails stalled commands until the request completes. Earlier tests may have left others. */
+  /** Fails stalled commands until the request completes, since some may be from earlier tests. */
   private HttpResponse<String> failStalled(
       CompletableFuture<HttpResponse<String>> request, Outcome outcome) {
     Http.await(

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** The base of tests with waiting requests. Checks that each request releases its resources. */
+/**
+ * Base class for tests of long polls and streams. Checks that each request releases its resources.
+ */
 public abstract class WaitingRequests {
   @Inject public WaitingCalls watchers;
   @Inject public LocalStore store;

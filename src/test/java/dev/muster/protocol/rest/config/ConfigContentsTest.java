@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Listings and streams with contents, and searches. */
+/** Tests searches, and listings and streams that include item contents. */
 @QuarkusTest
 class ConfigContentsTest {
   private static String list(String namespace) {

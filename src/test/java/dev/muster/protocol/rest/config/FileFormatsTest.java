@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Charsets, byte order marks and multi-document files in every API that reads content. */
+/** Tests charsets, byte order marks and multi-document files in every API that reads content. */
 @QuarkusTest
 class FileFormatsTest {
   private static final String LATIN = "text/plain;charset=ISO-8859-1";

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
-/** Bulk requests and the instance quota of a namespace. */
+/** Tests bulk requests and the instance quota of a namespace. */
 @QuarkusTest
 class BulkResourceTest {
   @Inject MemoryHeartbeats heartbeats;

@@ -315,7 +315,8 @@ public class InstancesResourceTest {
   }
 
   /**
-   * Returns the next event's name, and the word if its data contains it, otherwise the whole line.
+   * Returns the next event's name and {@code word}, or its name and data line if that lacks the
+   * word.
    */
   private static List<String> next(BufferedReader lines, String word) throws Exception {
     String name = "";

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Heartbeats that report health, and protected services. */
+/** Tests heartbeats that report health, and the mass-failure protection of services. */
 @QuarkusTest
 class LeaseResourceTest {
   @Inject LocalStore store;

@@ -17,7 +17,7 @@ import java.net.Socket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Leases that an open stream renews, tested over real sockets. */
+/** Tests lease renewal by an open stream, over real sockets. */
 @QuarkusTest
 class LeaseStreamsTest extends WaitingRequests {
   private static final String SESSIONS = "/api/v1/sessions";

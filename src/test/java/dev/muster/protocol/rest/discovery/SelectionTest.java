@@ -36,7 +36,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Filtering, ordering and weighting of instance lists. */
+/** Tests the filtering, ordering and weighting of instance lists. */
 @QuarkusTest
 class SelectionTest extends WaitingRequests {
   @Inject InstanceStatusWriter statusWriter;

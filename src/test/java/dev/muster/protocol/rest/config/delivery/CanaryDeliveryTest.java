@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rollouts and delivery records for clients of effective configuration and of streams. */
+/** Tests rollouts and delivery status for clients that stream or read effective configuration. */
 @QuarkusTest
 class CanaryDeliveryTest extends EffectiveRequests {
   private static final String ITEM = "cart.yml";

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Long polls of effective configurations. */
+/** Tests long polls of effective configurations. */
 @QuarkusTest
 class EffectivePollsTest extends EffectiveRequests {
   private CompletableFuture<HttpResponse<String>> poll(String app, String query, String etag) {

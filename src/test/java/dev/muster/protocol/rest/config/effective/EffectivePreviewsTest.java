@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Previews of changes that are not published. */
+/** Tests previews of unpublished changes. */
 @QuarkusTest
 class EffectivePreviewsTest extends EffectiveRequests {
   @ParameterizedTest
