@@ -72,10 +72,7 @@ public class Authenticator {
     return token.isEmpty() ? () -> byCertificate(request) : () -> authentication.bySecret(token);
   }
 
-  /**
-   * Returns the credentials for a token or sign-in secret that was already extracted from the
-   * request.
-   */
+  /** Returns the credentials for a token or sign-in secret that the caller has extracted. */
   public Uni<Supplier<Identity>> secret(RoutingContext context, String secret) {
     long seenRevision = Headers.revision(context, Headers.MIN_REVISION);
     return ready(() -> authentication.bySecret(secret, seenRevision));

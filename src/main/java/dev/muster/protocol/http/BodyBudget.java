@@ -7,14 +7,9 @@ import dev.muster.store.replicated.UnavailableException;
 import io.vertx.ext.web.RoutingContext;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Limits the memory that large request bodies occupy on a node, from their arrival until their
- * response.
- */
+/** Limits the memory of large request bodies on a node, from arrival until response. */
 public final class BodyBudget {
-  /**
-   * Bodies up to this size, such as heartbeats, registrations and most items, are never rejected.
-   */
+  /** Smaller bodies, such as heartbeats, registrations and most items, are never rejected. */
   static final int EXEMPT_BYTES = 16 << 10;
 
   private static final String KEY = BodyBudget.class.getName();
@@ -22,10 +17,7 @@ public final class BodyBudget {
 
   private final AtomicLong reservedBytes = new AtomicLong();
 
-  /**
-   * Grows the reservation to the body's size, capped at half of the budget. Returns false on
-   * failure.
-   */
+  /** Tries to grow the reservation to the body's size, capped at half of the budget. */
   boolean reserve(RoutingContext context, long bytes) {
     long more = Math.min(bytes, Heap.REQUEST_BODY_BYTES / 2) - reservedBytes.get();
     if (bytes <= EXEMPT_BYTES || more <= 0) {

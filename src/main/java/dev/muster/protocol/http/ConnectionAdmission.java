@@ -110,10 +110,7 @@ final class ConnectionAdmission {
     }
   }
 
-  /**
-   * Returns the connection's admission, which the first call decides. Call on the channel's event
-   * loop.
-   */
+  /** Returns the connection's admission, decided on first use. Call on its event loop. */
   Admission of(Channel channel) {
     Admission known = channel.attr(KEY).get();
     if (known != null) {

@@ -45,8 +45,7 @@ public final class Cookies {
 
   private static void add(RoutingContext context, Cookie cookie) {
     Forwarding forwarding = Forwarding.of(context);
-    // Even an untrusted peer's header counts here, because Secure only restricts that peer's own
-    // cookie.
+    // Any peer may request Secure, because that only restricts its own cookie.
     boolean secure =
         Forwarding.clientView(context).request().isSSL()
             || "https".equalsIgnoreCase(context.request().getHeader(TrustedProxies.PROTO));

@@ -77,10 +77,7 @@ public final class EventStream {
         new Timeouts(RequestLimits.STREAM_BOOKMARK_MILLIS, RequestLimits.STREAM_STALL_MILLIS);
   }
 
-  /**
-   * Starts the stream with the changes that the client missed if they are ready, or else with a
-   * bookmark.
-   */
+  /** Starts the stream with the missed changes if they are ready, or else with a bookmark. */
   public void begin() {
     if (response.closed()) {
       end();
@@ -246,7 +243,7 @@ public final class EventStream {
 
   /** Closes the stream if access was revoked, and returns whether it is still open. */
   private boolean checkAccess() {
-    if (!closed && !response.writeQueueFull()) { // With a full queue, access is checked when it drains.
+    if (!closed && !response.writeQueueFull()) { // Otherwise checked once the queue drains.
       try {
         source.call().reauthorize();
       } catch (MusterException rejected) {

@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
 record Forwarding(String client, @Nullable String scheme, @Nullable String host, String prefix) {
   private static final String KEY = Forwarding.class.getName();
 
-  /**
-   * Returns the forwarding information, or null if the request did not come from a trusted proxy.
-   */
+  /** Returns what a trusted proxy reported, or null if the request did not come from one. */
   static @Nullable Forwarding of(RoutingContext context) {
     return context.get(KEY);
   }

@@ -6,10 +6,7 @@ import dev.muster.service.RequestLimits;
 import dev.muster.store.memory.Heap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Caches compressed bodies by the identity of the uncompressed array, so a popular item is
- * compressed once.
- */
+/** Caches gzip output by the identity of its input, so a popular item is compressed once. */
 final class GzipCache {
   private static final Cache<byte[], byte[]> COMPRESSED =
       Caffeine.newBuilder()

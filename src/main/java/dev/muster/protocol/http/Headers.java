@@ -55,9 +55,7 @@ public final class Headers {
     return revision;
   }
 
-  /**
-   * Returns the seconds in {@code Prefer: wait=N}, capped at the maximum, or 0 if it was not sent.
-   */
+  /** Returns the seconds in {@code Prefer: wait=N}, capped at the limit, or 0 if absent. */
   public static int waitSeconds(RoutingContext context) {
     return (int) Math.min(requestedSeconds(context), RequestLimits.WAIT_SECONDS_MAX);
   }

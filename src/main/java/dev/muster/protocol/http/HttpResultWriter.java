@@ -134,10 +134,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     context.put(HOLD, done);
   }
 
-  /**
-   * Sends a resource method's result, or an error if no service authorized the request, which is a
-   * bug.
-   */
+  /** Sends a resource's result, or an error if no service authorized it, which is a bug. */
   static void writeEntity(RoutingContext context, @Nullable Object entity) {
     Call call = HttpCalls.find(context);
     if (call != null && call.operation() == null) {

@@ -70,10 +70,7 @@ public final class Query {
     return new Query(values);
   }
 
-  /**
-   * Reads one parameter before validation. Unlike {@link #of}, this ignores unknown and repeated
-   * parameters.
-   */
+  /** Reads one parameter before validation, ignoring unknown and repeated parameters. */
   public static String peek(@Nullable String raw, String name, String defaultValue) {
     if (raw == null || raw.isEmpty()) {
       return defaultValue;

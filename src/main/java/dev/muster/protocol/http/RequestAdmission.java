@@ -34,16 +34,10 @@ final class RequestAdmission extends ChannelDuplexHandler {
   /** Vert.x buffers this much of a body that no handler reads yet. */
   private static final long READ_AHEAD_BYTES = 128 << 10;
 
-  /**
-   * The most heap bytes per byte of request headers, reached when all headers are as short as
-   * possible.
-   */
+  /** The worst-case heap bytes per header byte, reached with the shortest possible headers. */
   private static final long HEAD_EXPANSION_MAX = 40;
 
-  /**
-   * The delay before closing, so that a client that is still sending its body can read the
-   * response.
-   */
+  /** Delays the close, so that a client that is still sending can read the response. */
   private static final long LINGER_MILLIS = 200;
 
   private final ConnectionAdmission.Admission connection;

@@ -91,9 +91,8 @@ public class RequestGate {
   }
 
   /**
-   * Removes Quarkus' default handler for authentication failures, which this class reports itself.
-   * With it, Quarkus REST rebuilds its routing table on every request, which adds 10% to a read's
-   * cost.
+   * Removes Quarkus' handler for authentication failures, which this class reports itself. With it,
+   * Quarkus REST rebuilds its routing table on every request, adding 10% to a read's cost.
    */
   private static void dropAuthFailureHandler(RoutingContext context) {
     context.remove(QuarkusHttpUser.AUTH_FAILURE_HANDLER);

@@ -76,10 +76,7 @@ public class SingleSignOn {
     return enabled && !cookieNames(context).isEmpty();
   }
 
-  /**
-   * Verifies the request's token or session. The supplier returns the username and groups until it
-   * expires.
-   */
+  /** Verifies the token or session. The supplier returns the user and groups until expiry. */
   Uni<Supplier<List<Principal>>> verify(RoutingContext context) {
     return authenticate(context)
         .onItem()

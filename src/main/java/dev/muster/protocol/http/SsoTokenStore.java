@@ -33,10 +33,7 @@ public class SsoTokenStore extends DefaultTokenStateManager {
   /** nginx allows 4 KiB for all response headers by default. */
   private static final int COOKIE_CHARS_MAX = 2_800;
 
-  /**
-   * Matches a cookie that refers to a stored session: its secret, and the revision that last wrote
-   * it.
-   */
+  /** Matches a reference to a stored session: its secret and its last modified revision. */
   private static final Pattern REFERENCE = Pattern.compile("([\\w-]+)~(\\d{1,18})");
 
   private static final String KEY = SsoTokenStore.class.getName();
@@ -129,10 +126,7 @@ public class SsoTokenStore extends DefaultTokenStateManager {
         .getString("sub", "");
   }
 
-  /**
-   * Derives the encryption key from the browser's secret, because the stored value would work as a
-   * cookie.
-   */
+  /** Derives the key from the browser's secret: unencrypted, the value is a valid cookie. */
   private static SecretKey key(String secret) {
     return OidcUtils.createSecretKeyFromDigest(secret);
   }

@@ -71,10 +71,7 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
     }
   }
 
-  /**
-   * Validates the headers. Netty calls this after reading them and before choosing how to read the
-   * body.
-   */
+  /** Validates the headers. Netty calls this just before it chooses how to read the body. */
   @Override
   protected boolean isContentAlwaysEmpty(HttpMessage message) {
     HttpHeaders headers = message.headers();

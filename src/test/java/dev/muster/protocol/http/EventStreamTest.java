@@ -139,7 +139,7 @@ class EventStreamTest {
   void revocationEndsStreamImmediately() throws Exception {
     try (Socket socket = open(new EventStream.Timeouts(NEVER, NEVER), EventStreamTest::describe)) {
       Http.readUntil(socket, "event: bookmark");
-      watchers.notifyAccessChanged(); // Simulates an access change that affects only another client.
+      watchers.notifyAccessChanged(); // Another client's access changed.
       onReauthenticate =
           () -> {
             throw new MusterException(ErrorCode.INVALID_TOKEN, "it was deleted");

@@ -35,7 +35,7 @@ final class AuditExport {
     Future.fromCompletionStage(reader.next(), loop)
         .compose(this::write)
         .onSuccess(written -> sendNext())
-        .onFailure(failure -> response.reset()); // Ending the response normally would make a partial export look complete.
+        .onFailure(failure -> response.reset()); // A normal end would look like a complete export.
   }
 
   private Future<Void> write(List<String> lines) {

@@ -21,9 +21,7 @@ import java.util.regex.Pattern;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The path, parameters, headers and body of a resource method, for request validation and OpenAPI.
- */
+/** A resource method's path, parameters, headers and body, for validation and OpenAPI. */
 public final class Endpoint {
   private final Method method;
   private final String httpMethod;
@@ -87,10 +85,7 @@ public final class Endpoint {
     }
   }
 
-  /**
-   * Compiles a path template. Its only group captures the variable that spans segments, such as
-   * {@code {item:.+}}.
-   */
+  /** Compiles a template. A multi-segment variable, like {@code {item:.+}}, is its only group. */
   private static Pattern pathPattern(String template) {
     return Pattern.compile(
         template.replaceAll("\\{\\w+}", "[^/]+").replaceAll("\\{\\w+: ?([^}]+)}", "($1)"));

@@ -81,10 +81,7 @@ public class Endpoints {
     return methods;
   }
 
-  /**
-   * Parses a path. Accepts {@code %2F} in multi-segment names, because generated clients encode
-   * their slashes.
-   */
+  /** Parses a path. Allows {@code %2F} in multi-segment names, as generated clients send it. */
   public RequestPath parse(String rawPath) {
     Matcher slash = ENCODED_SLASH.matcher(rawPath);
     boolean inName =

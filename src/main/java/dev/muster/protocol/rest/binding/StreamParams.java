@@ -19,8 +19,7 @@ public record StreamParams(
     @Parameter(description = "Starts the stream after this revision") @RestQuery
         @Nullable Long from) {
   /**
-   * Returns whether the client requested a stream, and rejects parameters that do not apply to its
-   * choice.
+   * Returns whether the client requested a stream. Rejects parameters for the other response type.
    *
    * @param supported the endpoint's own parameters that apply to streams
    */

@@ -8,10 +8,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The pagination parameters for releases and change requests, which are listed by descending
- * number.
- */
+/** The pagination parameters for releases and change requests, highest number first. */
 public record NumberedPageParams(
     @Parameter(description = "The maximum number of results")
         @RestQuery

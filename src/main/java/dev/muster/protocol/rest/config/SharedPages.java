@@ -7,10 +7,7 @@ import dev.muster.service.Workers;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 
-/**
- * Caches the JSON of a page, so that long polls that receive the same page object share one
- * encoding.
- */
+/** Caches a page's JSON, so that long polls that receive the same page share one encoding. */
 @Singleton
 public class SharedPages {
   public static final String DESCRIPTION =

@@ -91,10 +91,7 @@ public final class CoordinationHttp {
         .withJson(result.get());
   }
 
-  /**
-   * Returns the fencing token if the claim holds exactly one lock, election or semaphore, or else
-   * null.
-   */
+  /** Returns the claim's fencing token, or null if it has none or several. */
   static @Nullable Long token(ClaimStatus claim) {
     return claim.tokens().size() == 1 ? claim.tokens().get(claim.tokens().firstKey()) : null;
   }

@@ -49,9 +49,7 @@ public class BulkResource {
     this.registrations = registrations;
   }
 
-  /**
-   * A bulk request. Entries stay raw JSON here, so that a malformed one does not fail the others.
-   */
+  /** A bulk request. Entries stay raw JSON, so that a malformed one fails independently. */
   public record BulkBody(
       @Schema(implementation = BulkRegister[].class, maxItems = BULK_MAX)
           @Nullable List<JsonNode> register,

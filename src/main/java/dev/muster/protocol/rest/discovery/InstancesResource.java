@@ -158,8 +158,7 @@ public class InstancesResource {
     Function<ServiceView, Observation<byte[]>> render =
         service -> {
           Observation<byte[]> list = json.apply(service);
-          // The ETag covers all pages, so a poll may ignore a change only if this response is the
-          // whole list.
+          // The ETag covers all pages, so only a complete list can show that nothing changed.
           boolean complete = compact || (firstPage && service.size() <= page.limit());
           return complete ? list.withFingerprint(list.value()) : list;
         };

@@ -13,10 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** One instance as a Prometheus {@code http_sd} target group. */
 @Schema
 public record PrometheusTarget(List<String> targets, Map<String, String> labels) {
-  /**
-   * Matches characters that are invalid in label names. One of them makes Prometheus drop the whole
-   * list.
-   */
+  /** Prometheus drops the whole list if a label name has one of these characters. */
   private static final Pattern INVALID = Pattern.compile("[^A-Za-z0-9_]");
 
   /**

@@ -32,10 +32,7 @@ import org.jboss.jandex.IndexView;
 /** Completes the OpenAPI document that SmallRye derives from the resources, at build time. */
 @OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD)
 public class OpenApiDocument implements OASFilter {
-  /**
-   * The operations for which HEAD is documented. Every GET supports it, but only raw content
-   * benefits.
-   */
+  /** The operations that document HEAD. Every GET supports it, but only raw content needs it. */
   private static final Set<String> WITH_HEAD = Set.of("getConfig", "readNode");
 
   /** Java types that the scanner finds but that are never sent. */
@@ -103,10 +100,7 @@ public class OpenApiDocument implements OASFilter {
         .operationId();
   }
 
-  /**
-   * Replaces {@code Versioned<T>} schemas with {@code T}, because the other fields are sent as
-   * headers.
-   */
+  /** Replaces {@code Versioned<T>} with {@code T}, because its other fields become headers. */
   private static void unwrapResults(Operation operation, Components components) {
     for (APIResponse response : operation.getResponses().getAPIResponses().values()) {
       MediaType json =
@@ -123,9 +117,7 @@ public class OpenApiDocument implements OASFilter {
     }
   }
 
-  /**
-   * Marks non-nullable components as required. Skips an unrelated record with the schema's name.
-   */
+  /** Marks non-nullable components as required. Skips unrelated records of the same name. */
   private static void markRequired(Schema schema, Class<?> record) {
     List<Component> components = properties(record).toList();
     Set<String> names = components.stream().map(Component::name).collect(Collectors.toSet());

@@ -15,9 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews a session while an SSE stream is open, and sends an SSE comment for each renewal that the
- * leader has recorded. A {@code moved} event asks the client to reconnect. Runs on a single event
- * loop.
+ * Renews a session while an SSE stream is open, and sends a comment for each renewal that the
+ * leader has recorded. A {@code moved} event asks the client to reconnect. Runs on one event loop.
  */
 final class KeepAliveStream {
   /** The longest interval between checks for the end of the session. */
@@ -75,8 +74,7 @@ final class KeepAliveStream {
       return;
     }
     if (response.writeQueueFull()) {
-      // Comments are tiny, so a buffer that stays full for a whole TTL means that the client is
-      // gone.
+      // Comments are tiny, so a buffer that is full for a whole TTL means a dead client.
       if (now - writableAtMillis > session.ttlMillis()) {
         disconnected();
         response.reset();

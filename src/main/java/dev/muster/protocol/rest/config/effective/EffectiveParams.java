@@ -49,10 +49,7 @@ public record EffectiveParams(
           "([A-Za-z0-9][A-Za-z0-9._/-]{0,%1$d})=([^,\\p{Cntrl}]{0,%2$d})"
               .formatted(EffectiveLimits.NAME_CHARS_MAX - 1, EffectiveLimits.NAME_CHARS_MAX));
 
-  /**
-   * Returns whether the format includes each value's origin. Only that format can report an omitted
-   * secret.
-   */
+  /** Returns whether the format has value origins. Only that one can report omitted secrets. */
   boolean isDetailed() {
     return as.equals("json");
   }

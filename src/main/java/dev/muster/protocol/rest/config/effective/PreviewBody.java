@@ -9,9 +9,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The changes to preview. {@code appNamedLayers} previews a new value of that namespace setting.
- */
+/** The changes to preview, and a value for the namespace setting {@code appNamedLayers}. */
 public record PreviewBody(
     @Schema(maxItems = EffectiveLimits.PREVIEW_CHANGES_MAX)
         @Nullable List<@Nullable ItemChange> changes,
