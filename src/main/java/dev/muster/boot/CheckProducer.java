@@ -32,14 +32,14 @@ class CheckProducer {
   @Produces
   @Singleton
   AddressPolicy policy(MusterConfig config, Config raw, AuthenticationMode authenticationMode) {
-    // The mapping cannot tell an empty value, which disables checks, from an absent one.
+    // MusterConfig cannot tell an empty value, which disables checks, from an absent one.
     boolean unset = raw.getConfigValue(AddressPolicy.SETTING).getRawValue() == null;
     boolean onlyLocalClients =
         authenticationMode == AuthenticationMode.THIS_MACHINE
             && config.cluster().members().isEmpty()
             && config.access().trustedProxies().isEmpty();
     if (unset && onlyLocalClients) {
-      return AddressPolicy.THIS_MACHINE; // These clients can reach the same addresses themselves.
+      return AddressPolicy.THIS_MACHINE; // Safe: local clients can already reach these addresses.
     }
     try {
       return AddressPolicy.of(config.checks().allow().orElse(List.of()));

@@ -7,11 +7,9 @@ import java.time.Duration;
 /** The settings of the DNS server. */
 @ConfigMapping(prefix = "muster.dns")
 public interface DnsConfig {
-  /** Whether this node serves DNS. */
   @WithDefault("false")
   boolean enabled();
 
-  /** The IP address to listen on. */
   @WithDefault("127.0.0.1")
   String address();
 

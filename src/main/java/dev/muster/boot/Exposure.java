@@ -16,7 +16,6 @@ final class Exposure {
 
   private Exposure() {}
 
-  /** Returns the bind address of the HTTP API. */
   static String host(Config config) {
     return config.getOptionalValue("quarkus.http.host", String.class).orElse("0.0.0.0");
   }

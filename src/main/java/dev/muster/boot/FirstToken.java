@@ -112,7 +112,7 @@ class FirstToken {
     }
   }
 
-  /** An attempt that timed out or preceded a restart may have won. */
+  /** Checks the token, because an attempt that timed out or preceded a restart may have won. */
   private boolean isValid(String token) {
     try {
       tokens.authenticate(token);

@@ -146,7 +146,7 @@ public interface MusterConfig {
 
   /** Audit log retention. The limit that is reached first applies. */
   interface Audit {
-    /** 1 to 3650 days. */
+    /** How long records are retained, from 1 to 3650 days. */
     @WithDefault("365d")
     Duration keepFor();
 
@@ -184,11 +184,9 @@ public interface MusterConfig {
   }
 
   interface ZooKeeper {
-    /** Whether this node serves ZooKeeper clients. */
     @WithDefault("true")
     boolean enabled();
 
-    /** The IP address to listen on. */
     @WithDefault("127.0.0.1")
     String address();
 

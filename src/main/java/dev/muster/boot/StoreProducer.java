@@ -120,7 +120,7 @@ class StoreProducer {
                       new Secrets(masterKeys),
                       System::currentTimeMillis,
                       () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
-                  // Must follow the tasks that fill it.
+                  // Must come after the tasks that add audit events.
                   new AuditOutbox(
                       taskStore, operations -> auditLog.get().recordDurably(operations))));
       heartbeats.start();

@@ -23,9 +23,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends requests to one of several servers. Reads fail over; a write does only if it was not sent.
- */
+/** Sends requests to one of several servers. Reads fail over; writes only if never sent. */
 final class ApiClient {
   static final ObjectMapper JSON = new ObjectMapper();
 

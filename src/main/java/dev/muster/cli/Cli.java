@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The root command. */
+/** The root {@code muster} command, which registers and runs the subcommands. */
 @Command(
     name = "muster",
     description = "Runs and manages Muster.",
@@ -110,7 +110,7 @@ public final class Cli {
   /** Runs a command line and returns its exit code. */
   public static int run(Runnable server, String... arguments) {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-    // Java cannot tell whether standard error is a terminal, so bin/muster does.
+    // Java cannot detect whether standard error is a terminal, so bin/muster sets this property.
     return new Cli(System.getenv(), out, System.err, Boolean.getBoolean("cli.interactive"), server)
         .execute(arguments);
   }

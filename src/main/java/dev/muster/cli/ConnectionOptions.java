@@ -76,7 +76,6 @@ final class ConnectionOptions {
     return new ApiRequest(method, "namespaces", namespace()).appendPath(segments);
   }
 
-  /** Returns the option's value, or else that of the environment variable. */
   Optional<String> setting(@Nullable String option, String variable) {
     return option != null
         ? Optional.of(option)

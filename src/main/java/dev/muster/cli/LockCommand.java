@@ -104,7 +104,7 @@ final class LockCommand implements Callable<Integer> {
     lease.close();
   }
 
-  /** Sends SIGTERM, and SIGKILL in time for the lease's safety margin. */
+  /** Sends SIGTERM, then SIGKILL before the cluster could reassign the lock. */
   private void stop(List<ProcessHandle> processes) {
     processes.forEach(ProcessHandle::destroy);
     CompletableFuture.allOf(

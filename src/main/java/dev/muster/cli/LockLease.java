@@ -70,7 +70,7 @@ final class LockLease {
     return token;
   }
 
-  /** Turns false a third of the TTL before the cluster could give the lock to another session. */
+  /** Returns false from a third of the TTL before the cluster could reassign the lock. */
   boolean isValid() {
     return !revoked && System.nanoTime() - confirmedNanos < ttl.toNanos() * 2 / 3;
   }

@@ -44,7 +44,7 @@ final class Terminal {
     out.flush();
   }
 
-  /** Returns whether the reader of standard output has gone, as {@code head} does. */
+  /** Returns whether standard output is closed, as when it is piped to {@code head}. */
   boolean isClosed() {
     return out.checkError();
   }
@@ -115,7 +115,6 @@ final class Terminal {
     }
   }
 
-  /** Formats the given fields of each row as aligned columns. */
   static String table(JsonNode rows, String... fields) {
     List<List<String>> lines = new ArrayList<>();
     lines.add(

@@ -3,9 +3,7 @@ package dev.muster.service;
 import dev.muster.access.permission.Verb;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a caller can do: its name in the audit log, the permission it needs and when it is audited.
- */
+/** The operations that callers request, with their audit name, permission and audit policy. */
 public enum Action {
   // Reads
   READ("read", Verb.READ, Audit.DENIALS),
@@ -96,7 +94,7 @@ public enum Action {
   QUEUE_DELETE("queue.delete", Verb.LOCK, Audit.DENIALS),
   EVENT_FIRE("event.fire", Verb.WRITE, Audit.ALWAYS),
 
-  // The tree
+  // Raw access to tree nodes
   NODE_PUT("node.put", Verb.WRITE, Audit.ALWAYS),
   NODE_DELETE("node.delete", Verb.WRITE, Audit.ALWAYS),
   /** Creates an ephemeral, expiring or sequential node. */
@@ -118,7 +116,7 @@ public enum Action {
   SETTINGS_PUT("settings.put", Verb.ADMIN, Audit.ALWAYS),
   USER_PASSWORD("user.password", null, Audit.ALWAYS),
   SIGN_IN("sign-in", null, Audit.ALWAYS),
-  /** A step of single sign-on. The last one is also recorded as a sign-in. */
+  /** One step of a single sign-on exchange. The last step is also audited as {@link #SIGN_IN}. */
   SIGN_ON("sign-in", null, Audit.DENIALS),
   SIGN_OUT("sign-out", null, Audit.DENIALS),
 

@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the addresses that roles grant permissions on. Names need not be valid. */
+/** Builds the resource addresses that roles grant permissions on. Does not validate the names. */
 public final class Addresses {
   public static final Address NAMESPACES = Address.of(TreeAddresses.NAMESPACES);
 

@@ -88,7 +88,7 @@ public final class Call {
     return this;
   }
 
-  /** Makes writes conditional on locks that are held with these tokens. */
+  /** Makes writes fail unless these locks are still held with the given fencing tokens. */
   public Call fencedBy(List<Fence> tokens) {
     fences = tokens;
     return this;
@@ -134,12 +134,10 @@ public final class Call {
     return started;
   }
 
-  /** Returns whether the caller has a {@link Permission}. */
   public boolean isAllowed(@Nullable Verb verb, Address on) {
     return policy.allows(caller.identity(), new Permission(verb, on));
   }
 
-  /** Checks a {@link Permission} that an operation turns out to need while it runs. */
   public void require(@Nullable Verb verb, Address on) {
     policy.require(caller.identity(), new Permission(verb, on));
   }
@@ -153,7 +151,7 @@ public final class Call {
     }
   }
 
-  /** Returns the writer itself or, if the call has fencing tokens, a copy that checks them. */
+  /** Returns the writer or, if the call has fencing tokens, a copy that checks them. */
   public <T> T fenced(T writer, Function<ReplicatedStore, T> copy) {
     for (Fence fence : fences) {
       // The outcome would disclose who holds the lock.

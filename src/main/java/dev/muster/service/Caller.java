@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is calling.
+ * The identity and connection details of the client that sent a request.
  *
  * @param address an IP address, or empty if the connection has none
  * @param clientId the name that the client gives itself, stable across restarts
@@ -27,12 +27,11 @@ public record Caller(
 
   private static final int IPV6_PREFIX_BYTES = 8;
 
-  /** Returns an unauthenticated caller. */
   public static Caller at(String address, String userAgent) {
     return new Caller(UNAUTHENTICATED, address, userAgent, null, Map.of());
   }
 
-  /** Returns the caller as rollouts see it. */
+  /** Returns the attributes that decide whether a canary rollout targets the caller. */
   public Audience.Recipient recipient() {
     return new Audience.Recipient(clientId, address, labels);
   }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * name and a digest of the listing. A token never expires, and other listings reject it.
  */
 public final class Cursor {
-  /** Enough to catch mistakes. A forged token gains nothing. */
+  /** Long enough to detect a token from another listing. Forging a token grants no access. */
   private static final int DIGEST_BYTES = 6;
 
   private final String listing;
@@ -76,7 +76,6 @@ public final class Cursor {
     return after;
   }
 
-  /** Returns the token for the page that starts after this name. */
   public String next(String name) {
     byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
     return Base64.getUrlEncoder()

@@ -20,7 +20,6 @@ public final class Errors {
 
   private Errors() {}
 
-  /** Returns the code for a command that the state machine rejected. */
   public static ErrorCode code(RejectionReason reason) {
     return switch (reason) {
       case NODE_EXISTS -> ErrorCode.ALREADY_EXISTS;

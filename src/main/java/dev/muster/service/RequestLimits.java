@@ -26,10 +26,10 @@ public final class RequestLimits {
   /** Fits a change request, even with Base64 contents. */
   public static final int REQUEST_BODY_BYTES_MAX = 2 << 20;
 
-  /** Paths that a batch poll watches, regardless of its number of items. */
+  /** The most tree paths that a batch poll watches, however many items it lists. */
   public static final int POLL_PATHS_MAX = 16;
 
-  /** The total encoded size of the contents in a JSON response. A single one may exceed it. */
+  /** The total encoded size of item contents in a JSON response. One item may exceed it. */
   public static final int CONTENTS_BYTES_MAX = 4 << 20;
 
   /** The length of a search term. */
@@ -51,7 +51,7 @@ public final class RequestLimits {
 
   public static final int WATCHERS_PER_ADDRESS_MAX = 20_000;
 
-  /** The interval between bookmarks on an idle stream, which also serve as heartbeats. */
+  /** The interval between an idle stream's bookmarks (progress events and heartbeats). */
   public static final long STREAM_BOOKMARK_MILLIS = 15_000;
 
   /** A stream whose client has not read anything for this long is closed. */

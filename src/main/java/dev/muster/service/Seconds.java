@@ -4,7 +4,7 @@ import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Limits;
 import java.math.BigDecimal;
 
-/** TTLs in JSON are in seconds, with decimals only if another protocol set milliseconds. */
+/** Converts TTLs between milliseconds and JSON's seconds, which have decimals only if needed. */
 public final class Seconds {
   private static final long MILLIS = 1_000;
 

@@ -43,7 +43,6 @@ public final class ServiceOperation {
     return Collections.unmodifiableList(permissions);
   }
 
-  /** Adds a required {@link Permission}. */
   public ServiceOperation requiring(@Nullable Verb verb, Address resource) {
     permissions.add(new Permission(verb, resource));
     return this;
@@ -71,7 +70,7 @@ public final class ServiceOperation {
         : result;
   }
 
-  /** Like {@link #run}, for a domain call whose result is then converted. */
+  /** Like {@link #run}, for work that returns a future whose result must be converted. */
   public <R, T> Uni<Versioned<T>> submit(
       Supplier<CompletionStage<R>> work, Function<R, Versioned<T>> convert) {
     return run(() -> Uni.createFrom().completionStage(work).map(convert));
@@ -135,7 +134,7 @@ public final class ServiceOperation {
     }
     Map<String, String> details = new TreeMap<>(call.auditDetails());
     if (outcome == AuditOutcome.REFUSED && error != null) {
-      details.put("why", error.detail()); // Names permissions, never content.
+      details.put("why", error.detail()); // A denial names permissions, never content.
     }
     Identity identity = caller.identity();
     AuditEntry event =

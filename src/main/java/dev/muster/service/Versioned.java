@@ -49,7 +49,7 @@ public record Versioned<T>(
     return value == null;
   }
 
-  /** Returns the value of a write or an unconditional read. */
+  /** Returns the value, which is never null for a write or an unconditional read. */
   public T get() {
     return Objects.requireNonNull(value);
   }

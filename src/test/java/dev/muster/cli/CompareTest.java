@@ -36,8 +36,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares a node that requires tokens with a scripted old server. The responses of Nacos and
- * Apollo follow their 2.5 and 2.4 sources. {@code compatibility} runs the other three for real.
+ * Compares a node that requires tokens with a mock of the old server. The mock responses follow the
+ * sources of Nacos 2.5 and Apollo 2.4. The tests in {@code compatibility/} use real Spring, Eureka
+ * and Consul servers.
  */
 @QuarkusTest
 @TestProfile(TokensOnly.class)
@@ -48,7 +49,10 @@ class CompareTest {
   @ConfigProperty(name = "muster.data.dir")
   Path data;
 
-  /** The old server's bodies by request, with single quotes, or a status code. */
+  /**
+   * The mock's response to each request: a status code, or a body with single quotes in place of
+   * double quotes.
+   */
   private final Map<String, String> responses = new ConcurrentHashMap<>();
 
   private final Map<String, Headers> requests = new ConcurrentHashMap<>();

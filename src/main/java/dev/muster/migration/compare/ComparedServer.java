@@ -46,7 +46,6 @@ public record ComparedServer(
   private static final int ATTEMPTS_MAX = 10;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Returns the same server with a longer base path. */
   ComparedServer withBasePath(String path) {
     return new ComparedServer(
         name, urls.stream().map(url -> resolve(url, path)).toList(), http, timeout, headers);
@@ -84,7 +83,7 @@ public record ComparedServer(
     return send(encode(path, arguments), HttpRequest.newBuilder());
   }
 
-  /** Posts a form. This is only for logging in. */
+  /** Posts a login form. All other requests are reads. */
   Response logIn(String path, String form, Object... arguments) {
     return send(
         path,

@@ -149,7 +149,7 @@ public final class NacosReader {
     return instances;
   }
 
-  /** Muster's namespace is part of its base URL. */
+  /** Returns an empty tenant for Muster, whose base URL already names the namespace. */
   private String tenant(ComparedServer server) {
     return server.equals(old) ? tenant : "";
   }

@@ -134,7 +134,7 @@ record SpringClient(String requested, String platform) {
         .orElse(List.of());
   }
 
-  /** Returns whether the client moves the source to the top, which it decides by the name. */
+  /** Returns whether the source's name marks it as profile-specific, so it takes precedence. */
   private static boolean isProfileSpecific(Source source, List<String> profiles) {
     return source.name.equals("overrides")
         || profiles.stream()

@@ -109,7 +109,6 @@ public final class RemoteTree implements Closeable {
     receiveFrame();
   }
 
-  /** Returns one result for each path. */
   List<Result> read(List<String> paths) throws IOException {
     try {
       for (String path : paths) {

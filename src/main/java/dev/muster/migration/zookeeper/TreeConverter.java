@@ -88,7 +88,7 @@ final class TreeConverter {
         entry.getPerms() & Acl.ALL, new Acl.Principal(entry.getId().getScheme(), id));
   }
 
-  /** ZooKeeper does not record when children changed. Using mtime keeps the deadline of a TTL. */
+  /** Uses mtime for the last child change, which ZooKeeper lacks. This keeps TTL deadlines. */
   private static Stat stat(SourceTree.Znode znode, long lastZxid) {
     StatPersisted stat = znode.stat();
     return new Stat(

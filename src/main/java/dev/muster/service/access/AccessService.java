@@ -43,7 +43,7 @@ public class AccessService {
     this.queries = queries;
   }
 
-  /** An identity, the grants of its roles and, in {@code lets}, the node's authentication mode. */
+  /** An identity and the grants of its roles. {@code lets} is the node's authentication mode. */
   public record CallerInfo(
       String name, String kind, List<String> roles, String lets, List<GrantInfo> grants) {}
 

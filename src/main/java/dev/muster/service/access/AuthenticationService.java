@@ -109,7 +109,6 @@ public class AuthenticationService {
     return new Identity(identity.kind(), identity.name(), roles);
   }
 
-  /** Returns an identity's current grants. */
   public EffectivePermissions permissions(Identity identity) {
     return authorizer.permissions(store.local(), identity);
   }

@@ -26,7 +26,7 @@ public class RoleService {
   private static final String SUBJECT = "access/roles/";
 
   /**
-   * The size of one audit detail. Any single grant fits, and two details fit into a node's
+   * The maximum length of an audit detail. Any single grant fits, and two details fit into a node's
    * attributes.
    */
   private static final int DETAIL_CHARS_MAX = 1_200;

@@ -19,9 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Signs people in and out. A sign-in starts unauthenticated and gives its call the proven identity.
- */
+/** Signs users in and out. A sign-in call starts anonymous and gets the verified identity. */
 @Singleton
 public class SignInService {
   private final SignIns signIns;
@@ -38,7 +36,8 @@ public class SignInService {
    * A successful sign-in.
    *
    * @param secret the credential for later requests
-   * @param device exempts this device from delays that other clients' wrong passwords cause
+   * @param device a token that exempts this device from the backoff after other clients' wrong
+   *     passwords
    */
   public record SignedIn(CallerInfo caller, String secret, @Nullable String device) {
     @Override

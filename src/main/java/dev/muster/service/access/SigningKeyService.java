@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 /**
  * Authenticates clients that sign requests with a shared key.
  *
- * <p>A token cannot be that key, because only its hash is stored. Instead, the key is kept in a
- * secret item and acts as the token that is named after the key's hash. Writing the item therefore
- * grants nothing: only those who manage tokens can give a key permissions.
+ * <p>An API token cannot be the key, because only its hash is stored. The key is stored in a secret
+ * item instead, and gets the roles of the token whose name is derived from the key's hash. Writing
+ * the item therefore grants nothing: only an administrator of tokens can give a key permissions.
  */
 @Singleton
 public class SigningKeyService {

@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Shares large single sign-on sessions between nodes. It runs before authentication: knowing a
- * session's secret is the only permission.
+ * Replicates single sign-on sessions that are too large for a cookie. It runs before
+ * authentication, so a session's secret is the only credential.
  */
 @Singleton
 public class SsoSessionService {

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Serves protocols whose clients address instances by host and id, without naming the service. */
+/** Serves Consul's agent and catalog APIs, which address instances by node and id alone. */
 @Singleton
 public class AgentService {
   private final ReplicatedStore store;
@@ -58,7 +58,7 @@ public class AgentService {
   }
 
   /**
-   * Like {@link #browse}, for a caller that must be allowed to read a service that may not exist.
+   * Like {@link #browse}, but requires read permission on one service, whether or not it exists.
    */
   public <T> Uni<Versioned<T>> browseFor(
       Call call,
@@ -77,7 +77,6 @@ public class AgentService {
         .toList();
   }
 
-  /** Returns whether the caller may register nodes and node checks. */
   public boolean mayRegisterNodes(Call call, String namespace) {
     return call.isAllowed(Verb.REGISTER, Addresses.service(namespace, AgentOptions.NODES_SERVICE));
   }
@@ -147,7 +146,6 @@ public class AgentService {
             Versioned::of);
   }
 
-  /** Removes an instance or record. */
   public Uni<Versioned<InstanceKey>> remove(Call call, ServiceEntry entry) {
     return call.perform(Action.INSTANCE_DELETE, entry.accessAddress())
         .submit(

@@ -11,9 +11,11 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * Gives a component of an instance's status its identity as a Consul check.
+ * The Consul id, name and notes of one component of an instance's status: its lease or an active
+ * check.
  *
- * @param component the status component, or empty for a catalog check, which nothing runs
+ * @param component the status component, or empty for a catalog check, which is stored but never
+ *     run
  * @param status the status of a catalog check, otherwise empty
  * @param output the output of a catalog check, otherwise empty
  */

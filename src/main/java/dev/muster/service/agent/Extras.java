@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Extras {
   public static final String PREFIX = "consul.";
 
-  /** Every release accepts metadata values of this size. */
+  /** Every Muster version accepts metadata values of this size. */
   private static final int PART_BYTES_MAX = 1_024;
 
   private static final JsonMapper JSON =
@@ -29,7 +29,7 @@ public final class Extras {
           .propertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE)
           .build();
 
-  /** Except for the node, each is stored only if it cannot be derived from the instance. */
+  /** The fields. All but {@link #NODE} are stored only if the instance does not imply them. */
   public enum Key {
     NODE,
     /** Set for a node that was registered through the catalog, and so has no agent. */

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * Builds instance ids as {@code node:id}, because a Consul service ID is unique only on its node.
- * With the node first, a node's instances are a range in each service.
+ * The node comes first, so a prefix scan finds a node's instances.
  */
 public final class InstanceIds {
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,126}");

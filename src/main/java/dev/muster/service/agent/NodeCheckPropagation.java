@@ -27,12 +27,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Copies failing standalone checks into the status of the instances that they apply to, so that
- * every protocol sees them. It also stamps an instance whenever its node's records change, which
- * advances the service's index and wakes its blocking queries.
+ * Copies failing standalone checks (see {@link NodeRecords}) into the status of their instances, so
+ * that every protocol sees them. It also updates a stamp attribute on an instance whenever its
+ * node's records change, which advances the service's index and wakes its blocking queries.
  *
- * <p>A request does this for its own node. The leader does it for expiries and probe results, and
- * removes the checks of services that are gone.
+ * <p>A request does this for the Consul node that it changes. The leader does it for expiries and
+ * probe results, and removes the checks of deleted services.
  */
 public final class NodeCheckPropagation implements LeaderTask {
   private static final String STAMP = "node-records";
@@ -52,7 +52,7 @@ public final class NodeCheckPropagation implements LeaderTask {
     this.store = store;
   }
 
-  /** Updates the instances on one node. The leader finishes whatever this leaves undone. */
+  /** Updates the instances on one Consul node. The leader completes any updates that remain. */
   public static CompletableFuture<?> update(ReplicatedStore store, String namespace, String node) {
     State state = store.local();
     return submit(store, state, List.of(), updates(state, namespace, InstanceIds.prefix(node), 0));
@@ -147,7 +147,7 @@ public final class NodeCheckPropagation implements LeaderTask {
     return changes;
   }
 
-  /** Any write to a record raises the highest revision, and a removal lowers the count. */
+  /** Fingerprints records: a write raises the highest revision, a removal lowers the count. */
   private static String stamp(Node records, String nodePrefix) {
     var revisions =
         withPrefix(records, nodePrefix)

@@ -7,14 +7,15 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.Addresses;
 
 /**
- * Names the records in {@link AgentOptions#NODES_SERVICE}. A record is a node that was registered
- * through the catalog, or a standalone check: one of a node, or one that does not fit into its
- * service's instance, such as a second TTL check.
+ * Builds the keys of node records, which are stored as instances of {@link
+ * AgentOptions#NODES_SERVICE}. A record is a Consul node registered through the catalog, or a
+ * standalone check: a node check, or a service check that its instance cannot store, such as a
+ * second TTL check.
  */
 public final class NodeRecords {
   public static final String NODE_ID = "node";
 
-  /** Every query of a service decodes the records of its nodes. */
+  /** Limited because every query of a service decodes the records of its nodes. */
   public static final int PER_NODE_MAX = 256;
 
   static final String COMPONENT_PREFIX = "node-check:";

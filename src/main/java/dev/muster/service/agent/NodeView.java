@@ -21,7 +21,7 @@ public record NodeView(
   }
 
   /**
-   * Leaves out the services with other IDs, of which a node can have thousands. Null selects all.
+   * Includes only the service with the given ID, or all if it is null. A node can have thousands.
    */
   public static NodeView of(NamespaceView namespace, String node, @Nullable String serviceId) {
     List<ServiceEntry> services = ServiceEntry.registeredOn(namespace, node, serviceId).toList();

@@ -121,7 +121,7 @@ public final class ServiceEntry {
     return records.stream();
   }
 
-  /** Returns the fields of the node. Without a record, each instance has its own copy. */
+  /** Returns the Consul node's fields from its record, or else from this instance's copy. */
   public Extras nodeExtras() {
     return records()
         .filter(record -> record.id.equals(NodeRecords.NODE_ID))

@@ -70,7 +70,6 @@ public class AuditService {
             found -> Versioned.of(toPage(found, cursor)));
   }
 
-  /** Verifies the hash chain of every node's log. */
   public Uni<Versioned<CheckedJournals>> verify(Call call) {
     return call.perform(Action.ADMIN_READ, AUDIT)
         .submit(

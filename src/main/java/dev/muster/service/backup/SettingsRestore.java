@@ -23,7 +23,7 @@ import org.pcollections.PSortedMap;
 
 /** Plans the writes that restore a namespace's schemas and settings. */
 final class SettingsRestore {
-  /** A change. Its write blocks, and throws if it is rejected. */
+  /** One planned change. {@code write} blocks, and throws if the change is rejected. */
   record Step(String description, Runnable write) {}
 
   private final ReplicatedStore store;

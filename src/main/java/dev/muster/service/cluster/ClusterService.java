@@ -98,7 +98,6 @@ public class ClusterService {
 
   public record NodeDigest(long applied, String sha256) {}
 
-  /** A node's report of its own status. */
   public record ClusterNode(
       String name,
       String version,
@@ -141,7 +140,6 @@ public class ClusterService {
                     .map(this::describe));
   }
 
-  /** Asks every node for its status. */
   public Uni<Versioned<ClusterNodeList>> nodes(Call call, boolean withDigest) {
     return call.perform(Action.READ, CLUSTER)
         .submit(

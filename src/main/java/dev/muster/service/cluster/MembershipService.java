@@ -21,7 +21,6 @@ public class MembershipService {
     this.membership = membership;
   }
 
-  /** The member that a change applied to. */
   public record ChangedMember(String name) {}
 
   /**

@@ -9,7 +9,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** Reports how current this node's replica is, for protocols that tell their clients. */
+/** Tracks this node's contact with the leader, for headers such as X-Consul-LastContact. */
 @Singleton
 @Startup
 public class ReplicaStatus {

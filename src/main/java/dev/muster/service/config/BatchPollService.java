@@ -44,15 +44,15 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 public class BatchPollService {
-  /** Authorizing or encoding more items needs a worker. */
+  /** Polls with more items than this are authorized and encoded on a worker thread. */
   private static final int INLINE_ITEMS_MAX = 128;
 
   private static final int INLINE_COMPARISONS_MAX = 512;
 
-  /** A larger result would evict the encodings that other clients share. */
+  /** Larger results are not cached: they would evict encodings that other clients share. */
   private static final int CACHED_ITEMS_MAX = 16;
 
-  /** The bytes reserved for what surrounds the items in a response. */
+  /** The bytes reserved for the JSON around the items of a response. */
   private static final int ENVELOPE_BYTES = 64;
 
   private final BlockingQueries queries;
@@ -118,7 +118,7 @@ public class BatchPollService {
     private final boolean withContent;
     private final Renderer<ChangedItem, R> renderer;
 
-    /** The latest revision at which nothing differed. */
+    /** The latest revision at which all items matched the caller's copies. */
     private long checked;
 
     Poll(Call call, Watchlist list, boolean withContent, Renderer<ChangedItem, R> renderer) {

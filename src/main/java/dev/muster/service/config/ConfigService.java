@@ -79,7 +79,7 @@ public class ConfigService {
   public record ReleaseContent(long number, @Nullable Content content) {}
 
   /**
-   * Returns the content that the caller should run: its canary if it has one, decrypted if it is
+   * Returns the content to serve to the caller: the canary if a rollout targets it, decrypted if
    * secret. Records the delivery.
    */
   public Uni<Versioned<ConfigView>> get(
@@ -134,7 +134,6 @@ public class ConfigService {
                     query));
   }
 
-  /** Returns a release by its number. */
   public Uni<Versioned<ReleaseContent>> release(
       Call call, ItemKey key, long number, ReadOptions options) {
     return readRelease(
@@ -145,7 +144,6 @@ public class ConfigService {
         state -> Releases.find(state, key.namespace(), key.name(), number));
   }
 
-  /** Returns the release that was current at a time. */
   public Uni<Versioned<ReleaseContent>> releaseAt(
       Call call, ItemKey key, long epochMillis, ReadOptions options) {
     return readRelease(
@@ -265,8 +263,8 @@ public class ConfigService {
   }
 
   /**
-   * Returns a property of the published content. A line other than 0 selects one of several
-   * documents.
+   * Returns a property of the published content. In a multi-document file, a nonzero {@code line}
+   * selects the document.
    */
   public Uni<Versioned<ItemProperty>> property(
       Call call, ItemKey key, String name, int line, ReadOptions options) {

@@ -43,7 +43,7 @@ public class ConfigStreamService {
     this.tracker = tracker;
   }
 
-  /** A stream's settings. It resumes after the revision {@code after}, or starts now if -1. */
+  /** A stream's settings. {@code after} is the revision to resume after, or -1 for now. */
   public record StreamOptions(
       ReadOptions read, long after, boolean withContent, String view, Renderer<Item, ?> renderer) {}
 

@@ -58,7 +58,6 @@ public class ContentHashService {
     static final ContentHash ABSENT = new ContentHash(Versioned.ABSENT, "");
   }
 
-  /** Returns the hexadecimal MD5 of the text in UTF-8. */
   public static String md5(String text) {
     try {
       return HexFormat.of()

@@ -52,12 +52,12 @@ public class DeliveryTracker {
     return list.shared(sharedPaths);
   }
 
-  /** Subscribes a poll to many items. The caller must close the subscription. */
+  /** Registers a poll as a subscriber of many items. The caller must close the subscription. */
   public Subscription poll(Call call, String view, Watchlist list) {
     return subscribe(call, WatchKind.POLL, view, new WatchedItems(list));
   }
 
-  /** Subscribes a read, unless it is neither conditional nor waiting. */
+  /** Registers a read as a subscriber, if it is conditional or a long poll. */
   Subscription poll(
       Call call, String view, ReadOptions options, LongFunction<@Nullable WatchTargets> targets) {
     return options.known().isEmpty() && options.timeout().isZero()
@@ -70,7 +70,7 @@ public class DeliveryTracker {
                 options.known().stream().reduce(WatchTargets.UNKNOWN_REVISION, Math::max)));
   }
 
-  /** Returns the items with a prefix, or null if no item name can have it. */
+  /** Returns the watch target for a prefix, or null if no item name can start with it. */
   static @Nullable WatchTargets prefix(String namespace, String prefix, long revision) {
     return PlainText.firstInvalidIndex(prefix).isPresent()
         ? null

@@ -51,7 +51,7 @@ public class PublishService {
                     precondition));
   }
 
-  /** Applies a JSON merge patch. A line other than 0 selects one of several documents. */
+  /** Applies a JSON merge patch. A nonzero line selects a document in a multi-document file. */
   public Uni<Versioned<ItemWritten>> patch(
       Call call, ItemKey key, byte[] patch, int line, Precondition precondition) {
     return write(

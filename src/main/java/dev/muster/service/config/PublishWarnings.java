@@ -52,7 +52,6 @@ public class PublishWarnings {
     this.cipher = cipher;
   }
 
-  /** Returns the result of a write with its warnings, or throws its rejection. */
   public Uni<Versioned<ItemWritten>> written(Call call, ItemKey key, WriteResult writeResult) {
     return written(call, key, writeResult, false);
   }
@@ -76,7 +75,6 @@ public class PublishWarnings {
                     warnings)));
   }
 
-  /** Returns the result of a deletion with its warnings, or throws its rejection. */
   public Uni<Versioned<Deleted>> deleted(Call call, ItemKey key, WriteResult writeResult) {
     long revision = WriteResults.deleted(writeResult, key.name()).revision();
     return withWarnings(
@@ -110,7 +108,7 @@ public class PublishWarnings {
         ofContents(contents(state, namespace, items)));
   }
 
-  /** Returns the warnings that contents cause by themselves, by item name. Parses them. */
+  /** Parses contents, keyed by item name, and returns the warnings that each causes alone. */
   public List<String> ofContents(Map<String, Content> contents) {
     List<String> warnings = new ArrayList<>();
     contents.forEach(

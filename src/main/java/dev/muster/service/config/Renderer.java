@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 @FunctionalInterface
 public interface Renderer<T, R> {
-  /** Identifies a result: the same query of the same source, by identity, has the same result. */
+  /** A cache key. The same query on the same source object ({@code ==}) gives the same result. */
   record CacheKey(String query, Object source) {}
 
   /** Renders a result. The key is null if the result must not be cached, as for secrets. */

@@ -26,7 +26,7 @@ public class SecretAccess {
         secrets.decrypt(state, key.namespace(), key.name(), stored.data()), false);
   }
 
-  /** Checks the reveal permission. Confirming that a cached secret is current needs it too. */
+  /** Requires the reveal permission, which even a "not modified" response for a secret needs. */
   public static void requireReveal(Call call, ItemKey key) {
     call.require(Verb.REVEAL, key.address());
     call.markSecretRevealed();

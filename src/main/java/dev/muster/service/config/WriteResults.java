@@ -11,7 +11,6 @@ import java.util.Locale;
 public final class WriteResults {
   private WriteResults() {}
 
-  /** Returns a successful write, or throws its rejection. */
   public static WriteResult.Written written(WriteResult result) {
     return (WriteResult.Written) accepted(result);
   }
@@ -28,7 +27,6 @@ public final class WriteResults {
     return written.effect().name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns a successful deletion, or throws its rejection. */
   public static Versioned<Deleted> deleted(WriteResult result, String name) {
     return Deleted.at(((WriteResult.Deleted) accepted(result)).revision(), name);
   }

@@ -54,7 +54,6 @@ public class BarrierService {
 
   public record BarrierPage(List<BarrierStatus> barriers, @Nullable String next) {}
 
-  /** Returns a barrier's key, or fails if the name is invalid. */
   public static PrimitiveKey key(String namespace, String name) {
     return new PrimitiveKey(namespace, COLLECTION, CoordinationLimits.checkName("barrier", name));
   }

@@ -40,8 +40,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acquires and releases locks, leadership and permits. The keys of one call are of the same kind
- * and namespace, and there is at least one.
+ * Acquires and releases claims: locks, election leadership and semaphore permits. A call has at
+ * least one key, all of the same kind and namespace.
  */
 @Singleton
 public class ClaimService {
@@ -167,7 +167,7 @@ public class ClaimService {
     private final Participant participant;
     private final ClaimOptions options;
 
-    /** Tags the claim, so that this call does not withdraw one that a retry has taken over. */
+    /** Stored with the claim, so that this call cannot withdraw one that a retry took over. */
     private final long request;
 
     private long queuedRevision;
@@ -242,13 +242,13 @@ public class ClaimService {
                           + " Retry on another node or release the claim."));
         }
       } catch (RuntimeException claimGone) {
-        // Withdrawing reports the cause from a linearizable read.
+        // Ignored: the withdrawal below reports the cause from a linearizable read.
       }
       return Uni.createFrom()
           .completionStage(claims.withdraw(keys, participant.session(), request));
     }
 
-    /** Drops a claim that the client will not learn of. If this fails, it ends with the session. */
+    /** Withdraws a claim whose response is lost. If this fails, it ends with the session. */
     private void abandon() {
       if (!options.stay) {
         var unused = claims.abandon(keys, participant.session(), request);

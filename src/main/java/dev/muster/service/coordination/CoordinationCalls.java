@@ -85,7 +85,6 @@ class CoordinationCalls {
                     call, options, WatchPoint.subtree(path), inNamespace(namespace, query)));
   }
 
-  /** Long-polls one object. */
   <T> Uni<Versioned<T>> poll(
       Call call, PrimitiveKey key, ReadOptions options, WatchPoint point, StateQuery<T> query) {
     return call.perform(Action.READ, address(key))
@@ -112,9 +111,10 @@ class CoordinationCalls {
   }
 
   /**
-   * Returns a state that meets the condition or, at the timeout, the latest one.
+   * Waits for a state that meets the condition, or returns the latest state at the timeout.
    *
-   * @param points where a state must change before the condition can hold
+   * @param points returns the paths to watch, one of which must change before the condition can
+   *     hold
    */
   Uni<State> awaitState(
       Call call,

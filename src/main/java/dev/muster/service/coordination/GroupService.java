@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Groups, whose memberships last as long as their sessions. */
+/** Manages group membership. A member is removed when its session ends. */
 @Singleton
 public class GroupService {
   private final Groups groups;

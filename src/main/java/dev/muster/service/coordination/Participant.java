@@ -4,7 +4,6 @@ import dev.muster.store.session.SessionId;
 
 /** The session that a call acts for, and the secret that proves its ownership. */
 public record Participant(long session, String secret) {
-  /** Returns the session id as clients see it. */
   public String id() {
     return SessionId.format(session);
   }

@@ -139,8 +139,8 @@ public class QueueService {
   }
 
   /**
-   * Waits for an item. A new item wakes every consumer, so they take turns, and those that find it
-   * gone submit nothing.
+   * Waits for an item. A new item wakes every consumer, so their attempts are serialized, and only
+   * one writes to the log.
    */
   private final class ItemWait extends Wait<Optional<Queues.ClaimedItem>> {
     private final PrimitiveKey key;
@@ -152,7 +152,7 @@ public class QueueService {
       this.session = session;
     }
 
-    /** After a timeout, a last attempt finds an item claimed just then, or reports the error. */
+    /** Waits, then retries once to return an item claimed at the timeout, or the error. */
     Uni<Queues.ClaimedItem> take(Duration timeout) {
       return start(timeout)
           .flatMap(item -> item.isPresent() ? Uni.createFrom().item(item.get()) : claim());

@@ -130,7 +130,7 @@ public class SyncService {
             revision -> Versioned.at(revision, new SyncDeleted(key.name(), revision)));
   }
 
-  /** Narrows a number of permits so that an invalid number stays invalid. */
+  /** Clamps permits to an int, so that overflow cannot make an invalid number valid. */
   public static int clampPermits(long permits) {
     return (int) Math.max(Integer.MIN_VALUE, Math.min(permits, Integer.MAX_VALUE));
   }

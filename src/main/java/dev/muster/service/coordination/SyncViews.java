@@ -16,7 +16,7 @@ import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Locks, elections and semaphores as clients see them. Lists of contenders are truncated. */
+/** Builds lock, election and semaphore responses. Holder and waiter lists are truncated. */
 public final class SyncViews {
   public static final String READ = "read";
   public static final String WRITE = "write";
@@ -31,7 +31,6 @@ public final class SyncViews {
     this.sync = sync;
   }
 
-  /** A lock or an election in a list. */
   public record SyncSummary(String name, boolean held, long holders, long waiters, long revision) {}
 
   public record SemaphoreSummary(
@@ -43,7 +42,7 @@ public final class SyncViews {
       long free,
       long revision) {}
 
-  /** An expired session's claim, which blocks others until the lock delay has passed. */
+  /** An expired session's claim ({@code keptBack}). It blocks others during the lock delay. */
   public record LockDelay(String session, long token, Number lockDelaySeconds) {}
 
   public record LockHolder(

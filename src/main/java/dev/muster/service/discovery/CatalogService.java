@@ -35,8 +35,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds and watches services and instances. A list is passed to the adapter's {@code render}
- * function as a typed view after every change, so that polls can share one encoding.
+ * Reads and watches services and instances. After each change, the adapter's {@code render}
+ * function receives a {@link CatalogView}, so that polls can share one encoding.
  */
 @Singleton
 public class CatalogService {
@@ -51,7 +51,7 @@ public class CatalogService {
   }
 
   /**
-   * An instance with its own weight and its health checks.
+   * An instance as it was registered: with its health checks, and without weight rules applied.
    *
    * @param json the stored registration, masked for the caller
    * @param callerSpecific whether other callers may get different JSON for the same version

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Writes that depend on the stored instance. The caller needs no permission to read it. */
+/** Performs read-modify-write updates of instances. The caller needs no read permission. */
 @Singleton
 public class InstanceUpdateService {
   private final ReplicatedStore store;

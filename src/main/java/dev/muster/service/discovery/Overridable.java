@@ -4,7 +4,7 @@ import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.Safeguards;
 import java.util.Map;
 
-/** What a client registers, before an operator's override is applied to it. */
+/** A client's registration, to which an operator's override can be applied. */
 public interface Overridable {
   /** Returns the instance to store. The override is empty if there is none. */
   Instance with(Map<String, String> override);

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Changes operators' overrides, and registers instances with theirs applied. */
+/** Edits the overrides that operators set on instances, and applies them at registration. */
 @Singleton
 public class OverrideService {
   private final ReplicatedStore store;
@@ -84,8 +84,8 @@ public class OverrideService {
   }
 
   /**
-   * Registers an instance, and does so again if its override turns out to have changed. An edit
-   * that commits after the registration updates the instance itself.
+   * Registers an instance, and retries if its override changed meanwhile. An override edit that
+   * commits later updates the instance itself.
    */
   CompletableFuture<Registered> store(InstanceKey key, Overridable instance, Presence presence) {
     return RetryLoop.run(

@@ -57,7 +57,6 @@ public final class PublicCatalog {
           state.tree().find(NamespaceNodes.services(namespace).child(name)));
     }
 
-    /** Returns the services whose names differ from the text at most in case. */
     public List<ServiceView> servicesIgnoringCase(String namespace, String text) {
       return ServiceView.ignoringCase(state, namespace, text);
     }

@@ -28,7 +28,7 @@ public record ServiceSummary(
         @Nullable Long drained,
     @JsonProperty("protected") @Nullable Protection protection,
     long revision) {
-  /** By node identity, so only services that have changed are counted again. */
+  /** Keyed by node identity, so that only changed services are counted again. */
   private static final Cache<Node, HealthCounts> COUNTS =
       Caffeine.newBuilder()
           .executor(Runnable::run)

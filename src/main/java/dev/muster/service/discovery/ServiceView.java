@@ -29,7 +29,6 @@ public final class ServiceView extends CatalogView {
     return new ServiceView(state, namespace, name, services == null ? null : services.child(name));
   }
 
-  /** Returns the services whose names differ from the text at most in case. */
   public static List<ServiceView> ignoringCase(State state, String namespace, String text) {
     return CaseInsensitiveNames.find(state.tree().find(InstanceKey.namespacePath(namespace)), text)
         .stream()
@@ -43,7 +42,6 @@ public final class ServiceView extends CatalogView {
     return at(state, namespace, AgentOptions.NODES_SERVICE);
   }
 
-  /** Returns the instance ids that differ from the text at most in case. */
   public List<String> idsIgnoringCase(String text) {
     return CaseInsensitiveNames.find(node, text);
   }

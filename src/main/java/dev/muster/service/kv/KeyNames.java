@@ -31,7 +31,6 @@ final class KeyNames {
         .collect(Collectors.joining("/"));
   }
 
-  /** Returns the key segment for a segment of an item name. */
   static String keySegment(String segment) {
     if (!segment.startsWith(ESCAPE)) {
       return segment;

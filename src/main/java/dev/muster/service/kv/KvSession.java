@@ -44,7 +44,7 @@ public record KvSession(String id, Spec spec, long createIndex) {
       List<String> nodeChecks,
       Map<String, InstanceKey> serviceChecks) {
 
-    /** Returns the attributes to store. The lease is the id of the store session, or 0. */
+    /** Returns the attributes to store. The lease is the session that enforces the TTL, or 0. */
     PSortedMap<String, String> attributes(long lease) {
       Map<String, String> all = new HashMap<>();
       all.put(NAME, name);

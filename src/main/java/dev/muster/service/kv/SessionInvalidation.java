@@ -125,7 +125,7 @@ final class SessionInvalidation {
         Map.of("session", session, "cause", cause.name()));
   }
 
-  /** A lock must not outlive its session, so a key that cannot be deleted now is released. */
+  /** Returns false if deletion is blocked. The key is then unlocked, as its session is gone. */
   private static boolean mayDelete(State state, StoredKey key) {
     String namespace = key.id().namespace();
     return ChangeRule.rejection(state, namespace) == null

@@ -71,7 +71,7 @@ public final class SessionReaper implements LeaderTask {
     }
   }
 
-  /** Returns whether any session has ended. */
+  /** Invalidates the sessions that have ended, and returns whether there were any. */
   private boolean invalidateEnded(State state, String namespace) {
     boolean ended = false;
     for (var session : KvNodes.SESSIONS.members(state, namespace).entrySet()) {

@@ -45,7 +45,6 @@ final class ValueReader {
     return countBytes(Objects.requireNonNull(stored.entry()).withValue(value));
   }
 
-  /** Counts an entry towards the size limit of the response. */
   KvEntry countBytes(KvEntry entry) {
     bytes += entry.value().length();
     Limits.atMost("kv.response", bytes, KvLimits.RESPONSE_BYTES_MAX, "bytes");

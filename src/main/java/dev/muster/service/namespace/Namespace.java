@@ -16,8 +16,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A namespace's settings. The usage in {@code items}, {@code services} and {@code bytes} is
- * optional.
+ * A namespace's settings and, on request, its usage: {@code items}, {@code services} and {@code
+ * bytes}.
  */
 public record Namespace(
     String name,

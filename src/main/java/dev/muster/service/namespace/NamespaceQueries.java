@@ -33,7 +33,7 @@ public class NamespaceQueries {
 
   private final BlockingQueries queries;
 
-  /** Lets all polls that one change wakes share a scan. */
+  /** Cached, so that all polls woken by one change share a single scan. */
   private final Cache<PageKey, Object> pages =
       Caffeine.newBuilder()
           .maximumWeight(CACHED_ENTRIES_MAX)

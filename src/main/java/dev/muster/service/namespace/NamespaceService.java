@@ -44,7 +44,7 @@ public class NamespaceService {
 
   public record NamespaceWritten(String name, long revision, String result) {}
 
-  /** Lists the namespaces in which the caller has any permission. Usage cannot be long-polled. */
+  /** Lists the namespaces that the caller can access. With usage counts, it never waits. */
   public Uni<Versioned<NamespacePage>> list(
       Call call, Cursor cursor, boolean usage, ReadOptions options) {
     StateQuery<NamespacePage> query =
@@ -64,7 +64,7 @@ public class NamespaceService {
                     : queries.poll(call, options, WatchPoint.subtree(NamespaceNodes.ALL), query));
   }
 
-  /** Returns a namespace. Usage cannot be long-polled. */
+  /** Returns a namespace. With usage counts, it returns at once instead of long-polling. */
   public Uni<Versioned<Namespace>> get(Call call, String name, boolean usage, ReadOptions options) {
     WatchPoint point = WatchPoint.node(NamespaceNodes.path(NamespaceChecks.requireName(name)));
     StateQuery<Namespace> query =
@@ -83,7 +83,6 @@ public class NamespaceService {
                     : queries.poll(call, options, point, query));
   }
 
-  /** Creates a namespace, or updates the given settings. */
   public Uni<Versioned<NamespaceWritten>> put(
       Call call, String name, Namespaces.NamespaceUpdate settings, Precondition precondition) {
     return call.perform(Action.NAMESPACE_PUT, address(name))

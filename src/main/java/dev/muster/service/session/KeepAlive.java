@@ -20,7 +20,7 @@ public final class KeepAlive {
   private final long session;
   private final long ttlMillis;
 
-  /** Fails if the caller has too many waiting calls. */
+  /** Creates a handle, or fails if the caller has too many waiting calls. */
   public KeepAlive(
       ReplicatedStore store,
       Sessions sessions,

@@ -123,7 +123,7 @@ public final class TreeViews {
     }
   }
 
-  /** The data of an instance is caller-specific, because check headers may be masked. */
+  /** A node's data. It is caller-specific for instances, whose check headers may be masked. */
   public record NodeData(Bytes data, BasicStat stat, boolean callerSpecific) {}
 
   public record NodeChildren(

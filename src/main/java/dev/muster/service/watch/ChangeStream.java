@@ -84,7 +84,7 @@ public final class ChangeStream {
     if (current || state.tree().find(point.path()) == null || treeFeed().isCurrent(state, after)) {
       return Uni.createFrom().voidItem();
     }
-    // Only the subtree is known to have changed. A narrower scope could block here.
+    // Detects compaction on the subtree, which has changed. A narrower scope could block.
     return Uni.createFrom()
         .completionStage(queries.store().changes(Scope.SUBTREE, point.path(), after))
         .invoke(changes -> requireRetained(changes, after));

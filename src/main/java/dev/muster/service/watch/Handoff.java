@@ -6,8 +6,8 @@ import io.smallrye.mutiny.subscription.UniEmitter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a step that produces a long wait, then releases that step. A {@code flatMap} would retain
- * its data, such as a request body or an old state, until the wait ends.
+ * Flattens a {@code Uni<Uni<T>>} and drops the outer subscription once it emits. Unlike with {@code
+ * flatMap}, a long poll then does not retain the request body or an old state.
  */
 public final class Handoff<T> {
   private final UniEmitter<? super T> emitter;
@@ -32,7 +32,7 @@ public final class Handoff<T> {
     track(true, next.subscribe().with(emitter::complete, emitter::fail));
   }
 
-  /** The first step may complete before its subscription is returned. */
+  /** Stores the subscription to cancel. The outer one may arrive after the inner one. */
   private void track(boolean isSecond, Cancellable step) {
     synchronized (this) {
       if (!ended) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Repeats a query until it finds a version that the caller does not have. */
 final class LongPoll<T> extends Wait<Versioned<T>> {
-  /** Included in {@link WaitingCalls#CALL_BYTES}. */
+  /** A fingerprint up to this size is already counted in {@link WaitingCalls#CALL_BYTES}. */
   private static final int SMALL_FINGERPRINT_BYTES = 1 << 10;
 
   private final Request<T> request;
@@ -87,7 +87,7 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
     return bytes == null ? Uni.createFrom().nullItem() : Workers.run(observation.slow(), bytes);
   }
 
-  /** Keeps only what waiting needs. The state itself would retain data that is replaced later. */
+  /** Records the state's revision but not the state, which would keep replaced data in memory. */
   private void advanceTo(State state) {
     revision = state.revision();
     Path path = request.point.path();

@@ -55,7 +55,7 @@ public abstract class Wait<T> {
   /** Reports large data that this wait holds to {@link WaitingCalls.Ticket#retain}. */
   protected void retain(WaitingCalls.Ticket registration) {}
 
-  /** Takes the ticket early, before work that must not happen if the wait would be rejected. */
+  /** Reserves capacity to wait, ahead of work that must not run if the wait would be rejected. */
   protected final WaitingCalls.Ticket reserve() {
     if (ticket == null) {
       ticket = queries.waiting().enter(call, weight());

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 public class WaitingCalls {
-  /** A waiting HTTP request without its connection. Heap histograms show 7 to 9 KiB. */
+  /** The memory of a waiting HTTP request, excluding its connection. Measured at 7 to 9 KiB. */
   public static final long CALL_BYTES = 10 << 10;
 
   /** The memory of each unit of weight after the first, which covers four more watches. */
@@ -44,7 +44,6 @@ public class WaitingCalls {
       this.weight = weight;
     }
 
-    /** See {@link Call#reauthorize}. */
     public void reauthorize() {
       call.reauthorize();
     }

@@ -66,8 +66,8 @@ public final class ClientWatches {
   }
 
   /**
-   * Restores a reconnected client's watches, and disconnects the client if they exceed a limit.
-   * Clients ignore an error here, and would wait for events that never come.
+   * Restores a reconnected client's watches, and disconnects the client if they exceed a limit. It
+   * would ignore an error response, and wait for events that never come.
    */
   public void restoreAll(Runnable restoration) {
     try {

@@ -159,7 +159,7 @@ final class CuratorInstances {
         && path.name().equals(ServiceSettings.NODE);
   }
 
-  /** Returns whether the path is an instance whose weight rules may be newer than the revision. */
+  /** Returns whether this is an instance whose weight rules may postdate the revision. */
   static boolean mayHaveNewRules(State state, @Nullable Path path, long revision) {
     // Deleted settings leave no trace of their own, so any later change of children counts.
     return path != null

@@ -29,7 +29,6 @@ public final class KeeperCode {
 
   private KeeperCode() {}
 
-  /** Returns the code for a command that the state machine rejected. */
   static int of(RejectionReason reason) {
     return switch (reason) {
       case NODE_EXISTS -> NODE_EXISTS;

@@ -65,8 +65,8 @@ final class Registrations {
   }
 
   /**
-   * Returns the instance's attributes. If they are outdated on apply, the client gets a retryable
-   * error.
+   * Admits the instance and returns its attributes. If they are stale at commit, the client gets a
+   * retryable error.
    */
   private PSortedMap<String, String> admit(Path path, String id, Instance instance) {
     Admission admission =

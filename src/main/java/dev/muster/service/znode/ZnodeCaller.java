@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection's credentials. A request must pass both its roles and the znode's ACL. Only the
- * connection's thread adds credentials; any thread may check them.
+ * One connection's credentials. A request must be allowed by both the caller's roles and the
+ * znode's ACL. Only the connection's thread adds credentials; any thread may check them.
  */
 public final class ZnodeCaller {
   private final ZnodeAuthenticator authenticator;

@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates between the paths that clients use and the paths in the tree.
+ * Translates between the paths that ZooKeeper clients use and the paths in the tree.
  *
- * <p>They differ in two places. The leader deletes unknown children of {@code /history}, and
- * discovery parses every {@code /services/a/b/c} as an instance. A client's own nodes there are
- * stored under an escaped name, which both ignore in every version of Muster.
+ * <p>They differ in two places, because the leader deletes unknown children of {@code /history},
+ * and discovery parses every {@code /services/a/b/c} as an instance. Clients' own znodes there are
+ * stored under an escaped name, which every Muster version ignores for both purposes.
  */
 final class ZnodePaths {
   static final Path HISTORY = Path.of("/history");

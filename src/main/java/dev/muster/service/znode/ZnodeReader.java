@@ -57,9 +57,9 @@ public final class ZnodeReader {
   }
 
   /**
-   * Finds a node for {@code exists}. The ACL of a shared root is ignored once there are namespaces:
-   * clients check each ancestor before they register, so that ACL would lock them out of every
-   * namespace.
+   * Finds a node for {@code exists}. The ACLs of {@code /config} and {@code /services} are ignored
+   * once there are namespaces: clients check each ancestor before they register, and would be
+   * locked out of every namespace.
    */
   private Node existing(Path path) {
     if (ZnodePaths.isSharedRoot(path) && caller.canSee(path)) {

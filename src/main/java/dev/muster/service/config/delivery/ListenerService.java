@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the clients that are watching, across all nodes. */
+/** Lists the clients that watch items or services, across all nodes. */
 @Singleton
 public class ListenerService {
   /** In a cursor, these distinguish a prefix from the item with the same name. */
@@ -47,7 +47,7 @@ public class ListenerService {
     this.cluster = cluster;
   }
 
-  /** A client that watches an item, by name or through a {@code prefix}. */
+  /** A client that watches an item or a prefix. {@code told} is the last revision sent. */
   public record Listener(
       @Nullable String client,
       String kind,
@@ -80,7 +80,10 @@ public class ListenerService {
     }
   }
 
-  /** An item's listeners. The revision is 0 if the item does not exist. */
+  /**
+   * An item's listeners. The revision is 0 if the item does not exist. {@code notKept} counts
+   * untracked listeners.
+   */
   public record ListenerList(
       String item,
       long revision,
@@ -104,7 +107,6 @@ public class ListenerService {
   public record WatchedItemPage(
       List<WatchedItem> items, @Nullable String next, int notKept, Set<String> silentNodes) {}
 
-  /** A subscription to an item, a prefix or a service. */
   public record ClientSubscription(
       String namespace,
       @Nullable String item,
@@ -135,7 +137,10 @@ public class ListenerService {
     }
   }
 
-  /** A client. Unnamed clients are grouped by address and user agent. */
+  /**
+   * A client, with the number ({@code follows}) and a sample ({@code some}) of its subscriptions.
+   * Unnamed clients are grouped by address and user agent.
+   */
   public record ClientStatus(
       @Nullable String client,
       String address,

@@ -88,7 +88,7 @@ public class ReportService {
     }
   }
 
-  /** A page of reports, with counts over all clients. */
+  /** A page of reports, and totals over all clients. {@code ofRollout} is the canary revision. */
   public record ReportPage(
       String name,
       long current,

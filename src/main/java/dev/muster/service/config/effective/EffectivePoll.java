@@ -183,8 +183,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   }
 
   /**
-   * Reports the canaries that break the configuration on behalf of the client, which never receives
-   * them. Reports those that fail on their own, or all of them if only the combination fails.
+   * Records a failed delivery for each canary that breaks the configuration, since the client never
+   * receives it. If only their combination fails, all of them are recorded.
    */
   private void reportCanaries(State state, ErrorCode code) {
     if (!tracked || canaries.isEmpty() || failsWith(state, null)) {

@@ -64,7 +64,6 @@ public class EffectiveService {
     this.tracker = tracker;
   }
 
-  /** A configuration, and whether any of its layers is a canary. */
   public record Resolved<R>(R configuration, boolean canary) {}
 
   public record Previewed(EffectiveConfig effective, Configuration details) {}
@@ -73,8 +72,8 @@ public class EffectiveService {
       List<Applications.Application> applications, boolean truncated, long revision) {}
 
   /**
-   * Returns the configuration that the caller should run. Needs read permission on each layer,
-   * decrypts secrets and records deliveries.
+   * Returns the effective configuration to serve to the caller. Needs read permission on each
+   * layer, decrypts secrets and records deliveries.
    */
   public <R> Uni<Versioned<Resolved<R>>> resolve(
       Call call,

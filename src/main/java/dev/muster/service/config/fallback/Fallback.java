@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list of candidate items. The first one that exists applies.
+ * A list of candidate items, of which the first that exists is served.
  *
- * @param pointer an item whose content names the candidates' folder, or null if their names are
- *     complete. If that item is missing, no candidate applies.
+ * @param pointer an item whose content names the candidates' folder, or null if the candidates are
+ *     full names. If that item is missing, nothing is served.
  * @param ignoresCase whether to match case-insensitively if the exact name does not exist
  */
 public record Fallback(List<String> candidates, @Nullable String pointer, boolean ignoresCase) {

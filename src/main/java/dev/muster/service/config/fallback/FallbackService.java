@@ -39,7 +39,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Serves protocols that look for a file in several places. */
+/** Serves the first existing item among several candidates, for protocols such as Apollo. */
 @Singleton
 public class FallbackService {
   private static final int INLINE_WATCHES_MAX = 16;
@@ -57,7 +57,7 @@ public class FallbackService {
     this.tracker = tracker;
   }
 
-  /** The decrypted content that the caller should run, which may be a canary. */
+  /** The decrypted content to serve to the caller, which may be a canary. */
   public record SelectedItem(String name, long revision, Content content) {}
 
   /** The fallbacks that a caller watches, and the version that it already has. */
@@ -99,7 +99,8 @@ public class FallbackService {
    * Returns the new versions of the watches that are out of date, or "unchanged" at the timeout.
    * Watches without readable items are not reported.
    *
-   * <p>A rollout wakes all watchers of its item, because a poll may lack the labels of a read.
+   * <p>A rollout wakes all watchers of its item, because a poll may lack the client labels that
+   * select a canary.
    */
   public Uni<Versioned<Map<String, Long>>> await(
       Call call, String namespace, Map<String, Watch> watches, Duration timeout) {
@@ -120,7 +121,7 @@ public class FallbackService {
                     .eventually(poll::end));
   }
 
-  /** Catches up with the leader instead of waiting for a revision that may never come. */
+  /** Reads linearizably if this node lacks the minimum revision, which may never arrive. */
   private Uni<State> state(Call call, ReadOptions options) {
     return queries
         .state(call, ReadOptions.LOCAL)

@@ -20,7 +20,6 @@ public record Diff(
     @Nullable List<PropertyDiff> keys,
     @Nullable List<ValidationError> problems) {
 
-  /** A row of a side-by-side diff. */
   public record DiffRow(
       String kind,
       @Nullable Integer oldLine,

@@ -54,7 +54,6 @@ public class HistoryService {
     this.warnings = warnings;
   }
 
-  /** The latest release of an item. */
   public record HistorySummary(
       String name,
       boolean deleted,

@@ -53,7 +53,7 @@ public class ChangeRequestQueries {
 
   public record AllRequestsPage(List<NamespacedRequest> requests, @Nullable String next) {}
 
-  /** A request with its changes, its comments and the error that blocks it, if any. */
+  /** A request in full. {@code blocked} is the code of the error that prevents publishing. */
   public record RequestDetail(
       String namespace,
       RequestSummary request,

@@ -54,7 +54,6 @@ public class ChangeRequestService {
 
   public record RequestWritten(String namespace, long number, long revision) {}
 
-  /** What a reviewer can do. */
   public enum Review {
     APPROVE(Action.CHANGE_REQUEST_APPROVE),
     UNAPPROVE(Action.CHANGE_REQUEST_UNAPPROVE),

@@ -5,7 +5,10 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A change request without its contents. */
+/**
+ * A change request without its contents. {@code makers} are its editors, {@code at} is its
+ * scheduled time, and {@code missed} is why a scheduled publish failed.
+ */
 public record RequestSummary(
     long number,
     String state,

@@ -17,7 +17,10 @@ import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The proposed state of one item. */
+/**
+ * The proposed state of one item. {@code moved} means that the item has changed since revision
+ * {@code base}, and {@code differs} lists the metadata fields that would change.
+ */
 public record RequestedItem(
     String item,
     boolean delete,
@@ -36,7 +39,7 @@ public record RequestedItem(
     @Nullable String problem,
     List<ValidationError> problems) {
 
-  /** The rollout that publishing starts. */
+  /** The rollout that starts when the request is published. */
   @Schema(requiredProperties = "steps")
   public record PlannedRollout(
       @Nullable String steps,

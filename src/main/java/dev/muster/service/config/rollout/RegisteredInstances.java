@@ -10,7 +10,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.List;
 
-/** Connects rollouts to service discovery. */
+/** Supplies the health of a service's instances to the health gates of rollouts. */
 public final class RegisteredInstances implements HealthGate.Registry {
   @Override
   public List<InstanceHealth> instances(State state, String namespace, String service) {

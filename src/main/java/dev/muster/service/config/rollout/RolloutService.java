@@ -74,7 +74,10 @@ public class RolloutService {
     this.warnings = warnings;
   }
 
-  /** A rollout with its content, unless that is a secret that the caller may not reveal. */
+  /**
+   * A rollout with its content, unless that is a secret that the caller may not reveal. {@code
+   * given} is whether it targets the queried client.
+   */
   public record RolloutDetail(
       String namespace,
       RolloutSummary rollout,
@@ -185,7 +188,6 @@ public class RolloutService {
                     precondition));
   }
 
-  /** Publishes the rollout's content to all clients. */
   public Uni<Versioned<ItemWritten>> promote(Call call, ItemKey key, Precondition precondition) {
     return write(
         call,

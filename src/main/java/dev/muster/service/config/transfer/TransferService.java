@@ -150,7 +150,6 @@ public class TransferService {
     return state.tree().subtreeRevision(NamespaceNodes.configs(namespace));
   }
 
-  /** One transfer into a namespace. */
   private final class Job {
     private final Call call;
     private final String namespace;
