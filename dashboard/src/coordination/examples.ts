@@ -57,6 +57,8 @@ export const EXAMPLES: Readonly<
   },
   "double-barriers": {
     description: "A double barrier makes a fixed number of clients start and finish together.",
-    curl: putWithSession(`$ns/double-barriers/load-test/members/$session ${json('{"members": 2}')}`),
+    curl: putWithSession(
+      `$ns/double-barriers/load-test/members/$session ${json('{"members": 2}')}`,
+    ),
   },
 };

@@ -16,7 +16,10 @@ export function treeAddress(path: string): string {
  * Checks whether a ZooKeeper client such as Dubbo owns the node: it is under /config or /services,
  * but in no namespace.
  */
-export function isZooKeeperClientNode(path: string, isUnknown: (namespace: string) => boolean): boolean {
+export function isZooKeeperClientNode(
+  path: string,
+  isUnknown: (namespace: string) => boolean,
+): boolean {
   const [branch, name] = path.split("/").slice(1);
   return (branch === "config" || branch === "services") && name !== undefined && isUnknown(name);
 }

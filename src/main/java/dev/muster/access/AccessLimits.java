@@ -77,10 +77,10 @@ public final class AccessLimits {
   public static final long DEVICE_COOKIE_SECONDS = 365L * 24 * 60 * 60;
 
   /** Failed sign-ins per user before throttling starts. */
-  public static final int FREE_FAILURES_PER_USER = 5;
+  public static final int UNTHROTTLED_FAILURES_PER_USER = 5;
 
   /** Failed sign-ins per IP address before throttling starts. Many users may share an address. */
-  public static final int FREE_FAILURES_PER_ADDRESS = 50;
+  public static final int UNTHROTTLED_FAILURES_PER_ADDRESS = 50;
 
   /** The first throttling delay. Each further failure doubles it. */
   public static final long FAILURE_WAIT_MILLIS = 1_000;
@@ -104,7 +104,7 @@ public final class AccessLimits {
   }
 
   public static void checkDescription(String description) {
-    Limits.atMost(
+    Limits.requireAtMost(
         "access.description", Bytes.utf8(description).length(), DESCRIPTION_BYTES_MAX, "bytes");
   }
 }

@@ -56,8 +56,8 @@ public final class AuditLog implements AutoCloseable {
   public static AuditLog open(Path directory, String node, Retention retention, LongSupplier clock)
       throws IOException {
     AuditLog log = new AuditLog(directory, new AuditWriter(directory, node, retention, clock));
-    log.every(AuditLimits.FSYNC_INTERVAL_MILLIS, log::fsync);
-    log.every(AuditLimits.FAILURE_WINDOW_MILLIS, log::endFailureWindow);
+    log.schedulePeriodic(AuditLimits.FSYNC_INTERVAL_MILLIS, log::fsync);
+    log.schedulePeriodic(AuditLimits.FAILURE_WINDOW_MILLIS, log::endFailureWindow);
     return log;
   }
 
@@ -75,7 +75,7 @@ public final class AuditLog implements AutoCloseable {
         });
   }
 
-  private void every(long millis, Runnable task) {
+  private void schedulePeriodic(long millis, Runnable task) {
     var unused = fsyncThread.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
   }
 

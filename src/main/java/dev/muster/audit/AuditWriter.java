@@ -83,7 +83,7 @@ final class AuditWriter {
     FileChannel file = channel;
     List<AuditFile> expired = List.of();
     List<AuditEntry> all = new ArrayList<>(entries.size() + 1);
-    if (file == null || isFull(atMillis)) {
+    if (file == null || needsRotation(atMillis)) {
       List<AuditFile> files = AuditFile.list(directory);
       int deletable = Math.min(countExpired(files, atMillis), countBeforeCheckpoint(files));
       if (deletable > 0) {
@@ -125,7 +125,7 @@ final class AuditWriter {
     fileBytes += bytes.position();
   }
 
-  private boolean isFull(long nowMillis) {
+  private boolean needsRotation(long nowMillis) {
     long millis = nowMillis - fileSinceMillis;
     return fileBytes >= AuditLimits.FILE_BYTES_MAX
         || (fileBytes > 0 && millis >= retention.time().toMillis() / AuditLimits.FILES_MIN);

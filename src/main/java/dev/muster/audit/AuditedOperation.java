@@ -45,7 +45,7 @@ public record AuditedOperation(
   }
 
   private static void checkText(String field, String text, int bytesMax) {
-    Limits.atMost(
+    Limits.requireAtMost(
         "audit." + field, text.getBytes(StandardCharsets.UTF_8).length, bytesMax, "bytes");
     for (String line : field.equals(MESSAGE) ? text.split("\\r?\\n", -1) : new String[] {text}) {
       OptionalInt fault = PlainText.firstInvalidIndex(line);

@@ -99,8 +99,8 @@ public final class ClusterAuditLog implements AutoCloseable {
   }
 
   /**
-   * Searches one node's log. Fails with {@link dev.muster.store.replicated.UnansweredException} if
-   * the node does not respond.
+   * Searches one node's log. Fails with {@link
+   * dev.muster.store.replicated.peer.PeerRequestException} if the node does not respond.
    */
   public CompletableFuture<AuditSearchResult> searchNode(String node, AuditQuery query) {
     return peers

@@ -23,7 +23,7 @@ public final class ClusterRestore {
    * A later clock is rejected. This leaves 55 years of revisions that JavaScript represents
    * exactly.
    */
-  private static final Instant LATEST = Instant.parse("2200-01-01T00:00:00Z");
+  private static final Instant CLOCK_MAX = Instant.parse("2200-01-01T00:00:00Z");
 
   private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(1);
 
@@ -55,7 +55,7 @@ public final class ClusterRestore {
     long second = now.getEpochSecond();
     long revision = firstRevision(now);
     if (now.plus(CLOCK_SKEW_MAX).isBefore(backup.createdAt())
-        || now.isAfter(LATEST)
+        || now.isAfter(CLOCK_MAX)
         || revision <= backup.state().revision()) {
       throw new IOException(
           ("The clock shows %s, but the backup was taken at %s, at revision %d."

@@ -38,7 +38,7 @@ class ClusterNodesProducer {
                     .newest()
                     .thenApply(
                         digest -> new NodeReport.Digest(digest.state().applied(), digest.sha256())),
-            () -> keyCheck.missing(store.local()),
+            () -> keyCheck.findUnusableKeys(store.local()),
             Infrastructure.getDefaultWorkerPool());
     nodes.listen();
     return nodes;

@@ -63,7 +63,7 @@ class SubscriberProducer {
    * Flushes delivery records before the store closes, with a timeout in case there is no leader.
    */
   void flushDeliveries(@Observes ShutdownEvent event, DeliveryRecorder recorder) {
-    recorder.finish().completeOnTimeout(null, FLUSH_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
+    recorder.flushAndStop().completeOnTimeout(null, FLUSH_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
   }
 
   void close(@Disposes DeliveryRecorder recorder) {

@@ -50,28 +50,32 @@ class ZooKeeperProducer {
       Sessions sessions,
       ZnodeAuthenticator authenticator,
       CommandMetrics metrics) {
-    MusterConfig.ZooKeeper adapter = config.zookeeper();
-    if (!adapter.enabled()) {
+    MusterConfig.ZooKeeper zooKeeperConfig = config.zookeeper();
+    if (!zooKeeperConfig.enabled()) {
       return new OptionalZooKeeperServer(null);
     }
     try {
       ZooKeeperSettings settings =
           ZooKeeperSettings.of(
-              adapter.address(),
-              adapter.port().orElse(DEFAULT_PORT),
-              adapter.tick(),
-              adapter.minSessionTimeout(),
-              adapter.maxSessionTimeout(),
-              adapter.requestBytes(),
-              adapter.connectionsPerAddress(),
-              adapter.superUser(),
-              adapter.quotas(),
-              adapter.readOnlyMode(),
-              adapter.words());
+              zooKeeperConfig.address(),
+              zooKeeperConfig.port().orElse(DEFAULT_PORT),
+              zooKeeperConfig.tick(),
+              zooKeeperConfig.minSessionTimeout(),
+              zooKeeperConfig.maxSessionTimeout(),
+              zooKeeperConfig.requestBytes(),
+              zooKeeperConfig.connectionsPerAddress(),
+              zooKeeperConfig.superUser(),
+              zooKeeperConfig.quotas(),
+              zooKeeperConfig.readOnlyMode(),
+              zooKeeperConfig.words());
       var znodes = new ZnodeService(store, sessions, authenticator, settings.enforcesQuotas());
       return new OptionalZooKeeperServer(
           new ZooKeeperServer(
-              vertx, znodes, settings, SaslAuthenticator.load(adapter.sasl()), metrics.fsync()));
+              vertx,
+              znodes,
+              settings,
+              SaslAuthenticator.load(zooKeeperConfig.sasl()),
+              metrics.fsync()));
     } catch (IllegalArgumentException invalid) {
       throw StartFailures.invalidConfiguration(invalid);
     }
@@ -102,18 +106,18 @@ class ZooKeeperProducer {
     if (server == null) {
       return;
     }
-    MusterConfig.ZooKeeper adapter = config.zookeeper();
+    MusterConfig.ZooKeeper zooKeeperConfig = config.zookeeper();
     boolean isListening =
         awaitListening(
             server.listen(),
-            adapter.address() + " port " + adapter.port().orElse(DEFAULT_PORT),
+            zooKeeperConfig.address() + " port " + zooKeeperConfig.port().orElse(DEFAULT_PORT),
             "muster.zookeeper.address and muster.zookeeper.port",
-            adapter.port().isEmpty());
-    if (adapter.tlsPort().isPresent()) {
+            zooKeeperConfig.port().isEmpty());
+    if (zooKeeperConfig.tlsPort().isPresent()) {
       NetServerOptions tlsOptions =
           new NetServerOptions()
               .setHost(Exposure.host(ConfigProvider.getConfig()))
-              .setPort(adapter.tlsPort().getAsInt());
+              .setPort(zooKeeperConfig.tlsPort().getAsInt());
       if (!tls.applyTo(tlsOptions)) {
         throw new CannotStartException(
             "muster.zookeeper.tls-port requires a server certificate (quarkus.tls.key-store.pem.*).",

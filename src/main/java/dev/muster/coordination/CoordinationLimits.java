@@ -19,7 +19,7 @@ public final class CoordinationLimits {
   public static final int CONTENDERS_MAX = 10_000;
 
   /** The number of locks in one atomic claim. */
-  public static final int LOCKS_TOGETHER_MAX = 16;
+  public static final int LOCKS_PER_CLAIM_MAX = 16;
 
   public static final int FENCES_PER_WRITE_MAX = 16;
 

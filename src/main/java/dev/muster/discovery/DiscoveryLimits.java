@@ -107,7 +107,8 @@ public final class DiscoveryLimits {
    * @throws dev.muster.store.core.LimitExceededException if the limit is reached
    */
   public static void checkServiceLimit(Node services) {
-    Limits.atMost("namespace.services", services.children().size() + 1, SERVICES_MAX, "services");
+    Limits.requireAtMost(
+        "namespace.services", services.children().size() + 1, SERVICES_MAX, "services");
   }
 
   /**

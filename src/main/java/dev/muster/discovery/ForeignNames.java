@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
  */
 public final class ForeignNames {
   /** Prepended to a name that would not begin with a letter or digit. */
-  private static final String START = "0$$";
+  private static final String PREFIX = "0$$";
 
-  private static final Pattern UNSAFE = Pattern.compile("[^A-Za-z0-9._:@#-]");
+  private static final Pattern NEEDS_ESCAPING = Pattern.compile("[^A-Za-z0-9._:@#-]");
   private static final Pattern ESCAPES = Pattern.compile("(?:\\$[0-9a-f]{2})++");
   private static final HexFormat HEX = HexFormat.of().withPrefix("$");
 
@@ -27,11 +27,11 @@ public final class ForeignNames {
       return name;
     }
     String escaped =
-        UNSAFE
+        NEEDS_ESCAPING
             .matcher(name)
             .replaceAll(
                 match -> Matcher.quoteReplacement(HEX.formatHex(match.group().getBytes(UTF_8))));
-    return Character.isLetterOrDigit(escaped.charAt(0)) ? escaped : START + escaped;
+    return Character.isLetterOrDigit(escaped.charAt(0)) ? escaped : PREFIX + escaped;
   }
 
   /** Reverses {@link #escape}, and returns any other name unchanged. */
@@ -41,7 +41,7 @@ public final class ForeignNames {
     }
     String name =
         ESCAPES
-            .matcher(stored.startsWith(START) ? stored.substring(START.length()) : stored)
+            .matcher(stored.startsWith(PREFIX) ? stored.substring(PREFIX.length()) : stored)
             .replaceAll(
                 match -> Matcher.quoteReplacement(new String(HEX.parseHex(match.group()), UTF_8)));
     return escape(name).equals(stored) ? name : stored;

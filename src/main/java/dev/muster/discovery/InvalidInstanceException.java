@@ -8,13 +8,13 @@ import java.util.Set;
 public final class InvalidInstanceException extends MusterException {
   private static final long serialVersionUID = 1L;
 
-  private static final Set<String> NAMES = Set.of("namespace", "service", "id");
+  private static final Set<String> NAME_FIELDS = Set.of("namespace", "service", "id");
 
   private final String field;
 
   public InvalidInstanceException(String field, String message) {
     super(
-        NAMES.contains(field) ? ErrorCode.INVALID_NAME : ErrorCode.INVALID_FIELD,
+        NAME_FIELDS.contains(field) ? ErrorCode.INVALID_NAME : ErrorCode.INVALID_FIELD,
         field + ": " + message);
     with("field", field);
     this.field = field;

@@ -25,7 +25,7 @@ public final class RendezvousHash {
     return weight == 0 ? 0 : weight / -StrictMath.log(unit);
   }
 
-  public static long pair(long key, long candidate) {
+  public static long combine(long key, long candidate) {
     return mix(key ^ candidate);
   }
 

@@ -14,9 +14,9 @@ public final class Addresses {
   private Addresses() {}
 
   /** Returns the address of a namespace, or of something in it. */
-  public static Address namespace(String namespace, String... below) {
+  public static Address namespace(String namespace, String... childSegments) {
     List<String> segments = new ArrayList<>(List.of(TreeAddresses.NAMESPACES, namespace));
-    Collections.addAll(segments, below);
+    Collections.addAll(segments, childSegments);
     return new Address(segments);
   }
 

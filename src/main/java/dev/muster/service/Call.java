@@ -123,8 +123,8 @@ public final class Call {
   }
 
   /** Starts an operation that needs the action's permission on the address. */
-  public ServiceOperation perform(Action action, Address on) {
-    return perform(action).requiring(action.verb(), on);
+  public ServiceOperation perform(Action action, Address resource) {
+    return perform(action).requiring(action.verb(), resource);
   }
 
   /** Starts an operation that needs no permission, such as reading one's own identity. */
@@ -134,12 +134,12 @@ public final class Call {
     return started;
   }
 
-  public boolean isAllowed(@Nullable Verb verb, Address on) {
-    return policy.allows(caller.identity(), new Permission(verb, on));
+  public boolean isAllowed(@Nullable Verb verb, Address resource) {
+    return policy.allows(caller.identity(), new Permission(verb, resource));
   }
 
-  public void require(@Nullable Verb verb, Address on) {
-    policy.require(caller.identity(), new Permission(verb, on));
+  public void require(@Nullable Verb verb, Address resource) {
+    policy.require(caller.identity(), new Permission(verb, resource));
   }
 
   /** Checks credentials and permissions again. Either may be revoked while a call waits. */
@@ -152,13 +152,13 @@ public final class Call {
   }
 
   /** Returns the writer or, if the call has fencing tokens, a copy that checks them. */
-  public <T> T fenced(T writer, Function<ReplicatedStore, T> copy) {
+  public <T> T fenced(T writer, Function<ReplicatedStore, T> withStore) {
     for (Fence fence : fences) {
       // The outcome would disclose who holds the lock.
       SyncKey lock = fence.key();
       require(null, Addresses.namespace(lock.namespace(), lock.kind().collection(), lock.name()));
     }
-    return fences.isEmpty() ? writer : copy.apply(new FencedStore(policy.store(), fences));
+    return fences.isEmpty() ? writer : withStore.apply(new FencedStore(policy.store(), fences));
   }
 
   /** Returns the author to store with a change, such as {@code ann via deploy-token}. */
@@ -201,15 +201,15 @@ public final class Call {
     waited = timeout;
   }
 
-  Address subjectOr(Address otherwise) {
-    return auditSubject == null ? otherwise : auditSubject;
+  Address auditAddressOr(Address defaultAddress) {
+    return auditSubject == null ? defaultAddress : auditSubject;
   }
 
-  String auditSubject(Address otherwise) {
+  String auditSubject(Address defaultAddress) {
     AuditedOperation recorded = auditRecord;
     return recorded != null
         ? recorded.subject()
-        : String.join("/", subjectOr(otherwise).segments());
+        : String.join("/", auditAddressOr(defaultAddress).segments());
   }
 
   Map<String, String> auditDetails() {

@@ -27,7 +27,7 @@ public record Caller(
 
   private static final int IPV6_PREFIX_BYTES = 8;
 
-  public static Caller at(String address, String userAgent) {
+  public static Caller unauthenticated(String address, String userAgent) {
     return new Caller(UNAUTHENTICATED, address, userAgent, null, Map.of());
   }
 

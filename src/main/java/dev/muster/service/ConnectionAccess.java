@@ -19,10 +19,10 @@ public final class ConnectionAccess {
   private final Policy policy;
   private final String address;
   private final Supplier<Identity> credentials;
-  private volatile Resolved resolved;
+  private volatile ResolvedAccess resolved;
 
   /** The identity and grants that the credentials resolved to at one version of the access data. */
-  private record Resolved(
+  private record ResolvedAccess(
       @Nullable Node accessData, boolean valid, Identity identity, EffectivePermissions rights) {}
 
   /** Authenticates a connection. The supplier throws a {@link MusterException} once revoked. */
@@ -41,18 +41,18 @@ public final class ConnectionAccess {
     return !current().valid();
   }
 
-  public EffectivePermissions rights() {
+  public EffectivePermissions permissions() {
     return current().rights();
   }
 
-  /** Returns the error for a permission that {@link #rights} do not include. */
+  /** Returns the error for a permission that {@link #permissions} do not include. */
   public MusterException denial(Permission missing) {
     return policy.denial(identity(), missing);
   }
 
   /** Audits a failed request without waiting for the write, which would stall the connection. */
   public void audit(Action action, Address subject, MusterException error) {
-    new Call(policy, Caller.at(address, ""))
+    new Call(policy, Caller.unauthenticated(address, ""))
         .authenticate(this::identity)
         .withAuditSubject(subject)
         .reject(action, error)
@@ -60,8 +60,8 @@ public final class ConnectionAccess {
         .with(written -> {});
   }
 
-  private Resolved current() {
-    Resolved last = resolved;
+  private ResolvedAccess current() {
+    ResolvedAccess last = resolved;
     if (last.identity() != Identity.ANYONE && last.accessData() != accessData()) {
       last = resolve();
       resolved = last;
@@ -69,13 +69,13 @@ public final class ConnectionAccess {
     return last;
   }
 
-  private Resolved resolve() {
+  private ResolvedAccess resolve() {
     Node version = accessData(); // Read first, so that the grants are at least as new.
     try {
       Identity identity = credentials.get();
-      return new Resolved(version, true, identity, policy.rights(identity));
+      return new ResolvedAccess(version, true, identity, policy.effectivePermissions(identity));
     } catch (MusterException revoked) {
-      return new Resolved(version, false, Caller.UNAUTHENTICATED, EffectivePermissions.NONE);
+      return new ResolvedAccess(version, false, Caller.UNAUTHENTICATED, EffectivePermissions.NONE);
     }
   }
 

@@ -38,7 +38,7 @@ public final class Cursor {
    */
   public Cursor(String listing, @Nullable String token, String prefix, int limit) {
     this.listing = listing;
-    this.after = token == null ? "" : name(token, prefix, listing);
+    this.after = token == null ? "" : decodeName(token, prefix, listing);
     this.limit = limit;
   }
 
@@ -110,7 +110,7 @@ public final class Cursor {
         .with("parameter", "cursor");
   }
 
-  private static String name(String cursor, String prefix, String listing) {
+  private static String decodeName(String cursor, String prefix, String listing) {
     if (cursor.length() > RequestLimits.CURSOR_CHARS_MAX) {
       throw invalid();
     }

@@ -50,11 +50,11 @@ public final class Errors {
 
   /** Converts a rejection with a more specific code, such as {@code unknown-item}. */
   public static MusterException of(ErrorCode code, Reply.Rejected rejected) {
-    MusterException coded = new MusterException(code, describe(rejected));
+    MusterException converted = new MusterException(code, describe(rejected));
     if (code == ErrorCode.TOO_MANY_SESSIONS) {
-      coded.header("Retry-After", "1");
+      converted.header("Retry-After", "1");
     }
-    return coded.withActual(rejected.actual());
+    return converted.withActual(rejected.actual());
   }
 
   /** Rewords the messages that the state machine cannot change, because snapshots contain them. */
@@ -80,11 +80,11 @@ public final class Errors {
     while (error instanceof CompletionException && error.getCause() != null) {
       error = error.getCause();
     }
-    if (error instanceof MusterException coded) {
-      return coded;
+    if (error instanceof MusterException converted) {
+      return converted;
     }
     if (error instanceof LimitExceededException limit) {
-      return exceeded(limit);
+      return fromLimitExceeded(limit);
     }
     if (error instanceof InvalidPathException path) {
       return new MusterException(ErrorCode.INVALID_PATH, String.valueOf(path.getMessage()));
@@ -107,16 +107,18 @@ public final class Errors {
         .with("id", id);
   }
 
-  private static MusterException exceeded(LimitExceededException limit) {
-    MusterException coded =
+  private static MusterException fromLimitExceeded(LimitExceededException limit) {
+    MusterException converted =
         new MusterException(ErrorCode.LIMIT_EXCEEDED, String.valueOf(limit.getMessage()))
             .with("limit", limit.limit())
             .with("value", limit.value())
             .with("max", limit.max());
     if (limit.min() > 0) {
-      coded.with("min", limit.min());
+      converted.with("min", limit.min());
     }
-    return isSize(limit.limit()) ? coded.withStatus(ErrorCode.BODY_TOO_LARGE.status()) : coded;
+    return isSize(limit.limit())
+        ? converted.withStatus(ErrorCode.BODY_TOO_LARGE.status())
+        : converted;
   }
 
   /** Returns whether the limit applies to the payload size rather than to a value in it. */

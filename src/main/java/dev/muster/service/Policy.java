@@ -75,7 +75,7 @@ public class Policy {
                 authorizer.explain(store.local(), identity, verb, resource).reason());
   }
 
-  EffectivePermissions rights(Identity identity) {
+  EffectivePermissions effectivePermissions(Identity identity) {
     return authorizer.permissions(store.local(), identity);
   }
 

@@ -56,7 +56,7 @@ public class RateLimits {
       return;
     }
     boolean write = action.countsAsWrite();
-    take(
+    acquireOrThrow(
         state,
         write ? RequestRate.IDENTITY_WRITES : RequestRate.IDENTITY_READS,
         anonymous ? Caller.network(caller.address()) : identity,
@@ -65,7 +65,7 @@ public class RateLimits {
     if (namespace != null
         && NamespaceNodes.isName(namespace)
         && NamespaceNodes.exists(state, namespace)) {
-      take(
+      acquireOrThrow(
           state,
           write ? RequestRate.NAMESPACE_WRITES : RequestRate.NAMESPACE_READS,
           namespace,
@@ -73,7 +73,7 @@ public class RateLimits {
     }
   }
 
-  private void take(State state, RequestRate rate, Object key, String name) {
+  private void acquireOrThrow(State state, RequestRate rate, Object key, String name) {
     long waitNanos = limiter.tryAcquire(state, rate, key);
     if (waitNanos == 0) {
       return;

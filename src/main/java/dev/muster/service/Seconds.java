@@ -6,12 +6,14 @@ import java.math.BigDecimal;
 
 /** Converts TTLs between milliseconds and JSON's seconds, which have decimals only if needed. */
 public final class Seconds {
-  private static final long MILLIS = 1_000;
+  private static final long MILLIS_PER_SECOND = 1_000;
 
   private Seconds() {}
 
   public static Number ofMillis(long millis) {
-    return millis % MILLIS == 0 ? Long.valueOf(millis / MILLIS) : BigDecimal.valueOf(millis, 3);
+    return millis % MILLIS_PER_SECOND == 0
+        ? Long.valueOf(millis / MILLIS_PER_SECOND)
+        : BigDecimal.valueOf(millis, 3);
   }
 
   /**
@@ -21,8 +23,8 @@ public final class Seconds {
    * @throws LimitExceededException reporting the value and bounds in seconds
    */
   public static long toMillis(String limit, long seconds, long minMillis, long maxMillis) {
-    long min = (minMillis + MILLIS - 1) / MILLIS;
-    Limits.between(limit, seconds, min, maxMillis / MILLIS, "s");
-    return seconds * MILLIS;
+    long min = (minMillis + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND;
+    Limits.requireBetween(limit, seconds, min, maxMillis / MILLIS_PER_SECOND, "s");
+    return seconds * MILLIS_PER_SECOND;
   }
 }

@@ -58,7 +58,7 @@ public final class ServiceOperation {
             .<Versioned<T>>deferred(
                 () -> {
                   checkPermissions();
-                  policy.checkRateLimit(call.caller(), action, call.subjectOr(address()));
+                  policy.checkRateLimit(call.caller(), action, call.auditAddressOr(address()));
                   return work.get();
                 })
             .onItemOrFailure()
@@ -151,7 +151,7 @@ public final class ServiceOperation {
             revision,
             details);
     // Cancellation must not reach the audit log's future.
-    return Workers.resumeHere(
+    return Workers.resumeOnEventLoop(
         Uni.createFrom().completionStage(policy.auditLog().record(event).copy()));
   }
 }

@@ -19,11 +19,11 @@ public final class Workers {
     if (!isSlow) {
       return result;
     }
-    return resumeHere(result.runSubscriptionOn(Infrastructure.getDefaultWorkerPool()));
+    return resumeOnEventLoop(result.runSubscriptionOn(Infrastructure.getDefaultWorkerPool()));
   }
 
   /** Delivers the result on the current event loop, if the caller is on one. */
-  public static <T> Uni<T> resumeHere(Uni<T> work) {
+  public static <T> Uni<T> resumeOnEventLoop(Uni<T> work) {
     Context loop = Vertx.currentContext();
     return loop == null ? work : work.emitOn(task -> loop.runOnContext(ignored -> task.run()));
   }

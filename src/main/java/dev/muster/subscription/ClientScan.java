@@ -62,7 +62,7 @@ final class ClientScan {
   private void addSubscriber(Path service, SubscriberStatus status) {
     if (status.connected() || status.idleMillis() < IDLE_MILLIS_MAX) {
       Group group = addRequest(status, 1);
-      long current = view.service(service);
+      long current = view.serviceRevision(service);
       long held = Math.max(0, status.heldRevision());
       if (held < current) {
         group.addBehind(held);
@@ -84,7 +84,7 @@ final class ClientScan {
     long[] current = revisions.get(targets.sharedPaths());
     if (current == null) {
       current = new long[targets.size()];
-      Arrays.setAll(current, i -> view.config(targets.path(i), targets.isPrefix()));
+      Arrays.setAll(current, i -> view.configRevision(targets.path(i), targets.isPrefix()));
       if (targets.isBatch()) {
         revisions.put(targets.sharedPaths(), current);
       }
@@ -102,7 +102,7 @@ final class ClientScan {
       long[] all = entry.isWaitingBatch() ? null : currentRevisions(targets);
       int end = all == null ? Math.min(targets.size(), max) : all.length;
       for (int i = 0, behind = 0; i < end && behind < max; i++) {
-        long current = all == null ? view.config(targets.path(i), false) : all[i];
+        long current = all == null ? view.configRevision(targets.path(i), false) : all[i];
         boolean isBehind = entry.isBehind(i, current, view);
         behind += isBehind ? 1 : 0;
         if (isBehind || i < max) {

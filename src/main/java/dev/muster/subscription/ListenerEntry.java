@@ -56,13 +56,14 @@ final class ListenerEntry {
     }
     long held = heldRevision(index);
     boolean isPrefix = targets.isPrefix();
-    boolean isExact =
+    boolean comparesExactly =
         kind == WatchKind.POLL
             && !isPrefix
             && targets.revision(index) != WatchTargets.UNKNOWN_REVISION;
     // An exact revision also reveals a deletion, where the current revision is 0. A client that is
     // ahead of this node's state is not behind.
-    boolean differs = isExact ? held != current && held <= view.state().revision() : held < current;
+    boolean differs =
+        comparesExactly ? held != current && held <= view.state().revision() : held < current;
     return differs && (isPrefix || !view.isCanary(targets.path(index), held));
   }
 

@@ -27,7 +27,7 @@ final class ListenerScan {
   /** Lists an item's listeners, most out of date first. */
   static SubscriptionListing<ListenerStatus> listeners(
       ListenerTable table, RevisionView view, String item, int limit) {
-    long current = view.config(item, false);
+    long current = view.configRevision(item, false);
     IdentityHashMap<Object, Integer> indexes = new IdentityHashMap<>();
     Queue<ListenerStatus> oldest = new PriorityQueue<>(ListenerStatus.OLDEST_FIRST.reversed());
     int total = 0;
@@ -95,7 +95,8 @@ final class ListenerScan {
         return;
       }
       if (after == null || target.compareTo(after) > 0) {
-        long current = mayBeBehind.isEmpty() ? 0 : view.config(targets.path(i), target.isPrefix());
+        long current =
+            mayBeBehind.isEmpty() ? 0 : view.configRevision(targets.path(i), target.isPrefix());
         int behind = 0;
         for (ListenerEntry entry : mayBeBehind) {
           behind += entry.isBehind(i, current, view) ? 1 : 0;

@@ -116,7 +116,7 @@ final class ListenerTable {
         key,
         (same, queue) -> {
           taken.add(queue.removeLast());
-          idleItems.addAndGet(-taken.get(0).targets.unsharedPaths());
+          idleItems.addAndGet(-taken.get(0).targets.unsharedPathCount());
           return queue.isEmpty() ? null : queue;
         });
     return taken.isEmpty() ? null : taken.get(0);
@@ -124,7 +124,7 @@ final class ListenerTable {
 
   private void requestEnded(PollKey key, ListenerEntry entry) {
     entry.lastSeenMillis = clockMillis.getAsLong();
-    int weight = entry.targets.unsharedPaths();
+    int weight = entry.targets.unsharedPathCount();
     if (entry.kind != WatchKind.POLL || entry.sent == SubscriberStatus.NONE) {
       remove(entry);
     } else if (idleItems.addAndGet(weight) > SubscriberLimits.IDLE_ITEMS_MAX) {
@@ -168,7 +168,7 @@ final class ListenerTable {
         (same, queue) -> {
           while (!queue.isEmpty() && queue.getFirst().lastSeenMillis <= cutoffMillis) {
             ListenerEntry entry = queue.removeFirst();
-            idleItems.addAndGet(-entry.targets.unsharedPaths());
+            idleItems.addAndGet(-entry.targets.unsharedPathCount());
             remove(entry);
           }
           return queue.isEmpty() ? null : queue;

@@ -9,13 +9,13 @@ import dev.muster.store.core.State;
  */
 record RevisionView(State state, ItemRevisions items, long nowMillis, String node) {
   /** Returns an item's revision or, for a prefix, the revision of the folder that contains it. */
-  long config(String path, boolean isPrefix) {
+  long configRevision(String path, boolean isPrefix) {
     return isPrefix
         ? state.tree().subtreeRevision(Path.trusted(path.substring(0, path.lastIndexOf('/'))))
         : items.published(state, Path.trusted(path));
   }
 
-  long service(Path path) {
+  long serviceRevision(Path path) {
     Node service = state.tree().find(path);
     return service == null ? 0 : service.stat().subtreeRevision();
   }

@@ -46,12 +46,12 @@ final class SubscriberTable {
 
   /** Registers a request, or only counts it if a new entry would exceed a limit. */
   synchronized Subscription subscribe(
-      ClientIdentity identity, WatchKind kind, String query, long known) {
+      ClientIdentity identity, WatchKind kind, String query, long clientRevision) {
     String client = identity.client();
     SubscriberStatus.Key key =
         client == null ? null : new SubscriberStatus.Key(client, kind, query);
     SubscriberEntry entry =
-        key == null ? takeIdle(new AnonymousKey(identity, kind, query), known) : find(key);
+        key == null ? takeIdle(new AnonymousKey(identity, kind, query), clientRevision) : find(key);
     if (entry == null) {
       boolean isNodeFull =
           entriesOnNode.get() >= SubscriberLimits.PER_NODE_MAX
@@ -62,7 +62,7 @@ final class SubscriberTable {
       }
       entry = new SubscriberEntry(identity, kind, query);
       entries.add(entry);
-      account(1);
+      addToUsage(1);
       if (key != null) {
         byClient.computeIfAbsent(key.client(), name -> new HashMap<>(4)).put(key, entry);
       }
@@ -70,8 +70,8 @@ final class SubscriberTable {
     entry.openRequests++;
     entry.lastSeenMillis = clockMillis.getAsLong();
     // A request without a revision confirms nothing: the previous response may have been lost.
-    if (known != SubscriberStatus.NONE) {
-      entry.confirmed = known;
+    if (clientRevision != SubscriberStatus.NONE) {
+      entry.confirmed = clientRevision;
     }
     updateWaiters(entry);
     return new OpenRequest(entry);
@@ -81,12 +81,14 @@ final class SubscriberTable {
     return byClient.getOrDefault(key.client(), Map.of()).get(key);
   }
 
-  private @Nullable SubscriberEntry takeIdle(AnonymousKey key, long known) {
+  private @Nullable SubscriberEntry takeIdle(AnonymousKey key, long clientRevision) {
     IdleSubscribers idle = idleAnonymous.get(key);
-    return idle == null || known == SubscriberStatus.NONE ? null : idle.take(known);
+    return idle == null || clientRevision == SubscriberStatus.NONE
+        ? null
+        : idle.take(clientRevision);
   }
 
-  private void account(int addedEntries) {
+  private void addToUsage(int addedEntries) {
     entriesOnNode.addAndGet(addedEntries);
     Heap.CLIENTS.adjust(Use.SUBSCRIBERS, addedEntries * SubscriberLimits.ENTRY_BYTES);
   }
@@ -151,7 +153,7 @@ final class SubscriberTable {
     Predicate<SubscriberEntry> expired = entry -> entry.isExpired(now);
     int before = entries.size();
     if (entries.removeIf(expired)) {
-      account(entries.size() - before);
+      addToUsage(entries.size() - before);
       byClient
           .values()
           .removeIf(queries -> queries.values().removeIf(expired) && queries.isEmpty());

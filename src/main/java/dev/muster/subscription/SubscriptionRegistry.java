@@ -109,12 +109,16 @@ public final class SubscriptionRegistry implements AutoCloseable {
   /**
    * Registers a request that watches a service. Call it before reading the state for the response.
    *
-   * @param known the revision that the client already has, or null if it did not send one
+   * @param clientRevision the revision that the client already has, or null if it did not send one
    */
   public Subscription watchService(
-      Path service, ClientIdentity identity, WatchKind kind, String query, @Nullable Long known) {
+      Path service,
+      ClientIdentity identity,
+      WatchKind kind,
+      String query,
+      @Nullable Long clientRevision) {
     String shortQuery = ClientIdentity.shorten(query);
-    long revision = known == null ? SubscriberStatus.NONE : known;
+    long revision = clientRevision == null ? SubscriberStatus.NONE : clientRevision;
     return update(service, table -> table.subscribe(identity, kind, shortQuery, revision));
   }
 

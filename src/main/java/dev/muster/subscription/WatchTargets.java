@@ -25,7 +25,7 @@ public interface WatchTargets {
   int pathsHash();
 
   /** Returns how many paths are retained for this request alone. */
-  int unsharedPaths();
+  int unsharedPathCount();
 
   /** Estimates the memory of {@link #sharedPaths}, or returns 0 if it is negligible. */
   default long bytes() {
@@ -83,7 +83,7 @@ public interface WatchTargets {
     }
 
     @Override
-    public int unsharedPaths() {
+    public int unsharedPathCount() {
       return 1;
     }
   }

@@ -42,8 +42,8 @@ class AccessLimitsPageTest {
         row(
             "Failed sign-ins before throttling",
             "%d for a user, %d from an address",
-            AccessLimits.FREE_FAILURES_PER_USER,
-            AccessLimits.FREE_FAILURES_PER_ADDRESS),
+            AccessLimits.UNTHROTTLED_FAILURES_PER_USER,
+            AccessLimits.UNTHROTTLED_FAILURES_PER_ADDRESS),
         row(
             "Throttling delay",
             "%d to %d s",

@@ -15,7 +15,7 @@ import org.pcollections.TreePMap;
  * The state that the backup tests share. The golden file {@code format-1.backup} holds the same.
  */
 final class BackupFixtures {
-  static final Instant TAKEN = Instant.parse("2025-01-01T00:00:00Z");
+  static final Instant CREATED_AT = Instant.parse("2025-01-01T00:00:00Z");
   static final Path ITEM = Path.of("/config/shop/web/a.txt");
   static final Path LOCK = Path.of("/lock");
   static final State STATE =
@@ -23,7 +23,7 @@ final class BackupFixtures {
           .apply(
               1,
               new Entry(
-                  TAKEN.toEpochMilli(),
+                  CREATED_AT.toEpochMilli(),
                   "n1",
                   1,
                   1,
@@ -43,7 +43,7 @@ final class BackupFixtures {
                                   new NodeLifetime.Ephemeral(7),
                                   false))))))
           .state();
-  static final Backup BACKUP = Backup.of(STATE, TAKEN);
+  static final Backup BACKUP = Backup.of(STATE, CREATED_AT);
 
   private BackupFixtures() {}
 

@@ -1,9 +1,9 @@
 package dev.muster.backup;
 
 import static dev.muster.backup.BackupFixtures.BACKUP;
+import static dev.muster.backup.BackupFixtures.CREATED_AT;
 import static dev.muster.backup.BackupFixtures.ITEM;
 import static dev.muster.backup.BackupFixtures.STATE;
-import static dev.muster.backup.BackupFixtures.TAKEN;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,7 +27,7 @@ class BackupFormatTest {
 
   @Test
   void readsTheGoldenFile() throws IOException {
-    assertEquals(new Backup("0.1.0-SNAPSHOT", TAKEN, null, STATE), BackupFiles.read(GOLDEN));
+    assertEquals(new Backup("0.1.0-SNAPSHOT", CREATED_AT, null, STATE), BackupFiles.read(GOLDEN));
   }
 
   @Test
@@ -53,7 +53,7 @@ class BackupFormatTest {
 
   @Test
   void namesTheVersionThatWroteANewerFormat() throws IOException {
-    byte[] newer = encode(new Backup("9.1.0", TAKEN, null, STATE));
+    byte[] newer = encode(new Backup("9.1.0", CREATED_AT, null, STATE));
     newer["MUSTERBK".length()]++;
     assertTrue(
         assertThrows(InvalidBackupException.class, () -> decode(newer))

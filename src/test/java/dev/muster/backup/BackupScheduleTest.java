@@ -1,7 +1,7 @@
 package dev.muster.backup;
 
+import static dev.muster.backup.BackupFixtures.CREATED_AT;
 import static dev.muster.backup.BackupFixtures.STATE;
-import static dev.muster.backup.BackupFixtures.TAKEN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BackupScheduleTest {
   @TempDir Path directory;
-  private Instant now = TAKEN;
-  private boolean quorum = true;
+  private Instant now = CREATED_AT;
+  private boolean hasQuorum = true;
 
   @Test
   void keepsItsNewestBackupsAcrossRestarts() throws IOException {
@@ -34,20 +34,20 @@ class BackupScheduleTest {
             "n2-20200101T000000Z.backup"),
         files());
     assertEquals(STATE, BackupFiles.read(directory.resolve("n1-20250101T030000Z.backup")).state());
-    assertEquals(TAKEN.plus(Duration.ofHours(3)), open(2).lastSuccess());
+    assertEquals(CREATED_AT.plus(Duration.ofHours(3)), open(2).lastSuccess());
   }
 
   @Test
   void aFailureDeletesNothingAndIsRetriedAfterAMinute() throws IOException {
     BackupSchedule schedule = open(1);
     runAt(0, schedule);
-    quorum = false;
+    hasQuorum = false;
     runAt(60, schedule);
     runAt(60, schedule);
     assertEquals(1, schedule.failures());
-    assertEquals(TAKEN, schedule.lastSuccess());
+    assertEquals(CREATED_AT, schedule.lastSuccess());
     assertEquals(Set.of("n1-20250101T000000Z.backup"), files());
-    quorum = true;
+    hasQuorum = true;
     runAt(61, schedule);
     assertEquals(Set.of("n1-20250101T010100Z.backup"), files());
   }
@@ -60,7 +60,7 @@ class BackupScheduleTest {
   }
 
   @Test
-  void rejectsKeepingNothing() {
+  void rejectsKeepOfZero() {
     assertThrows(IllegalArgumentException.class, () -> open(0));
   }
 
@@ -68,7 +68,7 @@ class BackupScheduleTest {
     return new BackupSchedule(
         new BackupSchedule.Options(directory, "n1", Duration.ofHours(1), keep),
         () -> {
-          if (!quorum) {
+          if (!hasQuorum) {
             throw new UnavailableException(UnavailableException.Outcome.NOT_DONE, "No quorum.");
           }
           return STATE;
@@ -77,7 +77,7 @@ class BackupScheduleTest {
   }
 
   private void runAt(int minute, BackupSchedule schedule) {
-    now = TAKEN.plus(Duration.ofMinutes(minute));
+    now = CREATED_AT.plus(Duration.ofMinutes(minute));
     schedule.runIfDue();
   }
 

@@ -1,10 +1,10 @@
 package dev.muster.backup;
 
 import static dev.muster.backup.BackupFixtures.BACKUP;
+import static dev.muster.backup.BackupFixtures.CREATED_AT;
 import static dev.muster.backup.BackupFixtures.ITEM;
 import static dev.muster.backup.BackupFixtures.LOCK;
 import static dev.muster.backup.BackupFixtures.STATE;
-import static dev.muster.backup.BackupFixtures.TAKEN;
 import static dev.muster.backup.BackupFixtures.put;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -79,7 +79,7 @@ class ClusterRestoreTest {
   @Test
   void aClusterThatGrewFromOneNodeIsRestoredAsOneCluster() throws Exception {
     RaftConfig withAllMembers = configs.get("n1");
-    configs.replaceAll((name, config) -> listingUpToItself(config, true));
+    configs.replaceAll((name, config) -> withMembersUpToSelf(config, true));
     long revision = restore("n1", 1);
     var error = assertThrows(IllegalStateException.class, () -> open(configs.get("n1")).close());
     assertTrue(error.getMessage().contains("muster.cluster.join=false"), error.getMessage());
@@ -90,8 +90,8 @@ class ClusterRestoreTest {
     awaitVoters();
 
     // // The first node loses its disk, and restarts with its old member list and join=false.
-    moveAside("n1");
-    configs.put("n1", listingUpToItself(withAllMembers, false));
+    stopAndMoveData("n1");
+    configs.put("n1", withMembersUpToSelf(withAllMembers, false));
     start("n1");
     assertEquals(revision + 2, write("n1", "rejoined"));
     for (RaftStore node : nodes.values()) {
@@ -106,21 +106,21 @@ class ClusterRestoreTest {
     awaitVoters();
 
     // A restored member does not disturb the old cluster.
-    moveAside("n1");
+    stopAndMoveData("n1");
     long revision = restore("n1", 1);
     start("n1");
     awaitIgnored("n2", "n1");
     assertEquals(2, write("n2", "still old"));
     assertEquals("saved", value("n1"));
 
-    moveAside("n2");
-    Path old = moveAside("n3");
+    stopAndMoveData("n2");
+    Path old = stopAndMoveData("n3");
     start("n2", "n3");
     assertEquals(revision + 1, write("n2", "new"));
     awaitVoters();
 
     // An old member does not join the restored cluster, and keeps its data.
-    moveAside("n3");
+    stopAndMoveData("n3");
     Files.move(old, directory.resolve("n3"));
     start("n3");
     awaitIgnored("n2", "n3");
@@ -137,7 +137,7 @@ class ClusterRestoreTest {
     for (String name : configs.keySet()) {
       assertEquals(
           0,
-          new ProcessBuilder("cp", "-a", moveAside(name).toString(), directory.toString())
+          new ProcessBuilder("cp", "-a", stopAndMoveData(name).toString(), directory.toString())
               .start()
               .waitFor());
     }
@@ -150,7 +150,7 @@ class ClusterRestoreTest {
   }
 
   @Test
-  void aWatcherOfTheLostHistoryIsNotCurrent() {
+  void revisionsIssuedAfterTheBackupAreStaleAfterRestore() {
     State restored = STATE.restoredAt(10, 1_000);
     for (Scope scope : Scope.values()) {
       assertFalse(scope.isCurrent(restored, ITEM, 999));
@@ -165,28 +165,29 @@ class ClusterRestoreTest {
   void rejectsAWrongClockAnExtractAndExistingData() throws Exception {
     Path data = directory.resolve("data");
     assertThrows(
-        IOException.class, () -> ClusterRestore.restore(BACKUP, data, TAKEN.minusSeconds(61)));
+        IOException.class, () -> ClusterRestore.restore(BACKUP, data, CREATED_AT.minusSeconds(61)));
     assertThrows(
         IOException.class,
         () -> ClusterRestore.restore(BACKUP, data, Instant.parse("2256-01-01T00:00:00Z")));
     Backup part = BACKUP.extract("shop", "");
-    assertThrows(InvalidBackupException.class, () -> ClusterRestore.restore(part, data, TAKEN));
+    assertThrows(
+        InvalidBackupException.class, () -> ClusterRestore.restore(part, data, CREATED_AT));
     assertFalse(Files.exists(data));
 
-    long revision = ClusterRestore.restore(BACKUP, data, TAKEN);
-    assertThrows(IOException.class, () -> ClusterRestore.restore(BACKUP, data, TAKEN));
+    long revision = ClusterRestore.restore(BACKUP, data, CREATED_AT);
+    assertThrows(IOException.class, () -> ClusterRestore.restore(BACKUP, data, CREATED_AT));
     assertArrayEquals(new String[] {"raft"}, data.toFile().list());
-    Backup ahead = Backup.of(STATE.restoredAt(10, revision), TAKEN);
-    assertThrows(IOException.class, () -> ClusterRestore.restore(ahead, directory, TAKEN));
+    Backup ahead = Backup.of(STATE.restoredAt(10, revision), CREATED_AT);
+    assertThrows(IOException.class, () -> ClusterRestore.restore(ahead, directory, CREATED_AT));
   }
 
   private long restore(String name, int second) throws IOException {
-    long revision = ClusterRestore.restore(BACKUP, directory, TAKEN.plusSeconds(second));
+    long revision = ClusterRestore.restore(BACKUP, directory, CREATED_AT.plusSeconds(second));
     Files.move(DataDirectory.raft(directory), directory.resolve(name));
     return revision;
   }
 
-  private Path moveAside(String name) throws IOException {
+  private Path stopAndMoveData(String name) throws IOException {
     nodes.remove(name).close();
     return Files.move(
         directory.resolve(name), Files.createTempDirectory(directory, "aside").resolve(name));
@@ -208,7 +209,7 @@ class ClusterRestoreTest {
   }
 
   /** Returns a config that lists only the members up to this one, as after growing node by node. */
-  private static RaftConfig listingUpToItself(RaftConfig config, boolean join) {
+  private static RaftConfig withMembersUpToSelf(RaftConfig config, boolean join) {
     int count = config.members().indexOf(config.raftId()) + 1;
     return new RaftConfig(
         config.cluster(),

@@ -36,7 +36,7 @@ public final class CoordinationBench {
   private final Set<String> chosen;
   private final boolean quick;
   private final List<Integer> sizes;
-  private final Duration warm;
+  private final Duration warmUpDuration;
   private final Path directory;
   private int locks;
   private final MusterClient admin = new MusterClient(Duration.ofSeconds(70));
@@ -50,7 +50,7 @@ public final class CoordinationBench {
     if (!ALL.containsAll(chosen)) {
       throw new IllegalArgumentException("choose some of " + ALL + ", not " + chosen);
     }
-    warm = Duration.ofSeconds(Long.getLong("bench.warm-seconds", quick ? 6 : 60));
+    warmUpDuration = Duration.ofSeconds(Long.getLong("bench.warm-seconds", quick ? 6 : 60));
     directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "bench-");
   }
 
@@ -73,7 +73,7 @@ public final class CoordinationBench {
     }
   }
 
-  private Client open(URI node, int ttlSeconds) throws IOException {
+  private Client openSession(URI node, int ttlSeconds) throws IOException {
     Response opened =
         admin
             .send(
@@ -95,7 +95,7 @@ public final class CoordinationBench {
       cluster.jvm(System.getProperty("bench.jvm", "-Xmx1500m").split(" +")).start();
       admin.put(cluster.uris().get(0), NAMESPACE, null).expect(200, 201);
       print("%n%s, Java %d", size == 1 ? "one node" : size + " nodes", Runtime.version().feature());
-      uncontended(load, cluster, warm, "while warming up");
+      uncontended(load, cluster, warmUpDuration, "while warming up");
       if (chosen.contains("uncontended")) {
         for (int round = 0; round < (quick ? 3 : 5); round++) {
           uncontended(load, cluster, Duration.ofSeconds(quick ? 3 : 10), "uncontended");
@@ -117,7 +117,7 @@ public final class CoordinationBench {
     List<Buffer> acquire = new ArrayList<>();
     List<Buffer> release = new ArrayList<>();
     for (int i = 0; i < IN_FLIGHT; i++) {
-      Client client = open(cluster.uris().get(i % cluster.uris().size()), HOUR_SECONDS);
+      Client client = openSession(cluster.uris().get(i % cluster.uris().size()), HOUR_SECONDS);
       String lock =
           "lock-" + locks++; // Use new locks, because the previous round may have left some held.
       acquire.add(client.claim("PUT", lock));
@@ -149,8 +149,8 @@ public final class CoordinationBench {
     List<Client> clients = new ArrayList<>();
     List<CompletableFuture<Long>> grantedNanos = new ArrayList<>();
     for (int i = 0; i < CONTENDERS; i++) {
-      clients.add(open(cluster.uris().get(i % cluster.uris().size()), HOUR_SECONDS));
-      grantedNanos.add(claimLater(clients.get(i), "locks/contended/claims/"));
+      clients.add(openSession(cluster.uris().get(i % cluster.uris().size()), HOUR_SECONDS));
+      grantedNanos.add(claimAsync(clients.get(i), "locks/contended/claims/"));
       awaitContenders(clients.get(0).node, "locks/contended", i + 1);
     }
     Latencies latencies = new Latencies();
@@ -168,7 +168,7 @@ public final class CoordinationBench {
               leaving.secret)
           .expect(200);
       latencies.add(grantedNanos.get(next).get() - startNanos);
-      grantedNanos.set(holder, claimLater(leaving, "locks/contended/claims/"));
+      grantedNanos.set(holder, claimAsync(leaving, "locks/contended/claims/"));
       awaitContenders(clients.get(0).node, "locks/contended", CONTENDERS);
     }
     print(
@@ -182,10 +182,10 @@ public final class CoordinationBench {
     Latencies latencies = new Latencies();
     for (int i = 0; i < times; i++) {
       String election = "elections/e-" + i;
-      Client leader = open(cluster.uris().get(i % cluster.uris().size()), TTL_SECONDS);
-      Client next = open(cluster.uris().get((i + 1) % cluster.uris().size()), HOUR_SECONDS);
-      claimLater(leader, election + "/candidates/").get();
-      CompletableFuture<Long> grantedNanos = claimLater(next, election + "/candidates/");
+      Client leader = openSession(cluster.uris().get(i % cluster.uris().size()), TTL_SECONDS);
+      Client next = openSession(cluster.uris().get((i + 1) % cluster.uris().size()), HOUR_SECONDS);
+      claimAsync(leader, election + "/candidates/").get();
+      CompletableFuture<Long> grantedNanos = claimAsync(next, election + "/candidates/");
       awaitContenders(next.node, election, 2);
       admin
           .put(leader.node, "/api/v1/sessions/" + leader.id, null, SECRET, leader.secret)
@@ -206,7 +206,7 @@ public final class CoordinationBench {
   /**
    * Claims in the background. The future holds the time of the grant, by {@link System#nanoTime}.
    */
-  private CompletableFuture<Long> claimLater(Client client, String claims) {
+  private CompletableFuture<Long> claimAsync(Client client, String claims) {
     CompletableFuture<Long> grantedNanos = new CompletableFuture<>();
     Thread waiting =
         new Thread(

@@ -31,7 +31,7 @@ public final class DiscoveryBench {
   private static final int IN_FLIGHT = 64;
   private static final int BULKS_IN_FLIGHT = 8;
   private static final int RETAINED_INSTANCES = 10_000;
-  private static final int QUERIED = 50;
+  private static final int QUERIED_INSTANCES = 50;
   private static final String QUERIED_SERVICE = NAMESPACE + "/services/queried";
   private static final String PASSING_INSTANCES = QUERIED_SERVICE + "/instances?health=passing";
   private static final Duration CHANGES_EVERY = Duration.ofMillis(50);
@@ -39,7 +39,7 @@ public final class DiscoveryBench {
   private final Set<String> chosen;
   private final int rounds;
   private final Duration round;
-  private final Duration warm;
+  private final Duration warmUpDuration;
   private final boolean quick;
   private final List<Integer> sizes;
   private final Path directory;
@@ -55,7 +55,7 @@ public final class DiscoveryBench {
     if (!ALL.containsAll(chosen)) {
       throw new IllegalArgumentException("choose some of " + ALL + ", not " + chosen);
     }
-    warm = Duration.ofSeconds(Long.getLong("bench.warm-seconds", quick ? 6 : 60));
+    warmUpDuration = Duration.ofSeconds(Long.getLong("bench.warm-seconds", quick ? 6 : 60));
     rounds = quick ? 3 : 5;
     round = Duration.ofSeconds(quick ? 2 : 5);
     directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "bench-");
@@ -113,7 +113,7 @@ public final class DiscoveryBench {
   private void warmUp(Load load, MusterCluster cluster, Instances instances) throws Exception {
     List<Connection> connections = load.connect(cluster.uris(), IN_FLIGHT);
     List<Long> perSecond = new ArrayList<>();
-    long end = System.nanoTime() + warm.toNanos();
+    long end = System.nanoTime() + warmUpDuration.toNanos();
     do {
       int from = numbers.get();
       var registered = load.run(connections, round, (c, n) -> register(instances, c));
@@ -123,7 +123,7 @@ public final class DiscoveryBench {
       load.run(
           connections,
           round.dividedBy(4),
-          Load.same(
+          Load.repeatPerNode(
               cluster.uris(),
               i ->
                   Connection.encode(
@@ -163,7 +163,7 @@ public final class DiscoveryBench {
     }
   }
 
-  private Measurement measured(
+  private Measurement measureRound(
       Load load, List<Connection> connections, Requests requests, MusterCluster cluster)
       throws Exception {
     return Measurement.of(load, connections, round, requests, cluster);
@@ -198,9 +198,9 @@ public final class DiscoveryBench {
     for (int i = 0; i < rounds; i++) {
       int from = numbers.get();
       long before = instances.count();
-      Measurement singles = measured(load, many, (c, n) -> register(instances, c), cluster);
+      Measurement singles = measureRound(load, many, (c, n) -> register(instances, c), cluster);
       single.add(singles);
-      bulk.add(measured(load, few, (c, n) -> registerMany(instances, c), cluster));
+      bulk.add(measureRound(load, few, (c, n) -> registerMany(instances, c), cluster));
       requireInstanceCount(instances, before + numbers.get() - from - singles.load().failed());
       deregister(load, few, instances, from);
     }
@@ -232,12 +232,12 @@ public final class DiscoveryBench {
     List<Measurement> pings = new ArrayList<>();
     Requests ping = gets(cluster.uris(), "/api/v1/ping");
     for (int i = 0; i < rounds; i++) {
-      pings.add(measured(load, many, ping, cluster));
+      pings.add(measureRound(load, many, ping, cluster));
       single.add(
-          measured(
+          measureRound(
               load, many, (c, n) -> instances.renew(c, from + n % RETAINED_INSTANCES), cluster));
       bulk.add(
-          measured(
+          measureRound(
               load,
               few,
               (c, n) -> instances.renewMany(c, from + n * Instances.BULK % RETAINED_INSTANCES),
@@ -253,11 +253,12 @@ public final class DiscoveryBench {
   }
 
   private static Requests gets(List<URI> nodes, String path, String... headers) {
-    return Load.same(nodes, i -> Connection.encode("GET", nodes.get(i), path, null, headers));
+    return Load.repeatPerNode(
+        nodes, i -> Connection.encode("GET", nodes.get(i), path, null, headers));
   }
 
   private void registerQueried(URI node) throws Exception {
-    for (int i = 0; i < QUERIED; i++) {
+    for (int i = 0; i < QUERIED_INSTANCES; i++) {
       registerQueried(node, i, i);
     }
   }
@@ -284,7 +285,7 @@ public final class DiscoveryBench {
     paths.put(
         "nearest first, spilling over", PASSING_INSTANCES + "&zone=eu-1a&region=eu-1&spillBelow=3");
     paths.put("compact", PASSING_INSTANCES + "&form=compact");
-    heading("lists of " + QUERIED + " instances, one node, 64 in flight");
+    heading("lists of " + QUERIED_INSTANCES + " instances, one node, 64 in flight");
     measureInterleaved(load, cluster, node, paths);
     heading("the same while one of them changes 20 times a second");
     AtomicInteger builds = new AtomicInteger(1_000);
@@ -305,7 +306,7 @@ public final class DiscoveryBench {
       for (Map.Entry<String, String> path : paths.entrySet()) {
         results
             .computeIfAbsent(path.getKey(), name -> new ArrayList<>())
-            .add(measured(load, connections, gets(node, path.getValue()), cluster));
+            .add(measureRound(load, connections, gets(node, path.getValue()), cluster));
       }
     }
     load.close(connections);
@@ -346,9 +347,9 @@ public final class DiscoveryBench {
         (c, n) ->
             Connection.encode("GET", node.get(0), instance, null, "If-None-Match", instanceTag);
     for (int i = 0; i < rounds; i++) {
-      uncounted.add(measured(load, connections, ofOne, cluster));
-      unnamed.add(measured(load, connections, byAddress, cluster));
-      named.add(measured(load, connections, byName, cluster));
+      uncounted.add(measureRound(load, connections, ofOne, cluster));
+      unnamed.add(measureRound(load, connections, byAddress, cluster));
+      named.add(measureRound(load, connections, byName, cluster));
     }
     load.close(connections);
     heading("polls that return 304, one node, 64 in flight");

@@ -21,7 +21,7 @@ final class InstanceRemoval {
   static final int SUBSCRIBERS = 1_000;
   private static final String SERVICE = Instances.NAMESPACE + "/services/departing/instances";
   private static final String PASSING_INSTANCES = SERVICE + "?health=passing";
-  private static final int OTHERS = 10;
+  private static final int OTHER_INSTANCES = 10;
 
   /** The minimum TTL, which keeps rounds short. The benchmark measures the delay beyond it. */
   private static final int TTL_SECONDS = 2;
@@ -41,7 +41,7 @@ final class InstanceRemoval {
   }
 
   void run(int rounds) throws Exception {
-    for (int i = 0; i < OTHERS; i++) {
+    for (int i = 0; i < OTHER_INSTANCES; i++) {
       register("other-" + i, Instances.TTL_SECONDS);
     }
     Latencies firstNotified = new Latencies();
@@ -71,12 +71,13 @@ final class InstanceRemoval {
   private void measureCrash(Latencies firstNotified, Latencies lastNotified) throws Exception {
     String id =
         "killed-"
-            + numbers.incrementAndGet(); // Use a new id, because flap damping would delay a reused one.
+            + numbers
+                .incrementAndGet(); // Use a new id, because flap damping would delay a reused one.
     register(id, TTL_SECONDS);
     List<Connection> connections = load.connect(nodes, SUBSCRIBERS);
-    String etag = tag();
+    String etag = currentEtag();
     renew(id);
-    PollResponses responses = park(connections, etag);
+    PollResponses responses = startLongPolls(connections, etag);
     Thread.sleep(PARKED_AFTER.toMillis());
     renew(id); // The last heartbeat before the simulated crash.
     long lastHeartbeat = System.nanoTime();
@@ -90,7 +91,7 @@ final class InstanceRemoval {
     String id = "deregistered-" + numbers.incrementAndGet();
     register(id, Instances.TTL_SECONDS);
     List<Connection> connections = load.connect(nodes, SUBSCRIBERS);
-    PollResponses responses = park(connections, tag());
+    PollResponses responses = startLongPolls(connections, currentEtag());
     Thread.sleep(PARKED_AFTER.toMillis());
     long startNanos = System.nanoTime();
     admin.delete(nodes.get(0), SERVICE + "/" + id).expect(200);
@@ -110,14 +111,14 @@ final class InstanceRemoval {
     admin.put(nodes.get(0), SERVICE + "/" + id + "/lease", "").expect(200);
   }
 
-  private String tag() throws IOException {
+  private String currentEtag() throws IOException {
     return admin
         .get(nodes.get(0), PASSING_INSTANCES + "&consistency=linearizable")
         .expect(200)
         .etag();
   }
 
-  private PollResponses park(List<Connection> connections, String tag) {
+  private PollResponses startLongPolls(List<Connection> connections, String tag) {
     PollResponses responses = new PollResponses();
     load.onLoop(
         () -> {

@@ -59,7 +59,7 @@ final class Load implements AutoCloseable {
     vertx.runOnContext(
         ignored -> {
           for (int i = 0; i < connections.size(); i++) {
-            run.fire(connections.get(i), i);
+            run.sendNext(connections.get(i), i);
           }
         });
     return result.get(duration.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
@@ -71,7 +71,7 @@ final class Load implements AutoCloseable {
   }
 
   /** Returns a supplier that repeats one pre-encoded request per node. */
-  static Requests same(List<URI> nodes, IntFunction<Buffer> ofNode) {
+  static Requests repeatPerNode(List<URI> nodes, IntFunction<Buffer> ofNode) {
     List<Buffer> encoded = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
       encoded.add(ofNode.apply(i));
@@ -122,7 +122,7 @@ final class Load implements AutoCloseable {
       this.result = result;
     }
 
-    void fire(Connection connection, int connectionIndex) {
+    void sendNext(Connection connection, int connectionIndex) {
       long startNanos = System.nanoTime();
       if (startNanos >= endNanos) {
         end(startNanos);
@@ -140,7 +140,7 @@ final class Load implements AutoCloseable {
             if (status == Connection.BROKEN) {
               end(System.nanoTime());
             } else {
-              fire(connection, connectionIndex);
+              sendNext(connection, connectionIndex);
             }
           });
     }

@@ -43,7 +43,7 @@ public final class LoadBench {
   private final Set<String> chosen;
   private final int rounds;
   private final Duration round;
-  private final Duration warm;
+  private final Duration warmUpDuration;
   private final List<Integer> sizes;
   private final Path directory;
   private final MusterClient admin = new MusterClient(Duration.ofSeconds(30));
@@ -54,7 +54,7 @@ public final class LoadBench {
     boolean one = arguments.remove("one");
     boolean three = arguments.remove("three");
     sizes = one == three ? List.of(1, 3) : List.of(one ? 1 : 3);
-    warm = Duration.ofSeconds(Long.getLong("bench.warm-seconds", quick ? 6 : 90));
+    warmUpDuration = Duration.ofSeconds(Long.getLong("bench.warm-seconds", quick ? 6 : 90));
     chosen = arguments.isEmpty() ? ALL : arguments;
     rounds = quick ? 3 : 5;
     round = Duration.ofSeconds(quick ? 3 : 8);
@@ -64,7 +64,7 @@ public final class LoadBench {
   public static void main(String[] arguments) throws Exception {
     LoadBench bench = new LoadBench(new TreeSet<>(List.of(arguments)));
     try {
-      bench.start();
+      bench.measureStartup();
       for (int size : bench.sizes) {
         bench.measure(size);
       }
@@ -111,7 +111,7 @@ public final class LoadBench {
     // Warm up long and at full load. Before JIT compilation a request costs ten times as much.
     List<Connection> connections = load.connect(cluster.uris(), 512);
     List<Long> writesPerSecond = new ArrayList<>();
-    long end = System.nanoTime() + warm.toNanos();
+    long end = System.nanoTime() + warmUpDuration.toNanos();
     do {
       writesPerSecond.add((long) load.run(connections, round, writes(cluster.uris())).perSecond());
       load.run(connections, round.dividedBy(4), gets(cluster.uris(), ITEM));
@@ -130,7 +130,7 @@ public final class LoadBench {
       List<Measurement> results = new ArrayList<>();
       List<Connection> connections = load.connect(cluster.uris(), inFlight);
       for (int i = 0; i < rounds; i++) {
-        results.add(measured(load, connections, writes(cluster.uris()), cluster));
+        results.add(measureRound(load, connections, writes(cluster.uris()), cluster));
       }
       load.close(connections);
       print(
@@ -192,8 +192,8 @@ public final class LoadBench {
     List<URI> node = cluster.uris().subList(0, 1);
     List<Connection> connections = load.connect(node, 64);
     for (int i = 0; i < rounds; i++) {
-      pings.add(measured(load, connections, gets(node, "/api/v1/ping"), cluster));
-      gets.add(measured(load, connections, gets(node, path), cluster));
+      pings.add(measureRound(load, connections, gets(node, "/api/v1/ping"), cluster));
+      gets.add(measureRound(load, connections, gets(node, path), cluster));
     }
     load.close(connections);
     double ping = median(pings, result -> result.load().perSecond());
@@ -212,7 +212,7 @@ public final class LoadBench {
         gets.stream().mapToInt(result -> result.load().failed()).sum());
   }
 
-  private Measurement measured(
+  private Measurement measureRound(
       Load load, List<Connection> connections, Requests requests, MusterCluster cluster)
       throws Exception {
     return Measurement.of(load, connections, round, requests, cluster);
@@ -261,7 +261,7 @@ public final class LoadBench {
         gaps.stream().mapToDouble(Double::doubleValue).max().orElseThrow());
   }
 
-  private void start() throws Exception {
+  private void measureStartup() throws Exception {
     if (!chosen.contains("start")) {
       return;
     }
@@ -312,7 +312,7 @@ public final class LoadBench {
   }
 
   private static Requests gets(List<URI> nodes, String path) {
-    return Load.same(nodes, i -> Connection.encode("GET", nodes.get(i), path, null));
+    return Load.repeatPerNode(nodes, i -> Connection.encode("GET", nodes.get(i), path, null));
   }
 
   /** Returns a new value, because an unchanged value is not written. */

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Measures the memory and the background CPU use of a node with a million instances. */
 final class MillionInstances {
   private static final int IN_FLIGHT = 4;
-  private static final Duration QUIET = Duration.ofSeconds(20);
+  private static final Duration CPU_SAMPLE_PERIOD = Duration.ofSeconds(20);
   private static final Duration SETTLED_AFTER = Duration.ofSeconds(10);
   private static final Duration REGISTERED_WITHIN = Duration.ofMinutes(20);
 
@@ -92,7 +92,7 @@ final class MillionInstances {
   private static void printCpuUse(String label, MusterCluster cluster) throws Exception {
     long before = Jvm.cpuNanos(Measurement.handles(cluster));
     long start = System.nanoTime();
-    Thread.sleep(QUIET.toMillis());
+    Thread.sleep(CPU_SAMPLE_PERIOD.toMillis());
     double cores =
         (Jvm.cpuNanos(Measurement.handles(cluster)) - before)
             / (double) (System.nanoTime() - start);

@@ -39,7 +39,7 @@ public final class ZooKeeperBench {
   private final Set<String> chosen;
   private final int rounds;
   private final Duration round;
-  private final Duration warm;
+  private final Duration warmUpDuration;
   private final List<SystemUnderTest> systems;
 
   private record SystemUnderTest(
@@ -58,7 +58,7 @@ public final class ZooKeeperBench {
     this.systems = systems;
     rounds = quick ? 3 : 5;
     round = Duration.ofSeconds(quick ? 3 : 8);
-    warm = Duration.ofSeconds(Long.getLong("bench.warm-seconds", quick ? 10 : 60));
+    warmUpDuration = Duration.ofSeconds(Long.getLong("bench.warm-seconds", quick ? 10 : 60));
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -128,7 +128,7 @@ public final class ZooKeeperBench {
 
   /** Warms up the servers. Before JIT compilation a request costs ten times as much. */
   private void warmUp() throws Exception {
-    long end = System.nanoTime() + warm.toNanos() * systems.size();
+    long end = System.nanoTime() + warmUpDuration.toNanos() * systems.size();
     while (System.nanoTime() < end) {
       for (SystemUnderTest system : systems) {
         try (ZooKeeperLoad load = new ZooKeeperLoad(system.addresses, CONNECTIONS)) {

@@ -101,16 +101,16 @@ final class ZooKeeperLoad implements AutoCloseable {
   Result run(Work work, int inFlight, Duration duration) throws InterruptedException {
     long start = System.nanoTime();
     long end = start + duration.toNanos();
-    List<Lane> lanes = new ArrayList<>();
+    List<RequestLoop> lanes = new ArrayList<>();
     CountDownLatch ended = new CountDownLatch(clients.size() * inFlight);
     for (ZooKeeper client : clients) {
       // A connection's callbacks run on one thread, so its requests can share the samples.
       Latencies latencies = new Latencies();
       for (int i = 0; i < inFlight; i++) {
-        lanes.add(new Lane(client, latencies, work, end, ended));
+        lanes.add(new RequestLoop(client, latencies, work, end, ended));
       }
     }
-    lanes.forEach(Lane::next);
+    lanes.forEach(RequestLoop::next);
     ended.await();
     double seconds = (System.nanoTime() - start) / 1e9;
     Latencies all = new Latencies();
@@ -184,7 +184,7 @@ final class ZooKeeperLoad implements AutoCloseable {
   }
 
   /** Sends requests one at a time. */
-  private static final class Lane
+  private static final class RequestLoop
       implements AsyncCallback.StringCallback,
           AsyncCallback.StatCallback,
           AsyncCallback.DataCallback {
@@ -197,7 +197,7 @@ final class ZooKeeperLoad implements AutoCloseable {
     private long sentNanos;
     private long failed;
 
-    private Lane(
+    private RequestLoop(
         ZooKeeper client, Latencies latencies, Work work, long endNanos, CountDownLatch ended) {
       this.client = client;
       this.latencies = latencies;

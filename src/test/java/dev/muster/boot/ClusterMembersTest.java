@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterMembersTest {
 
-  private static RaftConfig read(String name, String members, String bindAddress) {
+  private static RaftConfig raftConfig(String name, String members, String bindAddress) {
     Map<String, String> values = new HashMap<>();
     values.put("muster.node.name", name);
     values.put("muster.cluster.members", members);
@@ -34,7 +34,7 @@ class ClusterMembersTest {
   @Test
   void formsSingleNodeClusterWithoutMembers() {
     for (String none : new String[] {null, "", "  "}) {
-      RaftConfig config = read("n1", none, null);
+      RaftConfig config = raftConfig("n1", none, null);
       assertEquals(List.of("n1"), config.members());
       assertEquals(List.of(), config.initialHosts());
       assertEquals(Path.of("somewhere", "raft"), config.directory());
@@ -44,17 +44,17 @@ class ClusterMembersTest {
 
   @Test
   void parsesMembersAndBindsOwnAddress() {
-    RaftConfig config = read("b", "a@one:1, b@10.0.0.2:65535 ,c@three.example:7", null);
+    RaftConfig config = raftConfig("b", "a@one:1, b@10.0.0.2:65535 ,c@three.example:7", null);
     assertEquals(List.of("a", "b", "c"), config.members());
     assertEquals("10.0.0.2", config.bindAddress());
     assertEquals(65_535, config.port());
     assertEquals(List.of("one:1", "10.0.0.2:65535", "three.example:7"), config.initialHosts());
-    assertEquals("0.0.0.0", read("b", "a@one:1,b@two:2,c@three:3", "0.0.0.0").bindAddress());
+    assertEquals("0.0.0.0", raftConfig("b", "a@one:1,b@two:2,c@three:3", "0.0.0.0").bindAddress());
   }
 
   @Test
   void stripsBracketsFromIpV6Address() {
-    RaftConfig config = read("a", "a@[::1]:7800,b@[::1]:7801,c@[::1]:7802", null);
+    RaftConfig config = raftConfig("a", "a@[::1]:7800,b@[::1]:7801,c@[::1]:7802", null);
     assertEquals("::1", config.bindAddress());
     assertEquals(List.of("::1:7800", "::1:7801", "::1:7802"), config.initialHosts());
   }
@@ -80,7 +80,7 @@ class ClusterMembersTest {
           """)
   void explainsInvalidMembers(String name, String members, String expected) {
     IllegalArgumentException error =
-        assertThrows(IllegalArgumentException.class, () -> read(name, members, null));
+        assertThrows(IllegalArgumentException.class, () -> raftConfig(name, members, null));
     assertTrue(error.getMessage().contains(expected), error.getMessage());
   }
 

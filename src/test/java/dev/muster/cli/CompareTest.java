@@ -263,11 +263,14 @@ class CompareTest {
   }
 
   private void publish(String item, String content) {
-    assertEquals(201, send("PUT", Http.item(namespace, item), content));
+    assertEquals(201, send("PUT", Http.itemPath(namespace, item), content));
   }
 
   private int send(String method, String path, String body) {
-    var request = RestAssured.given().config(Http.AS_IS).header("Authorization", "Bearer " + token);
+    var request =
+        RestAssured.given()
+            .config(Http.EXACT_CONTENT_TYPE)
+            .header("Authorization", "Bearer " + token);
     if (!body.isEmpty()) {
       request.contentType("text/plain").body(body.getBytes(UTF_8));
     }

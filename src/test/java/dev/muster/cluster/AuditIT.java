@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class AuditIT {
   private static final int WRITERS = 4;
-  private static final String SUBJECT = "\"subject\":\"";
+  private static final String SUBJECT_FIELD_PREFIX = "\"subject\":\"";
 
   private final MusterClient client = new MusterClient(Duration.ofSeconds(10));
 
@@ -106,13 +106,13 @@ class AuditIT {
       JsonNode records = audit(node, "").path("records");
       long newest = records.path(0).path("number").asLong();
       Path file = journal(cluster.nodes().get(0));
-      flipByte(file, newest); // The newest record has no successor to hold its hash.
+      flipBit(file, newest); // The newest record has no successor to hold its hash.
       assertEquals("Record " + newest + " differs from the one that the node wrote.", fault(node));
-      flipByte(file, newest);
+      flipBit(file, newest);
       assertEquals("", fault(node));
 
       long changed = records.path(4).path("number").asLong();
-      flipByte(file, changed);
+      flipBit(file, changed);
       String next = Long.toString(changed + 1);
       assertEquals(
           "Record " + changed + " was modified after record " + next + " was written.",
@@ -123,10 +123,12 @@ class AuditIT {
   }
 
   /** Flips one bit in a record's subject on disk. A second call restores it. */
-  private static void flipByte(Path file, long number) throws IOException {
+  private static void flipBit(Path file, long number) throws IOException {
     byte[] trail = Files.readAllBytes(file);
     String text = new String(trail, StandardCharsets.ISO_8859_1);
-    int at = text.indexOf(SUBJECT, text.indexOf("\"number\":" + number + ",")) + SUBJECT.length();
+    int at =
+        text.indexOf(SUBJECT_FIELD_PREFIX, text.indexOf("\"number\":" + number + ","))
+            + SUBJECT_FIELD_PREFIX.length();
     try (RandomAccessFile disk = new RandomAccessFile(file.toFile(), "rw")) {
       disk.seek(at);
       disk.write(trail[at] ^ 1);

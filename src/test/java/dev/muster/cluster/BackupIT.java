@@ -41,8 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class BackupIT {
   private static final String API = "/api/v1";
-  private static final Duration WITHIN = Duration.ofSeconds(30);
-  private static final MusterClient CLIENT = new MusterClient(WITHIN);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final MusterClient CLIENT = new MusterClient(TIMEOUT);
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private static final String[] JSON = {"Content-Type", "application/json"};
@@ -170,7 +170,8 @@ class BackupIT {
     assertTrue(Content.of(Configs.find(download().state(), "deleted", "key.txt")).isEncrypted());
     assertEquals(large, get(namespace + "/configs/large4.txt").text());
     assertEquals("schema-violation", send("PUT", namespace + "/configs/a.json", "[]", JSON).code());
-    assertEquals(List.of("done"), audited("action=namespace.restore&subject=namespaces/deleted"));
+    assertEquals(
+        List.of("done"), auditOutcomes("action=namespace.restore&subject=namespaces/deleted"));
     assertEquals("invalid-archive", restore(backup, "other", "dryRun=true").code());
     assertEquals("invalid-archive", send("POST", namespace + "/restore", "no backup").code());
   }
@@ -190,13 +191,13 @@ class BackupIT {
     get("/cluster/backup", team).expect(403);
     send("POST", "/namespaces/team/restore?dryRun=true", "unread", team).expect(403);
     download();
-    assertEquals(Set.of("done", "refused"), Set.copyOf(audited("action=backup.save")));
+    assertEquals(Set.of("done", "refused"), Set.copyOf(auditOutcomes("action=backup.save")));
   }
 
   @Test
   void theScheduleSavesABackupAndReportsItsTime() throws Exception {
     Await.until(
-        WITHIN,
+        TIMEOUT,
         () -> "a scheduled backup",
         () -> metric("muster_backup_last_success_timestamp_seconds") > 0);
     Backup saved =
@@ -218,7 +219,7 @@ class BackupIT {
     return (long) Double.parseDouble(line.substring(line.lastIndexOf(' ')));
   }
 
-  private static List<String> audited(String query) throws IOException {
+  private static List<String> auditOutcomes(String query) throws IOException {
     return get("/audit?" + query).expect(200).json().findValuesAsText("outcome");
   }
 
@@ -234,7 +235,7 @@ class BackupIT {
                             .orElse("absent"))
                 .toList();
     Await.until(
-        WITHIN,
+        TIMEOUT,
         () -> "Curator has " + List.of(a, b) + " instead of " + cached.get(),
         () -> cached.get().equals(List.of(a, b)));
   }
@@ -269,7 +270,7 @@ class BackupIT {
     BackupFormat.write(backup, bytes);
     var request =
         HttpRequest.newBuilder(uri("/namespaces/" + namespace + "/restore?" + query))
-            .timeout(WITHIN)
+            .timeout(TIMEOUT)
             .POST(BodyPublishers.ofByteArray(bytes.toByteArray()));
     var response =
         HTTP.send(

@@ -48,7 +48,7 @@ class ChangeRequestsIT {
 
   private static final int AUTHORS = 3;
   private static final int LEADERS_KILLED = Soak.times(1, 3);
-  private static final int PAIRS_AWAITED = 10;
+  private static final int PAIRS_TO_AWAIT = 10;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final MusterClient client = new MusterClient(Duration.ofSeconds(10));
@@ -167,7 +167,7 @@ class ChangeRequestsIT {
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
       cluster.start();
       sendWithRetries(cluster, "PUT", SHOP, "{\"approvals\": 1}");
-      Map<String, Pair> done = new ConcurrentSkipListMap<>();
+      Map<String, RequestPair> done = new ConcurrentSkipListMap<>();
       for (int killed = 0; killed < LEADERS_KILLED; killed++) {
         AtomicBoolean stopped = new AtomicBoolean();
         List<CompletableFuture<Void>> authors = new ArrayList<>();
@@ -233,8 +233,9 @@ class ChangeRequestsIT {
     }
   }
 
-  private static void awaitPairs(Map<String, Pair> done, List<CompletableFuture<Void>> authors) {
-    int until = done.size() + PAIRS_AWAITED;
+  private static void awaitPairs(
+      Map<String, RequestPair> done, List<CompletableFuture<Void>> authors) {
+    int until = done.size() + PAIRS_TO_AWAIT;
     Await.until(
         TIMEOUT,
         () -> until + " pairs",
@@ -250,11 +251,11 @@ class ChangeRequestsIT {
    *
    * @param rolledOut a third request that started a rollout, or 0
    */
-  private record Pair(long published, long scheduled, long rolledOut) {}
+  private record RequestPair(long published, long scheduled, long rolledOut) {}
 
   /** Creates pairs of requests, and checks at each step that forbidden actions are rejected. */
   private void runAuthor(
-      MusterCluster cluster, String prefix, AtomicBoolean stopped, Map<String, Pair> done) {
+      MusterCluster cluster, String prefix, AtomicBoolean stopped, Map<String, RequestPair> done) {
     String tomorrow = Instant.now().plus(Duration.ofDays(1)).toString();
     for (int i = 0; !stopped.get(); i++) {
       String item = prefix + i;
@@ -275,7 +276,7 @@ class ChangeRequestsIT {
       assertRejected(cluster, second, "publish&at=" + tomorrow, "review-needed");
       assertAccepted(cluster, second, "approve&version=2&author=bob");
       assertAccepted(cluster, second, "publish&at=" + tomorrow);
-      done.put(item, new Pair(first, second, i % 4 == 0 ? rollOut(cluster, item) : 0));
+      done.put(item, new RequestPair(first, second, i % 4 == 0 ? rollOut(cluster, item) : 0));
     }
   }
 

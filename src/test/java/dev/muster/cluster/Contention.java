@@ -23,15 +23,15 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Contention implements FaultWorkload, AutoCloseable {
   static final String NAMESPACE = "contention";
   static final String BASE = "/api/v1/namespaces/" + NAMESPACE + "/";
-  static final int READER = 1;
-  static final int WRITER = Integer.MAX_VALUE;
+  static final int READ_LOCK_PERMITS = 1;
+  static final int WRITE_LOCK_PERMITS = Integer.MAX_VALUE;
 
   private static final int LOCKS = 5;
   private static final int ELECTIONS = 3;
   private static final int SEMAPHORES = 2;
   private static final int PERMITS = 3;
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
-  private static final Duration ENDED_WITHIN = Duration.ofSeconds(90);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(90);
   private static final int LOCK_DELAY_SECONDS = 1;
 
   final History history = new History();
@@ -57,7 +57,7 @@ final class Contention implements FaultWorkload, AutoCloseable {
     URI first = nodes.get(0);
     client.put(first, "/api/v1/namespaces/" + NAMESPACE, null).expect(200, 201);
     for (int i = 0; i < LOCKS; i++) {
-      capacities.put("locks/lock-" + i, WRITER);
+      capacities.put("locks/lock-" + i, WRITE_LOCK_PERMITS);
     }
     for (int i = 0; i < ELECTIONS; i++) {
       capacities.put("elections/election-" + i, 1);
@@ -136,7 +136,7 @@ final class Contention implements FaultWorkload, AutoCloseable {
   void finish() throws IOException, InterruptedException {
     working = false;
     for (Thread contender : contenders) {
-      contender.join(ENDED_WITHIN.toMillis());
+      contender.join(STOP_TIMEOUT.toMillis());
       if (contender.isAlive()) {
         throw new AssertionError(contender.getName() + " did not stop");
       }
@@ -163,7 +163,7 @@ final class Contention implements FaultWorkload, AutoCloseable {
             .expect(201);
     writes.endAt(Math.max(revision, last.modifiedRevision()));
     for (Thread listener : listeners) {
-      listener.join(ENDED_WITHIN.toMillis());
+      listener.join(STOP_TIMEOUT.toMillis());
       if (listener.isAlive()) {
         throw new AssertionError(listener.getName() + " did not receive the last event");
       }

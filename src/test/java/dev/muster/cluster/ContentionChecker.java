@@ -21,12 +21,12 @@ final class ContentionChecker {
   /** The delay that is tolerated on a busy machine for steps that should be immediate. */
   static final Duration TOLERANCE = Duration.ofSeconds(10);
 
-  private static final List<String> ORDER = List.of("gone", "left", "queued");
+  private static final List<String> EVENT_ORDER_IN_REVISION = List.of("gone", "left", "queued");
 
   private final Map<String, Integer> capacities;
   private final List<Acquisition> acquisitions;
   private final List<FaultWindow> outages;
-  private final Map<String, Map<Long, Long>> ends = new HashMap<>();
+  private final Map<String, Map<Long, Long>> endRevisionsByResource = new HashMap<>();
 
   /** When each session's latest release event arrived. */
   private final Map<String, Long> lastReleaseNanos = new HashMap<>();
@@ -118,7 +118,10 @@ final class ContentionChecker {
         }
         String[] parts = value.split(SEPARATOR, -1);
         long token = Long.parseLong(parts[1]);
-        Long end = ends.getOrDefault(parts[0].replaceFirst("\\.", "/"), Map.of()).get(token);
+        Long end =
+            endRevisionsByResource
+                .getOrDefault(parts[0].replaceFirst("\\.", "/"), Map.of())
+                .get(token);
         if (end == null) {
           violations.add(value + " was written with a token that was never granted");
         } else if (observation.revision() <= token || observation.revision() >= end) {
@@ -137,11 +140,11 @@ final class ContentionChecker {
     private final List<String> violations = new ArrayList<>();
     private final Map<String, ResourceEvent> holders = new LinkedHashMap<>();
     private final Map<String, Long> queued = new LinkedHashMap<>();
-    private final Map<String, Long> leftNow = new HashMap<>();
-    private final Map<Long, Long> ended = new HashMap<>();
+    private final Map<String, Long> dequeuedInRevision = new HashMap<>();
+    private final Map<Long, Long> endRevisionByToken = new HashMap<>();
     private long revision;
     private long lastToken;
-    private ResourceEvent lastEnd;
+    private ResourceEvent lastRelease;
 
     Replay(String resource) {
       this.resource = resource;
@@ -154,10 +157,12 @@ final class ContentionChecker {
           Comparator.comparingLong(ResourceEvent::revision)
               .thenComparingInt(
                   event ->
-                      ORDER.contains(event.type()) ? ORDER.indexOf(event.type()) : ORDER.size()));
+                      EVENT_ORDER_IN_REVISION.contains(event.type())
+                          ? EVENT_ORDER_IN_REVISION.indexOf(event.type())
+                          : EVENT_ORDER_IN_REVISION.size()));
       for (ResourceEvent event : inOrder) {
         if (event.revision() > revision) {
-          leftNow.clear();
+          dequeuedInRevision.clear();
           revision = event.revision();
         }
         switch (event.type()) {
@@ -184,7 +189,7 @@ final class ContentionChecker {
       if (since == null) {
         addViolation(event, "did not wait");
       } else {
-        leftNow.put(event.session(), since);
+        dequeuedInRevision.put(event.session(), since);
       }
     }
 
@@ -196,7 +201,7 @@ final class ContentionChecker {
         addViolation(event, "follows token " + lastToken);
       }
       lastToken = event.token();
-      ended.put(event.token(), Long.MAX_VALUE);
+      endRevisionByToken.put(event.token(), Long.MAX_VALUE);
       if (holders.put(event.session(), event) != null) {
         addViolation(event, "is granted twice");
       }
@@ -205,7 +210,7 @@ final class ContentionChecker {
         addViolation(
             event, "exceeds the capacity with " + taken + " permits, held by " + holders.keySet());
       }
-      long since = leftNow.getOrDefault(event.session(), event.revision());
+      long since = dequeuedInRevision.getOrDefault(event.session(), event.revision());
       checkSuccession(event, since);
       queued.forEach(
           (session, other) -> {
@@ -219,8 +224,8 @@ final class ContentionChecker {
      * Checks that a waiting candidate is elected promptly after the previous leader's term ends.
      */
     private void checkSuccession(ResourceEvent event, long since) {
-      if (event.type().equals("elected") && lastEnd != null && since < lastEnd.revision()) {
-        long healthyNanos = nanosOutsideOutages(lastEnd.receivedNanos(), event.receivedNanos());
+      if (event.type().equals("elected") && lastRelease != null && since < lastRelease.revision()) {
+        long healthyNanos = nanosOutsideOutages(lastRelease.receivedNanos(), event.receivedNanos());
         if (healthyNanos > TOLERANCE.toNanos()) {
           addViolation(
               event, "had to wait for " + Duration.ofNanos(healthyNanos) + " without a leader");
@@ -229,22 +234,22 @@ final class ContentionChecker {
     }
 
     private void end(ResourceEvent event) {
-      lastEnd = event;
+      lastRelease = event;
       lastReleaseNanos.merge(event.session(), event.receivedNanos(), Math::max);
       ResourceEvent held = holders.remove(event.session());
       if (held == null || held.token() != event.token()) {
         addViolation(event, "did not hold it with this token");
       }
-      ended.put(event.token(), event.revision());
+      endRevisionByToken.put(event.token(), event.revision());
     }
 
     /** Checks that a claim sent after another one was granted gets a higher token. */
     private void checkRealTimeOrder() {
-      ends.put(resource, ended);
+      endRevisionsByResource.put(resource, endRevisionByToken);
       List<Acquisition> ofResource =
           acquisitions.stream().filter(each -> each.resource().equals(resource)).toList();
       for (Acquisition each : ofResource) {
-        if (!ended.containsKey(each.token())) {
+        if (!endRevisionByToken.containsKey(each.token())) {
           violations.add(each + ": a token that was never granted");
         }
       }

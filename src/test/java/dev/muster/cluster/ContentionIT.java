@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class ContentionIT {
   private static final int CONTENDERS = Soak.times(20, 50);
-  private static final int GRANTS_BEFORE = Soak.times(10, 100);
-  private static final int GRANTS_OF_CONTROL = 300;
+  private static final int GRANTS_BEFORE_FAULTS = Soak.times(10, 100);
+  private static final int GRANTS_ON_BROKEN_SERVER = 300;
   private static final int RENEWALS_CHECKED = 20;
 
   /** Allows for a machine that is busy with other tests. */
@@ -81,7 +81,7 @@ class ContentionIT {
       cluster.start();
       try (Contention contention = new Contention(cluster.uris())) {
         contention.start(CONTENDERS, seed);
-        contention.awaitProgress(GRANTS_OF_CONTROL, GRANTS_WITHIN);
+        contention.awaitProgress(GRANTS_ON_BROKEN_SERVER, GRANTS_WITHIN);
         contention.finish();
         List<String> violations = contention.violations();
         assertTrue(
@@ -117,7 +117,7 @@ class ContentionIT {
       try (Contention contention = new Contention(cluster.uris());
           LateRenewals renewals = new LateRenewals(cluster.uris(), seed)) {
         contention.start(CONTENDERS, seed);
-        contention.awaitProgress(GRANTS_BEFORE, GRANTS_WITHIN);
+        contention.awaitProgress(GRANTS_BEFORE_FAULTS, GRANTS_WITHIN);
         Nemesis nemesis = new Nemesis(cluster, contention, seed);
         List<String> violations = new ArrayList<>();
         Throwable failure = null;
@@ -128,7 +128,7 @@ class ContentionIT {
           Await.until(
               GRANTS_WITHIN,
               () -> "enough renewed leases have expired",
-              () -> renewals.checker.checked() >= RENEWALS_CHECKED);
+              () -> renewals.checker.checkedLeaseCount() >= RENEWALS_CHECKED);
           renewals.stop();
           violations.addAll(renewals.checker.violations());
           Set<String> digests = cluster.digests();

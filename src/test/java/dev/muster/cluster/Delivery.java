@@ -39,7 +39,7 @@ public final class Delivery {
   private final MusterClient client = new MusterClient(Duration.ofSeconds(5));
   private final List<String> items = new ArrayList<>();
   private final List<Subscriber> subscribers = new ArrayList<>();
-  private final Map<String, Long> last = new ConcurrentHashMap<>();
+  private final Map<String, Long> lastRevisions = new ConcurrentHashMap<>();
   private final AtomicInteger published = new AtomicInteger();
   private volatile MusterProcess paused;
 
@@ -67,13 +67,13 @@ public final class Delivery {
                   .setConnectTimeout(2_000)
                   .setKeepAliveTimeout(60));
       subscribe(new Subscriber.SharedContext(vertx, http, cluster.uris(), recorder, API));
-      onLoop(vertx, () -> subscribers.forEach(Subscriber::requestChanges));
+      runOnEventLoop(vertx, () -> subscribers.forEach(Subscriber::requestChanges));
       publishDuringFollowerPause(vertx);
       Await.until(
           DELIVERED_WITHIN,
           () -> "every client has the last value of each item; " + missingUpdates(),
           () -> missingUpdates().isEmpty());
-      onLoop(vertx, () -> subscribers.forEach(Subscriber::stop));
+      runOnEventLoop(vertx, () -> subscribers.forEach(Subscriber::stop));
     } catch (AssertionError lost) {
       recorder.addViolation(lost.getMessage());
     } finally {
@@ -84,7 +84,7 @@ public final class Delivery {
 
   private List<String> missingUpdates() {
     return subscribers.stream()
-        .flatMap(each -> each.missingUpdates(last).stream())
+        .flatMap(each -> each.missingUpdates(lastRevisions).stream())
         .limit(20)
         .toList();
   }
@@ -165,7 +165,7 @@ public final class Delivery {
   private void pause(Vertx vertx, int follower) {
     paused = cluster.nodes().get(follower);
     paused.pause();
-    onLoop(
+    runOnEventLoop(
         vertx,
         () ->
             subscribers.stream()
@@ -177,7 +177,7 @@ public final class Delivery {
   private void resume(Vertx vertx, int follower) {
     cluster.nodes().get(follower).resume();
     paused = null;
-    onLoop(
+    runOnEventLoop(
         vertx,
         () ->
             subscribers.stream()
@@ -185,7 +185,7 @@ public final class Delivery {
                 .forEach(each -> each.moveTo(follower)));
   }
 
-  private static void onLoop(Vertx vertx, Runnable task) {
+  private static void runOnEventLoop(Vertx vertx, Runnable task) {
     CountDownLatch done = new CountDownLatch(1);
     vertx.runOnContext(
         ignored -> {
@@ -245,7 +245,7 @@ public final class Delivery {
         written = isWritten(item, content, revisions, random);
       }
     }
-    last.put(item, revisions.get(item));
+    lastRevisions.put(item, revisions.get(item));
   }
 
   /** Checks whether an unacknowledged write was applied. */

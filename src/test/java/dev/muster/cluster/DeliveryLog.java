@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /** Records the delivery latencies and violations of a {@link Delivery} run. */
 final class DeliveryLog {
   private final Map<String, Long> sentNanos = new ConcurrentHashMap<>();
-  private final Queue<Long> nanos = new ConcurrentLinkedQueue<>();
+  private final Queue<Long> latencyNanos = new ConcurrentLinkedQueue<>();
   private final Queue<String> violations = new ConcurrentLinkedQueue<>();
 
   /** Returns content that names the item and its sequence number. */
@@ -29,7 +29,7 @@ final class DeliveryLog {
   void recordDelivered(String content) {
     Long sent = sentNanos.get(content);
     if (sent != null) {
-      nanos.add(System.nanoTime() - sent);
+      latencyNanos.add(System.nanoTime() - sent);
     }
   }
 
@@ -43,7 +43,7 @@ final class DeliveryLog {
 
   /** Summarizes the latencies so far, from sending a write until a client has its content. */
   String latencies() {
-    long[] sorted = nanos.stream().mapToLong(Long::longValue).toArray();
+    long[] sorted = latencyNanos.stream().mapToLong(Long::longValue).toArray();
     Arrays.sort(sorted);
     return sorted.length == 0
         ? "nothing was delivered"

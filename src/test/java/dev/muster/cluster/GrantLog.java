@@ -79,7 +79,9 @@ final class GrantLog implements AutoCloseable {
     JsonNode data = JSON.readTree(event.data());
     int permits =
         data.has("mode")
-            ? data.path("mode").asText().equals("write") ? Contention.WRITER : Contention.READER
+            ? data.path("mode").asText().equals("write")
+                ? Contention.WRITE_LOCK_PERMITS
+                : Contention.READ_LOCK_PERMITS
             : data.path("permits").asInt(1);
     long token = data.path(data.has("term") ? "term" : "token").asLong(-1);
     return new ResourceEvent(

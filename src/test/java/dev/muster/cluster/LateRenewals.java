@@ -93,11 +93,11 @@ final class LateRenewals implements AutoCloseable {
     if (renewed.status() != 200) {
       return;
     }
-    checker.acknowledged(id, sentAtNanos);
+    checker.recordRenewal(id, sentAtNanos);
     while (http.get(node(random), session + "?consistency=linearizable").status() != 404) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
-    checker.gone(id);
+    checker.recordExpired(id);
   }
 
   private URI node(Random random) {

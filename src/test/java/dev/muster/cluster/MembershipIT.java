@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Adds, promotes, replaces and removes members with the CLI, as docs/membership.md describes. */
 @Tag("extended")
 class MembershipIT {
-  private static final Duration WITHIN = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String ITEM = "/api/v1/namespaces/shop/configs/greeting";
 
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
@@ -42,7 +42,7 @@ class MembershipIT {
 
   @Test
   void oneNodeGrowsToFiveAndShrinksUnderLoadWhileLeadersAreKilled() throws Exception {
-    MusterProcess first = node().start().awaitReady();
+    MusterProcess first = createNode().start().awaitReady();
     members.add(first);
     client.putJson(first.uri(), "/api/v1/namespaces/shop", Map.of()).expect(201);
     client.put(first.uri(), ITEM, "hello").expect(201);
@@ -73,7 +73,7 @@ class MembershipIT {
     cli("transfer", "n5");
     cli("remove", "n5");
     awaitRemoval(all.get(4));
-    workload.awaitProgress(20, WITHIN);
+    workload.awaitProgress(20, TIMEOUT);
 
     long last = workload.finish();
     assertEquals(List.of(), new WorkloadChecker(workload).violations(cluster.uris(), last));
@@ -97,10 +97,10 @@ class MembershipIT {
           cluster.leader().kill();
           cluster.start();
         });
-    workload.awaitProgress(20, WITHIN);
+    workload.awaitProgress(20, TIMEOUT);
   }
 
-  private MusterProcess node() {
+  private MusterProcess createNode() {
     String name = "n" + (all.size() + 1);
     var node =
         new MusterProcess(
@@ -120,7 +120,7 @@ class MembershipIT {
   }
 
   private MusterProcess add() {
-    MusterProcess node = join(node());
+    MusterProcess node = join(createNode());
     cli("add", node.name(), addresses.get(node));
     members.add(node);
     return node.awaitReady();
@@ -141,6 +141,6 @@ class MembershipIT {
         Stream.concat(
                 Stream.of("--url", all.get(0).uri().toString(), "cluster"), Stream.of(command))
             .toArray(String[]::new);
-    Await.until(WITHIN, () -> String.join(" ", command), () -> Cli.run(() -> {}, arguments) == 0);
+    Await.until(TIMEOUT, () -> String.join(" ", command), () -> Cli.run(() -> {}, arguments) == 0);
   }
 }

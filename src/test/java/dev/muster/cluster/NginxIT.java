@@ -67,7 +67,7 @@ class NginxIT {
     Map<String, String> oidc = provider.start();
     cluster = new MusterCluster(3, directory, Path.of("target/cluster-logs/NginxIT"));
     cluster.nodes().forEach(node -> node.set("muster.access.trusted-proxies", Nginx.ADDRESS));
-    for (MusterProcess node : secured()) {
+    for (MusterProcess node : securedNodes()) {
       oidc.forEach(node::set);
       node.set("muster.access.tokens-on-loopback", "true");
       node.set("quarkus.oidc.token.refresh-token-time-skew", "10M");
@@ -80,14 +80,14 @@ class NginxIT {
     SSLContext ssl = SSLContext.getInstance("TLS");
     ssl.init(null, trust.getTrustManagers(), null);
     http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(ssl).build();
-    nginx = new Nginx(directory.resolve("nginx"), tls, secured());
+    nginx = new Nginx(directory.resolve("nginx"), tls, securedNodes());
     proxy = nginx.origin() + "/muster";
 
     String admin = "{\"name\":\"test\",\"roles\":[\"admin\"]}";
     token =
-        json(send(201, request("POST", open().uri() + ACCESS + "/tokens", admin)))
+        json(send(201, request("POST", unauthenticatedNode().uri() + ACCESS + "/tokens", admin)))
             .getString("token");
-    write(201, request("PUT", open().uri() + SHOP, ""));
+    write(201, request("PUT", unauthenticatedNode().uri() + SHOP, ""));
   }
 
   @Test
@@ -102,7 +102,7 @@ class NginxIT {
     assertEquals(
         List.of(CLIENT, CLIENT),
         records.stream().map(each -> ((JsonObject) each).getString("from")).toList());
-    assertTrue(secured().get(0).output().contains("add it to muster.access.trusted-proxies"));
+    assertTrue(securedNodes().get(0).output().contains("add it to muster.access.trusted-proxies"));
   }
 
   @ParameterizedTest
@@ -147,7 +147,7 @@ class NginxIT {
     assertEquals("foreign-origin", error.getString("code"));
     assertTrue(error.getString("detail").contains("muster.access.trusted-proxies"));
 
-    String callback = secured().get(0).uri() + ACCESS + "/sign-on";
+    String callback = securedNodes().get(0).uri() + ACCESS + "/sign-on";
     var signOn =
         get(callback)
             .header("X-Forwarded-Host", host)
@@ -158,7 +158,7 @@ class NginxIT {
 
   @Test
   void aNodeWithoutAuthenticationRejectsTheProxy() throws Exception {
-    try (Nginx other = new Nginx(directory.resolve("open"), tls, List.of(open()))) {
+    try (Nginx other = new Nginx(directory.resolve("open"), tls, List.of(unauthenticatedNode()))) {
       JsonObject error = json(send(403, get(other.origin() + "/muster" + SHOP)));
       assertEquals("foreign-host", error.getString("code"));
       assertTrue(error.getString("detail").contains("muster.access.tokens-on-loopback"));
@@ -227,7 +227,10 @@ class NginxIT {
             JsonObject.of("holders", List.of("group:" + group(groups))).encode()));
     String session = signOn(claims(groups, 3_600), "unused");
     for (String base :
-        List.of(proxy, secured().get(0).uri().toString(), secured().get(1).uri().toString())) {
+        List.of(
+            proxy,
+            securedNodes().get(0).uri().toString(),
+            securedNodes().get(1).uri().toString())) {
       JsonObject me = json(send(200, get(base + ACCESS + "/me").header("Cookie", session)));
       assertEquals("sso:jane", me.getString("name"));
       assertTrue(me.getJsonArray("roles").contains(role), me.encode());
@@ -284,11 +287,11 @@ class NginxIT {
     return new UUID(0, number).toString();
   }
 
-  private static List<MusterProcess> secured() {
+  private static List<MusterProcess> securedNodes() {
     return cluster.nodes().subList(0, 2);
   }
 
-  private static MusterProcess open() {
+  private static MusterProcess unauthenticatedNode() {
     return cluster.nodes().get(2);
   }
 
@@ -307,7 +310,7 @@ class NginxIT {
   /** Sends the request to a node instead of the proxy. */
   private static HttpRequest.Builder direct(HttpRequest.Builder request) {
     String path = request.build().uri().toString().substring(proxy.length());
-    return request.uri(secured().get(0).uri().resolve(path));
+    return request.uri(securedNodes().get(0).uri().resolve(path));
   }
 
   private static HttpResponse<String> send(int status, HttpRequest.Builder request)
@@ -321,7 +324,7 @@ class NginxIT {
   private static HttpResponse<String> write(int status, HttpRequest.Builder request)
       throws Exception {
     HttpResponse<String> response = send(status, request);
-    for (MusterProcess node : secured()) {
+    for (MusterProcess node : securedNodes()) {
       HttpRequest read =
           get(node.uri() + "/api/v1/cluster?consistency=linearizable")
               .header("Authorization", "Bearer " + token)

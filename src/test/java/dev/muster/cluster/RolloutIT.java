@@ -71,7 +71,7 @@ class RolloutIT {
       Await.until(
           TIMEOUT,
           () -> "a client receives the bad content",
-          () -> clients.stream().anyMatch(each -> each.isHarmed));
+          () -> clients.stream().anyMatch(each -> each.receivedBadContent));
       cluster.leader().kill();
       Await.until(
           TIMEOUT,
@@ -90,12 +90,12 @@ class RolloutIT {
       stop(clients);
     }
 
-    List<RolloutClient> harmed = clients.stream().filter(each -> each.isHarmed).toList();
+    List<RolloutClient> harmed = clients.stream().filter(each -> each.receivedBadContent).toList();
     System.out.printf(
         "%d of %d clients saw the bad content, for at most %d ms, with the leader killed%n",
         harmed.size(),
         CLIENTS,
-        harmed.stream().mapToLong(each -> each.harmedMillis).max().orElse(0));
+        harmed.stream().mapToLong(each -> each.badContentMillis).max().orElse(0));
     assertTrue(harmed.size() < CLIENTS / 4, "only a fraction of the clients is affected");
     Map<String, List<String>> logged = new TreeMap<>();
     clients.forEach(each -> logged.put(each.name, each.logged()));
@@ -194,10 +194,10 @@ class RolloutIT {
     private final boolean sendsReports;
     private int node;
     private String etag = "\"0\"";
-    private long harmedAtNanos;
+    private long badContentSinceNanos;
 
-    volatile boolean isHarmed;
-    volatile long harmedMillis;
+    volatile boolean receivedBadContent;
+    volatile long badContentMillis;
 
     /** The result of each revision, ordered by when the client last received it. */
     private final LinkedHashMap<Long, String> log = new LinkedHashMap<>();
@@ -247,11 +247,11 @@ class RolloutIT {
       content = "";
       etag = response.etag();
       boolean isBad = response.text().equals("bad");
-      if (isBad && !isHarmed) {
-        harmedAtNanos = System.nanoTime();
-        isHarmed = true;
-      } else if (!isBad && isHarmed && harmedMillis == 0) {
-        harmedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - harmedAtNanos);
+      if (isBad && !receivedBadContent) {
+        badContentSinceNanos = System.nanoTime();
+        receivedBadContent = true;
+      } else if (!isBad && receivedBadContent && badContentMillis == 0) {
+        badContentMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - badContentSinceNanos);
       }
       long revision = response.modifiedRevision();
       String result = !sendsReports ? " received" : isBad ? " failed: " + HARM : " applied";

@@ -28,14 +28,14 @@ final class Workload implements FaultWorkload {
   static final List<String> POLLED = List.of("polled-0", "polled-1");
 
   private static final int WRITERS = 3;
-  private static final int SWAPPERS = 2;
+  private static final int COMPARE_AND_SET_CLIENTS = 2;
   private static final int COUNTERS = 2;
   private static final int READERS = 3;
   private static final int KEYS_PER_PHASE = 3;
   private static final int PAUSE_MILLIS_MAX = 20;
   private static final int THROTTLED_PAUSE_MILLIS_MAX = 500;
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
-  private static final Duration ENDED_WITHIN = Duration.ofSeconds(60);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
 
   final History history = new History();
   final Queue<String> anomalies = new ConcurrentLinkedQueue<>();
@@ -86,8 +86,8 @@ final class Workload implements FaultWorkload {
       pollers.add(poller);
       listen("poller-" + i, () -> poller.run(() -> finished));
     }
-    startWorkers("writer-", WRITERS, this::writeAnything);
-    startWorkers("swapper-", SWAPPERS, this::swap);
+    startWorkers("writer-", WRITERS, this::runRandomOperation);
+    startWorkers("swapper-", COMPARE_AND_SET_CLIENTS, this::swap);
     startWorkers("incrementer-", COUNTERS, this::increment);
     for (int i = 0; i < READERS; i++) {
       SessionReader reader =
@@ -149,7 +149,7 @@ final class Workload implements FaultWorkload {
     for (WatchingClient watcher : watchers) {
       watcher.endAt(last);
     }
-    long deadline = System.nanoTime() + ENDED_WITHIN.toNanos();
+    long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
     for (Thread listener : listeners) {
       listener.join(Math.max(1, (deadline - System.nanoTime()) / 1_000_000));
       if (listener.isAlive()) {
@@ -167,17 +167,17 @@ final class Workload implements FaultWorkload {
     }
   }
 
-  private void writeAnything(RecordedClient client, Random random) {
+  private void runRandomOperation(RecordedClient client, Random random) {
     String key = key(random);
     switch (random.nextInt(10)) {
       case 0, 1 -> client.read(key);
-      case 2 -> count(client.create(key, nextValue(client)));
-      case 3 -> count(client.delete(key));
+      case 2 -> countIfAcknowledged(client.create(key, nextValue(client)));
+      case 3 -> countIfAcknowledged(client.delete(key));
       case 4 -> {
         String polled = POLLED.get(random.nextInt(POLLED.size()));
-        count(client.write(polled, nextValue(client)));
+        countIfAcknowledged(client.write(polled, nextValue(client)));
       }
-      default -> count(client.write(key, nextValue(client)));
+      default -> countIfAcknowledged(client.write(key, nextValue(client)));
     }
   }
 
@@ -185,16 +185,16 @@ final class Workload implements FaultWorkload {
     String key = key(random);
     OperationResult read = client.read(key);
     if (read instanceof Found found) {
-      count(client.compareAndSet(key, found.revision(), nextValue(client)));
+      countIfAcknowledged(client.compareAndSet(key, found.revision(), nextValue(client)));
     } else if (read instanceof Missing) {
-      count(client.create(key, nextValue(client)));
+      countIfAcknowledged(client.create(key, nextValue(client)));
     }
   }
 
   private void increment(RecordedClient client, Random random) {
     if (client.read(COUNTER) instanceof Found found) {
       String next = Long.toString(Long.parseLong(found.value()) + 1);
-      count(client.compareAndSet(COUNTER, found.revision(), next));
+      countIfAcknowledged(client.compareAndSet(COUNTER, found.revision(), next));
     }
   }
 
@@ -206,7 +206,7 @@ final class Workload implements FaultWorkload {
     return client.name() + "-" + values.incrementAndGet();
   }
 
-  private void count(OperationResult outcome) {
+  private void countIfAcknowledged(OperationResult outcome) {
     if (outcome instanceof Done) {
       acknowledged.incrementAndGet();
     }

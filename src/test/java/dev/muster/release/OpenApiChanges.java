@@ -46,163 +46,169 @@ final class OpenApiChanges {
     return changes.breaking;
   }
 
-  private void operation(JsonNode old, JsonNode now) {
+  private void operation(JsonNode old, JsonNode current) {
     String id = old.path("operationId").asText();
-    if (!exists(id, now)) {
+    if (!checkExists(id, current)) {
       return;
     }
-    unchanged(id, "operationId", old, now);
+    checkUnchanged(id, "operationId", old, current);
     JsonNode oldParameters = parameters(oldDocument, old);
-    JsonNode newParameters = parameters(newDocument, now);
+    JsonNode newParameters = parameters(newDocument, current);
     members(
         id,
         oldParameters,
         newParameters,
-        (at, a, b) -> schema(at, a.path("schema"), b.path("schema"), Direction.REQUEST));
+        (location, a, b) ->
+            schema(location, a.path("schema"), b.path("schema"), Direction.REQUEST));
     newParameters
         .properties()
         .forEach(
             each ->
-                stillOptional(
+                checkStillOptional(
                     id + " " + each.getKey(), oldParameters.path(each.getKey()), each.getValue()));
-    stillOptional(id + " body", old.path("requestBody"), now.path("requestBody"));
-    content(id + " body", old.path("requestBody"), now.path("requestBody"), Direction.REQUEST);
+    checkStillOptional(id + " body", old.path("requestBody"), current.path("requestBody"));
+    content(id + " body", old.path("requestBody"), current.path("requestBody"), Direction.REQUEST);
     for (var response : old.path("responses").properties()) {
-      String at = id + " " + response.getKey();
+      String location = id + " " + response.getKey();
       JsonNode before = resolve(oldDocument, response.getValue());
-      JsonNode after = resolve(newDocument, now.path("responses").path(response.getKey()));
+      JsonNode after = resolve(newDocument, current.path("responses").path(response.getKey()));
       // An operation may stop returning an error.
-      if ((after.isMissingNode() && response.getKey().matches("[45]..")) || !exists(at, after)) {
+      if ((after.isMissingNode() && response.getKey().matches("[45].."))
+          || !checkExists(location, after)) {
         continue;
       }
-      content(at, before, after, Direction.RESPONSE);
+      content(location, before, after, Direction.RESPONSE);
       members(
-          at,
+          location,
           before.path("headers"),
           after.path("headers"),
           (header, a, b) -> schema(header, a.path("schema"), b.path("schema"), Direction.RESPONSE));
     }
   }
 
-  private void content(String at, JsonNode old, JsonNode now, Direction direction) {
+  private void content(String location, JsonNode old, JsonNode current, Direction direction) {
     for (var media : old.path("content").properties()) {
-      JsonNode after = now.path("content").path(media.getKey());
+      JsonNode after = current.path("content").path(media.getKey());
       if (media.getKey().equals("*/*") && after.isMissingNode()) {
         // Concrete media types may replace the wildcard.
-        exists(at + " content", now.path("content"));
-      } else if (exists(at + " " + media.getKey(), after)) {
-        schema(at, media.getValue().path("schema"), after.path("schema"), direction);
+        checkExists(location + " content", current.path("content"));
+      } else if (checkExists(location + " " + media.getKey(), after)) {
+        schema(location, media.getValue().path("schema"), after.path("schema"), direction);
       }
     }
   }
 
   private void schema(
-      String at, JsonNode oldReference, JsonNode newReference, Direction direction) {
+      String location, JsonNode oldReference, JsonNode newReference, Direction direction) {
     JsonNode old = resolve(oldDocument, oldReference);
-    JsonNode now = resolve(newDocument, newReference);
+    JsonNode current = resolve(newDocument, newReference);
     if (old.isEmpty() || !enclosingSchemas.add(old)) {
       return;
     }
     Set<String> oldTypes = strings(old.path("type"));
-    Set<String> newTypes = strings(now.path("type"));
+    Set<String> newTypes = strings(current.path("type"));
     if (direction == Direction.REQUEST) {
-      check(newTypes.isEmpty() || newTypes.containsAll(oldTypes), at, "type changed");
+      check(newTypes.isEmpty() || newTypes.containsAll(oldTypes), location, "type changed");
       check(
-          strings(old.path("required")).containsAll(strings(now.path("required"))),
-          at,
+          strings(old.path("required")).containsAll(strings(current.path("required"))),
+          location,
           "requires more fields");
-      constraints(at, old, now);
+      constraints(location, old, current);
     } else {
       check(
           oldTypes.isEmpty() || (!newTypes.isEmpty() && oldTypes.containsAll(newTypes)),
-          at,
+          location,
           "type changed");
       check(
-          strings(now.path("required")).containsAll(strings(old.path("required"))),
-          at,
+          strings(current.path("required")).containsAll(strings(old.path("required"))),
+          location,
           "guarantees fewer fields");
     }
     check(
-        !now.has("enum") || strings(now.path("enum")).containsAll(strings(old.path("enum"))),
-        at,
+        !current.has("enum")
+            || strings(current.path("enum")).containsAll(strings(old.path("enum"))),
+        location,
         "enum value removed");
     members(
-        at,
+        location,
         old.path("properties"),
-        now.path("properties"),
+        current.path("properties"),
         (field, a, b) -> schema(field, a, b, direction));
     for (String nested : List.of("items", "additionalProperties")) {
-      schema(at + "[]", old.path(nested), now.path(nested), direction);
+      schema(location + "[]", old.path(nested), current.path(nested), direction);
     }
     for (int i = 0; i < old.path("oneOf").size(); i++) {
       JsonNode alternative = old.path("oneOf").get(i);
       check(
-          now.path("oneOf")
+          current
+              .path("oneOf")
               .valueStream()
               .anyMatch(each -> isCompatible(alternative, each, direction)),
-          at,
+          location,
           "alternative " + i + " changed");
     }
     enclosingSchemas.remove(old);
   }
 
-  private boolean isCompatible(JsonNode old, JsonNode now, Direction direction) {
+  private boolean isCompatible(JsonNode old, JsonNode current, Direction direction) {
     OpenApiChanges trial = new OpenApiChanges(oldDocument, newDocument);
     trial.enclosingSchemas.addAll(enclosingSchemas);
-    trial.schema("", old, now, direction);
+    trial.schema("", old, current, direction);
     return trial.breaking.isEmpty();
   }
 
   /**
    * Compares only constraints that both documents state: the server enforces undocumented ones too.
    */
-  private void constraints(String at, JsonNode old, JsonNode now) {
+  private void constraints(String location, JsonNode old, JsonNode current) {
     for (var constraint : old.properties()) {
       String name = constraint.getKey();
-      if (now.has(name)) {
-        double increase = now.get(name).asDouble() - constraint.getValue().asDouble();
-        check(!UPPER_BOUNDS.contains(name) || increase >= 0, at, name + " lowered");
-        check(!LOWER_BOUNDS.contains(name) || increase <= 0, at, name + " raised");
+      if (current.has(name)) {
+        double increase = current.get(name).asDouble() - constraint.getValue().asDouble();
+        check(!UPPER_BOUNDS.contains(name) || increase >= 0, location, name + " lowered");
+        check(!LOWER_BOUNDS.contains(name) || increase <= 0, location, name + " raised");
         if (name.equals("default") || name.equals("pattern")) {
-          unchanged(at, name, old, now);
+          checkUnchanged(location, name, old, current);
         }
       }
     }
   }
 
   private interface Comparison {
-    void compare(String at, JsonNode old, JsonNode now);
+    void compare(String location, JsonNode old, JsonNode current);
   }
 
-  private void members(String at, JsonNode old, JsonNode now, Comparison comparison) {
+  private void members(String location, JsonNode old, JsonNode current, Comparison comparison) {
     for (var member : old.properties()) {
-      String name = at + " " + member.getKey();
-      if (exists(name, now.path(member.getKey()))) {
+      String name = location + " " + member.getKey();
+      if (checkExists(name, current.path(member.getKey()))) {
         comparison.compare(
             name,
             resolve(oldDocument, member.getValue()),
-            resolve(newDocument, now.get(member.getKey())));
+            resolve(newDocument, current.get(member.getKey())));
       }
     }
   }
 
-  private void stillOptional(String at, JsonNode old, JsonNode now) {
+  private void checkStillOptional(String location, JsonNode old, JsonNode current) {
     check(
-        old.path("required").asBoolean() || !now.path("required").asBoolean(), at, "now required");
+        old.path("required").asBoolean() || !current.path("required").asBoolean(),
+        location,
+        "now required");
   }
 
-  private void unchanged(String at, String name, JsonNode old, JsonNode now) {
-    check(old.path(name).equals(now.path(name)), at, name + " changed");
+  private void checkUnchanged(String location, String name, JsonNode old, JsonNode current) {
+    check(old.path(name).equals(current.path(name)), location, name + " changed");
   }
 
-  private boolean exists(String at, JsonNode now) {
-    check(!now.isMissingNode(), at, "removed");
-    return !now.isMissingNode();
+  private boolean checkExists(String location, JsonNode current) {
+    check(!current.isMissingNode(), location, "removed");
+    return !current.isMissingNode();
   }
 
-  private void check(boolean compatible, String at, String problem) {
+  private void check(boolean compatible, String location, String problem) {
     if (!compatible) {
-      breaking.add(at + ": " + problem);
+      breaking.add(location + ": " + problem);
     }
   }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Compares the packaged OpenAPI document with that of the last release. */
 class ReleasedApiIT {
   /** Changes that look breaking but reject no request that the release accepted. */
-  private static final Set<String> REVIEWED =
+  private static final Set<String> COMPATIBLE_CHANGES =
       Set.of(
           // The new patterns accept longer names.
           "bulkInstances body register[] service: pattern changed",
@@ -37,7 +37,7 @@ class ReleasedApiIT {
     assertEquals(
         List.of(),
         OpenApiChanges.breaking(released(), current).stream()
-            .filter(change -> !REVIEWED.contains(change))
+            .filter(change -> !COMPATIBLE_CHANGES.contains(change))
             .toList());
   }
 

@@ -20,7 +20,7 @@ class ConcurrencyLimitTest {
   }
 
   @Test
-  void releasesPermitHoweverWorkEnds() {
+  void releasesPermitOnSuccessFailureAndCancellation() {
     Cancellable first = run(() -> Uni.createFrom().nothing());
     for (int i = 0; i < 5; i++) {
       run(() -> Uni.createFrom().item(HttpResult.of(200)));

@@ -87,12 +87,12 @@ class ConfigListenersTest {
   private static final class Batch implements WatchTargets {
     private final String[] paths;
     private final long[] revisions;
-    private final int weight;
+    private final int unsharedCount;
 
-    Batch(String[] paths, long[] revisions, int weight) {
+    Batch(String[] paths, long[] revisions, int unsharedCount) {
       this.paths = paths;
       this.revisions = revisions;
-      this.weight = weight;
+      this.unsharedCount = unsharedCount;
     }
 
     static Batch of(Map<String, Long> known) {
@@ -134,8 +134,8 @@ class ConfigListenersTest {
     }
 
     @Override
-    public int unsharedPaths() {
-      return weight;
+    public int unsharedPathCount() {
+      return unsharedCount;
     }
   }
 
@@ -327,8 +327,8 @@ class ConfigListenersTest {
 
   @Test
   void limitsItemsRetainedBetweenPolls() {
-    int weight = SubscriberLimits.IDLE_ITEMS_MAX / 2;
-    Batch large = new Batch(new String[] {FOLDER + "a"}, new long[1], weight);
+    int unsharedCount = SubscriberLimits.IDLE_ITEMS_MAX / 2;
+    Batch large = new Batch(new String[] {FOLDER + "a"}, new long[1], unsharedCount);
     for (int i = 0; i < 3; i++) {
       first.completePoll("c" + i, large, 1);
     }

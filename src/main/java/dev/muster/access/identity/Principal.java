@@ -52,7 +52,7 @@ public record Principal(Kind kind, String name) {
   /** Parses a principal, or fails if it is malformed or too long. */
   public static Principal parse(String text) {
     int bytes = text.getBytes(StandardCharsets.UTF_8).length;
-    Limits.atMost("access.holder", bytes, AccessLimits.PRINCIPAL_BYTES_MAX, "bytes");
+    Limits.requireAtMost("access.holder", bytes, AccessLimits.PRINCIPAL_BYTES_MAX, "bytes");
     Optional<Kind> kind =
         Arrays.stream(Kind.values())
             .filter(each -> text.startsWith(each.prefix) && !text.equals(each.prefix))

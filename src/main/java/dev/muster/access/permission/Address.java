@@ -34,7 +34,7 @@ public record Address(List<String> segments) {
       return ALL;
     }
     int bytes = text.getBytes(StandardCharsets.UTF_8).length;
-    Limits.atMost("access.address", bytes, AccessLimits.ADDRESS_BYTES_MAX, "bytes");
+    Limits.requireAtMost("access.address", bytes, AccessLimits.ADDRESS_BYTES_MAX, "bytes");
     List<String> segments = Arrays.asList(text.split("/", -1));
     if (segments.size() < 2 || !segments.get(0).isEmpty()) {
       throw invalid(

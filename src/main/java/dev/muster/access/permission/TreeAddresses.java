@@ -24,12 +24,12 @@ public final class TreeAddresses {
       case "config" -> inNamespace(path, 1, CONFIGS, path);
       case "history" -> ofItem(path, 1);
       case SERVICES -> inNamespace(path, 1, SERVICES, path);
-      default -> plain(path);
+      default -> outsideNamespaces(path);
     };
   }
 
   /** Returns the address of a node that belongs to no namespace. */
-  public static Address plain(List<String> path) {
+  public static Address outsideNamespaces(List<String> path) {
     List<String> address = new ArrayList<>(List.of("tree"));
     address.addAll(path);
     return new Address(address);
@@ -61,7 +61,7 @@ public final class TreeAddresses {
       return path;
     }
     List<String> parts = new ArrayList<>(path.subList(0, itemIndex));
-    parts.addAll(List.of(Segments.name(path.get(itemIndex)).split("/", -1)));
+    parts.addAll(List.of(Segments.decode(path.get(itemIndex)).split("/", -1)));
     parts.addAll(path.subList(itemIndex + 1, path.size()));
     return parts;
   }

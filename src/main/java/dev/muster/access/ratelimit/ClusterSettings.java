@@ -43,7 +43,7 @@ public final class ClusterSettings {
       perSecond = Map.copyOf(perSecond);
       perSecond.forEach(
           (rate, limit) ->
-              Limits.between(
+              Limits.requireBetween(
                   "requests." + rate.text(),
                   limit,
                   1,

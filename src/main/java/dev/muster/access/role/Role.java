@@ -54,8 +54,9 @@ public record Role(
     grants = List.copyOf(grants);
     principals = principals.stream().distinct().toList();
     AccessLimits.checkDescription(description);
-    Limits.atMost("access.grants", grants.size(), AccessLimits.GRANTS_PER_ROLE_MAX, "grants");
-    Limits.atMost(
+    Limits.requireAtMost(
+        "access.grants", grants.size(), AccessLimits.GRANTS_PER_ROLE_MAX, "grants");
+    Limits.requireAtMost(
         "access.holders", principals.size(), AccessLimits.PRINCIPALS_PER_ROLE_MAX, "holders");
   }
 

@@ -14,26 +14,26 @@ import org.jspecify.annotations.Nullable;
  * digest is stored; 160 random bits need neither a salt nor a slow hash.
  */
 public record BearerSecret(String prefix, String name, String random) {
-  static final String TOKEN = "muster_";
+  static final String TOKEN_PREFIX = "muster_";
 
   /** The prefix of a user's sign-in session. */
-  public static final String SIGN_IN = "muster-session_";
+  public static final String SESSION_PREFIX = "muster-session_";
 
   /** The prefix of a device that a user has signed in from. */
-  public static final String DEVICE = "muster-browser_";
+  public static final String DEVICE_PREFIX = "muster-browser_";
 
-  private static final int BYTES = 20;
+  private static final int RANDOM_BYTES = 20;
   private static final HexFormat HEX = HexFormat.of();
 
   public static BearerSecret create(String prefix, String name, SecureRandom source) {
-    byte[] bytes = new byte[BYTES];
+    byte[] bytes = new byte[RANDOM_BYTES];
     source.nextBytes(bytes);
     return new BearerSecret(prefix, name, HEX.formatHex(bytes));
   }
 
   /** Parses a secret, or returns null if the text is not a secret with this prefix. */
   public static @Nullable BearerSecret parse(String prefix, String text) {
-    int digits = text.length() - 2 * BYTES;
+    int digits = text.length() - 2 * RANDOM_BYTES;
     if (!text.startsWith(prefix) || digits <= prefix.length() || text.charAt(digits - 1) != '_') {
       return null;
     }

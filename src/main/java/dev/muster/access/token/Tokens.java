@@ -37,7 +37,7 @@ import org.pcollections.TreePMap;
  * {@link MusterException} if a write is rejected.
  */
 public final class Tokens {
-  public static final String PREFIX = BearerSecret.TOKEN;
+  public static final String PREFIX = BearerSecret.TOKEN_PREFIX;
 
   /** The parent of all tokens. It is created with the first token and never deleted. */
   public static final Path PATH = AccessNodes.TOKENS;
@@ -60,7 +60,7 @@ public final class Tokens {
 
   /** Returns whether the text has the format of a token, without authenticating it. */
   public static boolean isToken(String text) {
-    return BearerSecret.parse(BearerSecret.TOKEN, text) != null;
+    return BearerSecret.parse(BearerSecret.TOKEN_PREFIX, text) != null;
   }
 
   /** Returns whether a token has expired since it was authenticated. */
@@ -70,7 +70,7 @@ public final class Tokens {
 
   /** Authenticates a token against this node's state. Fails if it is unknown or has expired. */
   public Token authenticate(String text) {
-    BearerSecret secret = BearerSecret.parse(BearerSecret.TOKEN, text);
+    BearerSecret secret = BearerSecret.parse(BearerSecret.TOKEN_PREFIX, text);
     if (secret == null) {
       throw invalid();
     }
@@ -86,7 +86,7 @@ public final class Tokens {
    * Returns a token without checking its secret, for a caller that was authenticated in another
    * way. Fails if the token does not exist or has expired.
    */
-  public Token assume(String name) {
+  public Token authenticateByName(String name) {
     Node node = store.local().tree().find(PATH.child(name));
     if (node == null) {
       throw new MusterException(
@@ -125,9 +125,10 @@ public final class Tokens {
             ErrorCode.INVALID_NAME, "A token name must be " + Role.NAME_RULE + ".");
       }
       roles = roles.stream().distinct().toList();
-      Limits.atMost("access.roles", roles.size(), AccessLimits.ROLES_PER_IDENTITY_MAX, "roles");
+      Limits.requireAtMost(
+          "access.roles", roles.size(), AccessLimits.ROLES_PER_IDENTITY_MAX, "roles");
       if (seconds != null) {
-        Limits.between(
+        Limits.requireBetween(
             "access.token.seconds",
             seconds,
             AccessLimits.TOKEN_SECONDS_MIN,
@@ -147,7 +148,7 @@ public final class Tokens {
   }
 
   public CompletableFuture<Created> create(Spec spec, AuditedOperation event) {
-    BearerSecret secret = BearerSecret.create(BearerSecret.TOKEN, spec.name(), random);
+    BearerSecret secret = BearerSecret.create(BearerSecret.TOKEN_PREFIX, spec.name(), random);
     return writer.run(PATH, state -> create(state, spec, secret, event));
   }
 
@@ -197,7 +198,7 @@ public final class Tokens {
 
   /** Generates a secret for {@link #createFirst}, without storing it. */
   public String generateSecret(String name) {
-    return BearerSecret.create(BearerSecret.TOKEN, name, random).text();
+    return BearerSecret.create(BearerSecret.TOKEN_PREFIX, name, random).text();
   }
 
   /**
@@ -208,7 +209,7 @@ public final class Tokens {
    * @return whether the token was created
    */
   public CompletableFuture<Boolean> createFirst(String text, Runnable save) {
-    BearerSecret secret = BearerSecret.parse(BearerSecret.TOKEN, text);
+    BearerSecret secret = BearerSecret.parse(BearerSecret.TOKEN_PREFIX, text);
     if (secret == null) {
       throw invalid();
     }

@@ -117,7 +117,7 @@ final class Passwords {
 
   /** Fails if a password is too short, too long, or mostly the username and common fragments. */
   static void checkStrength(String user, String password) {
-    Limits.between(
+    Limits.requireBetween(
         "access.password",
         password.codePointCount(0, password.length()),
         AccessLimits.PASSWORD_CHARACTERS_MIN,

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * evicts the oldest entry when it is full.
  */
 final class SignInThrottle {
-  private final int freeFailures;
+  private final int unthrottledFailures;
   private final LongSupplier clock;
 
   /** Ordered by the time of the last failure, oldest first. */
@@ -19,8 +19,8 @@ final class SignInThrottle {
 
   private record Failures(int count, long lastMillis) {}
 
-  SignInThrottle(int freeFailures, LongSupplier clock) {
-    this.freeFailures = freeFailures;
+  SignInThrottle(int unthrottledFailures, LongSupplier clock) {
+    this.unthrottledFailures = unthrottledFailures;
     this.clock = clock;
   }
 
@@ -53,7 +53,7 @@ final class SignInThrottle {
   }
 
   private long delayMillis(int count) {
-    int doublings = count - freeFailures;
+    int doublings = count - unthrottledFailures;
     return doublings < 0
         ? 0
         : Math.min(

@@ -56,8 +56,8 @@ public final class SignIns {
     this.passwords = users.passwords;
     this.clock = clock;
     this.lastUse = new LastUseRecorder(store);
-    this.byUser = new SignInThrottle(AccessLimits.FREE_FAILURES_PER_USER, clock);
-    this.byAddress = new SignInThrottle(AccessLimits.FREE_FAILURES_PER_ADDRESS, clock);
+    this.byUser = new SignInThrottle(AccessLimits.UNTHROTTLED_FAILURES_PER_USER, clock);
+    this.byAddress = new SignInThrottle(AccessLimits.UNTHROTTLED_FAILURES_PER_ADDRESS, clock);
   }
 
   /** A sign-in attempt from a network address, with any device secret from an earlier sign-in. */
@@ -181,7 +181,9 @@ public final class SignIns {
    */
   private static @Nullable BearerSecret knownDevice(Attempt attempt, @Nullable Node user) {
     BearerSecret presented =
-        attempt.device() == null ? null : BearerSecret.parse(BearerSecret.DEVICE, attempt.device());
+        attempt.device() == null
+            ? null
+            : BearerSecret.parse(BearerSecret.DEVICE_PREFIX, attempt.device());
     return presented != null
             && user != null
             && presented.name().equals(attempt.name())
@@ -200,8 +202,9 @@ public final class SignIns {
   private CompletableFuture<SignedIn> openSession(
       Attempt attempt, String storedHash, @Nullable NewHash newHash) {
     Path path = Users.PATH.child(attempt.name());
-    BearerSecret secret = BearerSecret.create(BearerSecret.SIGN_IN, attempt.name(), random);
-    BearerSecret newDevice = BearerSecret.create(BearerSecret.DEVICE, attempt.name(), random);
+    BearerSecret secret = BearerSecret.create(BearerSecret.SESSION_PREFIX, attempt.name(), random);
+    BearerSecret newDevice =
+        BearerSecret.create(BearerSecret.DEVICE_PREFIX, attempt.name(), random);
     return writer.run(
         path,
         state -> {
@@ -223,7 +226,7 @@ public final class SignIns {
             changes.addAll(evictSessions(path, user, now));
           } else {
             attributes = attributes.plus(Users.PASSWORD, newHash.hash());
-            changes.addAll(Users.signOut(path, user));
+            changes.addAll(Users.deleteSessions(path, user));
             if (newHash.event() != null) {
               changes.addAll(AuditEvents.record(state, newHash.event()));
             }
@@ -278,7 +281,7 @@ public final class SignIns {
 
   /** Returns whether the text has the prefix of a session secret rather than an API token. */
   public static boolean isSessionSecret(String text) {
-    return text.startsWith(BearerSecret.SIGN_IN);
+    return text.startsWith(BearerSecret.SESSION_PREFIX);
   }
 
   /**
@@ -286,7 +289,7 @@ public final class SignIns {
    */
   public Identity authenticate(String text) {
     State state = store.local();
-    BearerSecret secret = BearerSecret.parse(BearerSecret.SIGN_IN, text);
+    BearerSecret secret = BearerSecret.parse(BearerSecret.SESSION_PREFIX, text);
     Node user = secret == null ? null : Users.node(state, secret.name());
     String digest = secret == null ? "" : secret.digest();
     Node signIn = user == null ? null : user.child(digest);
@@ -304,7 +307,7 @@ public final class SignIns {
 
   /** Ends a session. Does nothing if it does not exist. */
   public CompletableFuture<Void> signOut(String text) {
-    BearerSecret secret = BearerSecret.parse(BearerSecret.SIGN_IN, text);
+    BearerSecret secret = BearerSecret.parse(BearerSecret.SESSION_PREFIX, text);
     if (secret == null || store.local().tree().find(path(secret)) == null) {
       return CompletableFuture.completedFuture(null);
     }

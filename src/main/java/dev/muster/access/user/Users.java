@@ -68,7 +68,8 @@ public final class Users {
             ErrorCode.INVALID_NAME, "A username must be " + Role.NAME_RULE + ".");
       }
       roles = roles.stream().distinct().toList();
-      Limits.atMost("access.roles", roles.size(), AccessLimits.ROLES_PER_IDENTITY_MAX, "roles");
+      Limits.requireAtMost(
+          "access.roles", roles.size(), AccessLimits.ROLES_PER_IDENTITY_MAX, "roles");
       if (password != null) {
         Passwords.checkStrength(name, password);
       }
@@ -161,7 +162,7 @@ public final class Users {
           } else {
             changes.add(new Change.SetAttributes(path, attributes));
             if (hash != null || Boolean.TRUE.equals(disabled)) {
-              changes.addAll(signOut(path, existing));
+              changes.addAll(deleteSessions(path, existing));
             }
           }
           return new WriteDecision.Submit<>(
@@ -171,7 +172,7 @@ public final class Users {
   }
 
   /** Returns the changes that end all of a user's sessions. */
-  static List<Change> signOut(Path user, Node node) {
+  static List<Change> deleteSessions(Path user, Node node) {
     return node.children().keySet().stream()
         .map(signIn -> (Change) new Change.Delete(user.child(signIn)))
         .toList();

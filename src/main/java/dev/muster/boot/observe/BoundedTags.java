@@ -20,7 +20,7 @@ public class BoundedTags {
 
   @Produces
   @Singleton
-  MeterFilter methods() {
+  MeterFilter unknownMethodFilter() {
     return new MeterFilter() {
       @Override
       public Meter.Id map(Meter.Id id) {

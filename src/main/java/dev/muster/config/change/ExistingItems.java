@@ -36,7 +36,7 @@ final class ExistingItems {
   private final String target;
   private final Scope scope;
   private final SchemaCheck check;
-  private final boolean mayViolate;
+  private final boolean allowViolations;
   private final Path path;
 
   /** Valid contents, with the format that they were validated as. */
@@ -48,11 +48,11 @@ final class ExistingItems {
   private long startNanos;
 
   ExistingItems(
-      String namespace, String target, Scope scope, SchemaCheck check, boolean mayViolate) {
+      String namespace, String target, Scope scope, SchemaCheck check, boolean allowViolations) {
     this.target = target;
     this.scope = scope;
     this.check = check;
-    this.mayViolate = mayViolate;
+    this.allowViolations = allowViolations;
     this.path = Configs.path(namespace, target);
   }
 
@@ -63,7 +63,7 @@ final class ExistingItems {
   /** Returns a rejection, or null if all items are valid or violations are allowed. */
   @Nullable Rejected check(State state) {
     Node node = state.tree().find(path);
-    if (mayViolate || node == null) {
+    if (allowViolations || node == null) {
       return null;
     }
     violations.clear();
@@ -108,10 +108,10 @@ final class ExistingItems {
     }
     items++;
     bytes += content.data().length();
-    Limits.atMost("schema.items", items, ConfigLimits.SCHEMA_ITEMS_MAX, "items to check");
-    Limits.atMost(
+    Limits.requireAtMost("schema.items", items, ConfigLimits.SCHEMA_ITEMS_MAX, "items to check");
+    Limits.requireAtMost(
         "schema.items.bytes", bytes, ConfigLimits.SCHEMA_ITEMS_BYTES_MAX, "bytes to check");
-    Limits.atMost(
+    Limits.requireAtMost(
         "schema.items.time",
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos),
         ConfigLimits.SCHEMA_ITEMS_MILLIS_MAX,
@@ -130,8 +130,8 @@ final class ExistingItems {
   }
 
   /** Returns a guard that the validated items are unchanged; empty if violations are allowed. */
-  Optional<Guard> unchanged(State state) {
-    if (mayViolate) {
+  Optional<Guard> unchangedGuard(State state) {
+    if (allowViolations) {
       return Optional.empty();
     }
     Node node = state.tree().find(path);

@@ -108,7 +108,7 @@ public class ItemWriter {
     return publisher.publish(
         namespace,
         item,
-        ItemEdits.put(namespace, item, content, MetadataChange.to(metadata)),
+        ItemEdits.put(namespace, item, content, MetadataChange.replaceAll(metadata)),
         publication,
         precondition);
   }
@@ -241,7 +241,7 @@ public class ItemWriter {
           Preconditions.check(precondition, "the item '" + item + "'", node);
           List<Guard> guards = new ArrayList<>();
           List<Change> changes = new ArrayList<>();
-          Rollouts.addEnd(state, namespace, item, guards, changes);
+          Rollouts.addHaltedRolloutRemoval(state, namespace, item, guards, changes);
           addDeletion(state, path, node, publication, guards, changes);
           return PlannedWrite.deletion(guards, changes);
         });

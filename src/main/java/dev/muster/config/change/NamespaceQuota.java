@@ -39,10 +39,11 @@ public record NamespaceQuota(long itemsMax, long bytesMax) {
 
     public Update {
       if (itemsMax != null) {
-        Limits.between("namespace.items", itemsMax, 0, ConfigLimits.ITEMS_MAX, "items");
+        Limits.requireBetween("namespace.items", itemsMax, 0, ConfigLimits.ITEMS_MAX, "items");
       }
       if (bytesMax != null) {
-        Limits.between("namespace.bytes", bytesMax, 0, Limits.DATA_BUDGET_BYTES_MAX, "bytes");
+        Limits.requireBetween(
+            "namespace.bytes", bytesMax, 0, Limits.DATA_BUDGET_BYTES_MAX, "bytes");
       }
     }
 
@@ -64,14 +65,14 @@ public record NamespaceQuota(long itemsMax, long bytesMax) {
   /** Returns the namespace's usage, which counts against {@link #bytesMax}. */
   public static long usedBytes(State state, String namespace) {
     long bytes = 0;
-    for (Path branch : branches(namespace)) {
+    for (Path branch : countedSubtrees(namespace)) {
       Node node = state.tree().find(branch);
       bytes += node == null ? 0 : node.subtreeBytes();
     }
     return bytes;
   }
 
-  private static List<Path> branches(String namespace) {
+  private static List<Path> countedSubtrees(String namespace) {
     return List.of(
         NamespaceNodes.configs(namespace),
         Releases.path(namespace),
@@ -103,7 +104,7 @@ public record NamespaceQuota(long itemsMax, long bytesMax) {
                     + " quota.")
             .toException();
       }
-      guards.add(new Guard.SubtreeBytesBelow(branches(namespace), quota.bytesMax));
+      guards.add(new Guard.SubtreeBytesBelow(countedSubtrees(namespace), quota.bytesMax));
     }
     if (newItems > 0) {
       checkItemCount(state, namespace, newItems, quota.itemsMax, guards);

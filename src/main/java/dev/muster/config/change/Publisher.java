@@ -87,7 +87,8 @@ public final class Publisher {
     Rejected rejection = ContentValidator.checkSyntax(item, content);
     return rejection != null
         ? rejection
-        : checkParsed(state, item, Schemas.covering(state, namespace, item), content);
+        : checkSchemasAndRepeatedKeys(
+            state, item, Schemas.covering(state, namespace, item), content);
   }
 
   /** Validates an imported item, as described for {@link ItemWriter#validateImported}. */
@@ -95,16 +96,17 @@ public final class Publisher {
       State state, String namespace, String item, Content content, ItemMetadata metadata) {
     checkLimits(namespace, item, content, metadata);
     if (metadata.isSecret()) {
-      Limits.atMost("secret.bytes", content.data().length(), Secrets.BYTES_MAX, "bytes");
+      Limits.requireAtMost("secret.bytes", content.data().length(), Secrets.BYTES_MAX, "bytes");
     }
     Rejected rejection = ContentValidator.checkSyntaxUnlessBlank(item, content);
     return rejection != null
         ? rejection
-        : checkParsed(state, item, Schemas.covering(state, namespace, item), content);
+        : checkSchemasAndRepeatedKeys(
+            state, item, Schemas.covering(state, namespace, item), content);
   }
 
   /** Checks well-formed content against the schemas, and that every member can parse it. */
-  private @Nullable Rejected checkParsed(
+  private @Nullable Rejected checkSchemasAndRepeatedKeys(
       State state, String item, List<Schema> schemas, Content content) {
     List<Problem> repeated =
         state.settings().has(Feature.EXTENDED_CATALOG) ? List.of() : content.repeatedKeys(item);
@@ -257,7 +259,8 @@ public final class Publisher {
       Rejected.throwIfPresent(
           ContentValidator.checkSyntaxUnlessBlank(request.item, version.content()));
     }
-    Rejected.throwIfPresent(checkParsed(state, request.item, schemas, version.content()));
+    Rejected.throwIfPresent(
+        checkSchemasAndRepeatedKeys(state, request.item, schemas, version.content()));
   }
 
   private static PlannedWrite planUnchanged(Request request, Node item) {
@@ -282,8 +285,7 @@ public final class Publisher {
                 encrypt(
                     state, request.namespace, request.item, plaintext.content(), guards, changes))
             : plaintext;
-    if (Rollouts.find(state, request.namespace, request.item)
-        != null) {
+    if (Rollouts.find(state, request.namespace, request.item) != null) {
       changes.add(new Change.DeleteSubtree(Rollouts.path(request.namespace, request.item)));
     }
     changes.addAll(request.edit.changes());

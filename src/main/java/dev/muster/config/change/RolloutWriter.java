@@ -61,7 +61,8 @@ public class RolloutWriter {
   /**
    * Starts a rollout of an existing item, or replaces the one in progress.
    *
-   * @param base the item revision that the content is based on, which must be current; 0 for any
+   * @param baseRevision the item revision that the content is based on, which must be current; 0
+   *     for any
    * @param precondition applies to the rollout
    */
   public CompletableFuture<WriteResult> put(
@@ -69,7 +70,7 @@ public class RolloutWriter {
       String item,
       Content content,
       RolloutPlan plan,
-      long base,
+      long baseRevision,
       Publication publication,
       Precondition precondition) {
     content.validated();
@@ -78,9 +79,9 @@ public class RolloutWriter {
         ConfigWrites.ATTEMPTS_MAX,
         state -> {
           Node published = Preconditions.requireItem(state, namespace, item);
-          if (base != 0) {
+          if (baseRevision != 0) {
             Preconditions.check(
-                new Precondition.Modified(base), "the item '" + item + "'", published);
+                new Precondition.Modified(baseRevision), "the item '" + item + "'", published);
           }
           Preconditions.checkRollout(precondition, item, Rollouts.find(state, namespace, item));
           ItemMetadata metadata = ItemMetadata.of(published.attributes());
@@ -117,7 +118,7 @@ public class RolloutWriter {
   }
 
   /** Updates a rollout's plan, for example to raise its percentage or pause it. */
-  public CompletableFuture<WriteResult> change(
+  public CompletableFuture<WriteResult> updatePlan(
       String namespace, String item, UnaryOperator<RolloutPlan> change, Precondition precondition) {
     Path path = Rollouts.path(namespace, item);
     return update(
@@ -125,7 +126,7 @@ public class RolloutWriter {
         item,
         precondition,
         (state, rollout) -> {
-          RolloutPlan plan = change.apply(rollout.plan()).replacing(rollout.plan());
+          RolloutPlan plan = change.apply(rollout.plan()).inheritApprovals(rollout.plan());
           List<Change> changes = new ArrayList<>();
           if (rollout.plan().status() == RolloutStatus.HALTED
               && plan.status() != RolloutStatus.HALTED) {
@@ -158,7 +159,7 @@ public class RolloutWriter {
             : precondition;
     ItemEdit edit = new Promotion(namespace, item, effectivePrecondition, null);
     Publication effectivePublication =
-        current == null ? publication : publication.or(current.publication());
+        current == null ? publication : publication.withDefaultsFrom(current.publication());
     return publisher.publish(namespace, item, edit, effectivePublication, new Precondition.None());
   }
 

@@ -42,16 +42,16 @@ public class SchemaWriter {
    * Sets a target's schema.
    *
    * @param json stored as is; rejected if it is not a valid schema
-   * @param existingMayViolate whether to defer validating existing items until their next publish
+   * @param allowViolations whether to defer validating existing items until their next publish
    */
   public CompletableFuture<WriteResult> put(
       String namespace,
       String target,
       Scope scope,
       Bytes json,
-      boolean existingMayViolate,
+      boolean allowViolations,
       Precondition precondition) {
-    Limits.atMost("schema.bytes", json.length(), ConfigLimits.SCHEMA_BYTES_MAX, "bytes");
+    Limits.requireAtMost("schema.bytes", json.length(), ConfigLimits.SCHEMA_BYTES_MAX, "bytes");
     Path path = Schemas.path(namespace, target);
     Configs.path(namespace, target); // Rejects an invalid item or folder name.
     PSortedMap<String, String> attributes = scope.attributes();
@@ -59,7 +59,7 @@ public class SchemaWriter {
         .thenCompose(
             check -> {
               ExistingItems existing =
-                  new ExistingItems(namespace, target, scope, check, existingMayViolate);
+                  new ExistingItems(namespace, target, scope, check, allowViolations);
               return ConfigWrites.runOnWorker(
                   store,
                   ConfigLimits.EDIT_ATTEMPTS_MAX,
@@ -98,13 +98,13 @@ public class SchemaWriter {
     }
     Node all = state.tree().find(Schemas.path(namespace));
     if (current == null && all != null) {
-      Limits.atMost(
+      Limits.requireAtMost(
           "schemas", all.children().size() + 1L, ConfigLimits.SCHEMAS_MAX, "in a namespace");
     }
     Rejected.throwIfPresent(existing.check(state));
     NamespaceQuota.checkQuota(state, namespace, 0, guards);
     guards.add(Schemas.unchanged(state, namespace));
-    existing.unchanged(state).ifPresent(guards::add);
+    existing.unchangedGuard(state).ifPresent(guards::add);
     List<Change> changes =
         List.of(
             new Change.Ensure(Schemas.path(namespace), NodeLifetime.persistent()),

@@ -31,10 +31,10 @@ public final class HealthGate {
    * The health of a rollout's canary instances.
    *
    * @param failed the ids of the instances that turned critical during the rollout and stayed so
-   * @param settling whether an instance has been critical for less than {@link #SETTLE_MILLIS}
-   * @param absent whether clients received the canary, but no healthy instance runs it
+   * @param isSettling whether an instance has been critical for less than {@link #SETTLE_MILLIS}
+   * @param hasNoHealthyCanary whether clients received the canary, but no healthy instance runs it
    */
-  record Assessment(List<String> failed, boolean settling, boolean absent) {
+  record Assessment(List<String> failed, boolean isSettling, boolean hasNoHealthyCanary) {
     static final Assessment UNGATED = new Assessment(List.of(), false, false);
   }
 
@@ -53,7 +53,7 @@ public final class HealthGate {
       names.add(delivery.client().substring(delivery.client().lastIndexOf('@') + 1));
     }
     List<String> failed = new ArrayList<>();
-    boolean settling = false;
+    boolean isSettling = false;
     boolean anyHealthy = false;
     for (InstanceHealth instance : instances) {
       if (!names.contains(instance.id())
@@ -65,11 +65,11 @@ public final class HealthGate {
       if (since == null) {
         anyHealthy = true;
       } else if (nowMillis - since < SETTLE_MILLIS) {
-        settling = true;
+        isSettling = true;
       } else if (since >= rollout.content().stat().modifiedMillis()) {
         failed.add(instance.id());
       }
     }
-    return new Assessment(failed, settling, !deliveries.isEmpty() && !anyHealthy);
+    return new Assessment(failed, isSettling, !deliveries.isEmpty() && !anyHealthy);
   }
 }

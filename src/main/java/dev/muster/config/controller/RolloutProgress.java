@@ -59,7 +59,7 @@ public final class RolloutProgress implements LeaderTask {
   private LeaderTerm leaderTerm = new LeaderTerm(0);
 
   /** The revision of the last scan; -1 forces another. */
-  private long seenRevision;
+  private long scannedRevision;
 
   /** When the next step is due, even without a write. */
   private long dueMillis;
@@ -86,7 +86,7 @@ public final class RolloutProgress implements LeaderTask {
   public synchronized void begin(LeaderTerm newTerm) {
     leaderTerm = newTerm;
     inFlight.clear();
-    seenRevision = -1;
+    scannedRevision = -1;
   }
 
   @Override
@@ -103,14 +103,14 @@ public final class RolloutProgress implements LeaderTask {
             state.tree().subtreeRevision(Rollouts.ALL),
             state.tree().subtreeRevision(Deliveries.ALL));
     long now = clockMillis.getAsLong();
-    if (all == null || (revision == seenRevision && now < dueMillis)) {
+    if (all == null || (revision == scannedRevision && now < dueMillis)) {
       return;
     }
-    seenRevision = revision;
+    scannedRevision = revision;
     dueMillis = Long.MAX_VALUE;
     for (Map.Entry<String, Node> namespace : all.children().entrySet()) {
       for (String segment : namespace.getValue().children().keySet()) {
-        Rollout rollout = Rollouts.find(namespace.getValue(), Segments.name(segment));
+        Rollout rollout = Rollouts.find(namespace.getValue(), Segments.decode(segment));
         if (rollout != null && rollout.plan().status() != RolloutStatus.HALTED) {
           evaluate(state, namespace.getKey(), rollout, now);
         }
@@ -124,7 +124,7 @@ public final class RolloutProgress implements LeaderTask {
       return;
     }
     if (inFlight.size() >= IN_FLIGHT_MAX) {
-      seenRevision = -1; // Continue on the next tick.
+      scannedRevision = -1; // Continue on the next tick.
       return;
     }
     String service = rollout.plan().service();
@@ -150,27 +150,28 @@ public final class RolloutProgress implements LeaderTask {
           "%d canary instance(s) of '%s' turned unhealthy: %s"
               .formatted(health.failed().size(), service, String.join(", ", health.failed()));
       stop(namespace, rollout, RolloutStatus.HALTED, reason);
-    } else if (health.settling()) {
+    } else if (health.isSettling()) {
       return; // Hold the step until the instance recovers or fails.
     } else if (next != null && now < rollout.dueMillis()) {
       dueMillis = Math.min(dueMillis, rollout.dueMillis());
-    } else if (next != null && health.absent()) {
+    } else if (next != null && health.hasNoHealthyCanary()) {
       String reason =
           "No client that received the new content is a healthy instance of '" + service + "'.";
       stop(namespace, rollout, RolloutStatus.HALTED, reason);
     } else if (ruleRejection != null) {
       stop(namespace, rollout, RolloutStatus.PAUSED, ruleRejection.detail());
     } else if (next != null && next == RolloutSteps.PROMOTION_PERCENT) {
-      propose(path, promote(leaderTerm.fence(), namespace, rollout));
+      trackInFlight(path, promote(leaderTerm.fence(), namespace, rollout));
     } else if (next != null) {
       Audience widened = rollout.plan().audience().withPercent(next);
       List<Guard> guards = List.of(leaderTerm.fence(), ChangeRule.unchanged(state, namespace));
-      propose(path, updatePlan(guards, namespace, rollout, rollout.plan().withAudience(widened)));
+      trackInFlight(
+          path, updatePlan(guards, namespace, rollout, rollout.plan().withAudience(widened)));
     }
   }
 
   private void stop(String namespace, Rollout rollout, RolloutStatus status, String reason) {
-    propose(
+    trackInFlight(
         Rollouts.path(namespace, rollout.item()),
         updatePlan(
             List.of(leaderTerm.fence()),
@@ -183,7 +184,8 @@ public final class RolloutProgress implements LeaderTask {
       List<Guard> fences, String namespace, Rollout rollout, RolloutPlan plan) {
     List<Guard> guards = new ArrayList<>(fences);
     guards.add(Rollouts.unchanged(namespace, rollout.item(), rollout));
-    AuditedOperation auditEvent = auditEvent(namespace, rollout, actionName(plan), facts(plan));
+    AuditedOperation auditEvent =
+        auditEvent(namespace, rollout, actionName(plan), auditFacts(plan));
     List<Change> changes = new ArrayList<>(AuditOutbox.recordSuccess(auditEvent));
     changes.add(planChange(namespace, rollout, plan));
     return store
@@ -244,7 +246,7 @@ public final class RolloutProgress implements LeaderTask {
     };
   }
 
-  private static Map<String, String> facts(RolloutPlan plan) {
+  private static Map<String, String> auditFacts(RolloutPlan plan) {
     Map<String, String> facts = new HashMap<>();
     facts.put("percent", Integer.toString(plan.audience().percent()));
     if (!plan.reason().isEmpty()) {
@@ -260,7 +262,7 @@ public final class RolloutProgress implements LeaderTask {
     return new AuditedOperation("rollout." + action, subject, "", "", "", facts);
   }
 
-  private void propose(Path path, CompletableFuture<?> command) {
+  private void trackInFlight(Path path, CompletableFuture<?> command) {
     inFlight.add(path);
     LeaderTerm proposedIn = leaderTerm;
     var unused = command.whenComplete((done, failure) -> onCompleted(proposedIn, path));
@@ -270,7 +272,7 @@ public final class RolloutProgress implements LeaderTask {
   private synchronized void onCompleted(LeaderTerm proposedIn, Path path) {
     if (proposedIn.equals(leaderTerm)) {
       inFlight.remove(path);
-      seenRevision = -1;
+      scannedRevision = -1;
     }
   }
 }

@@ -103,7 +103,7 @@ public final class Deliveries {
   }
 
   public static Path of(String namespace, String item) {
-    return of(namespace).child(Segments.of(item));
+    return of(namespace).child(Segments.encode(item));
   }
 
   /** Returns an item's recent recipients, sorted by client name. */
@@ -116,13 +116,14 @@ public final class Deliveries {
 
   /** Returns the records of one revision, sorted by client name. */
   public static List<DeliveryRecord> of(State state, String namespace, String item, long revision) {
-    return latest(pages(state, namespace, item, revision), revision, ParsedPage::records);
+    return latestPerClient(pages(state, namespace, item, revision), revision, ParsedPage::records);
   }
 
   /** Returns one client's record of a revision, without reading those of the others. */
   static Optional<DeliveryRecord> find(
       State state, String namespace, String item, long revision, String client) {
-    return latest(pages(state, namespace, item, revision), revision, page -> page.recordsOf(client))
+    return latestPerClient(
+            pages(state, namespace, item, revision), revision, page -> page.recordsOf(client))
         .stream()
         .findFirst();
   }
@@ -134,14 +135,16 @@ public final class Deliveries {
   public static List<DeliveryRecord> failures(
       State state, String namespace, String item, long revision) {
     List<ParsedPage> pages = pages(state, namespace, item, revision);
-    return latest(pages, revision, ParsedPage::failures).stream()
-        .flatMap(failed -> latest(pages, revision, page -> page.recordsOf(failed.client)).stream())
+    return latestPerClient(pages, revision, ParsedPage::failures).stream()
+        .flatMap(
+            failed ->
+                latestPerClient(pages, revision, page -> page.recordsOf(failed.client)).stream())
         .filter(record -> record.result == Result.FAILED)
         .toList();
   }
 
   /** Merges the selected records of a revision into one per client. */
-  private static List<DeliveryRecord> latest(
+  private static List<DeliveryRecord> latestPerClient(
       List<ParsedPage> pages, long revision, Function<ParsedPage, List<DeliveryRecord>> select) {
     List<DeliveryRecord> records = new ArrayList<>();
     pages.forEach(page -> records.addAll(select.apply(page)));
@@ -157,7 +160,8 @@ public final class Deliveries {
     if (itemNode != null && namespaceNode != null) {
       for (Node node : itemNode.children().values()) {
         for (Node page : node.children().values()) {
-          if (belongsTo(node, namespaceNode) && page.stat().createdRevision() > after) {
+          if (belongsToCurrentNamespace(node, namespaceNode)
+              && page.stat().createdRevision() > after) {
             pages.add(ParsedPage.of(page));
           }
         }
@@ -212,7 +216,7 @@ public final class Deliveries {
   }
 
   /** Returns false for pages left over from a deleted namespace of the same name. */
-  static boolean belongsTo(Node pages, Node namespace) {
+  static boolean belongsToCurrentNamespace(Node pages, Node namespace) {
     return pages.stat().createdRevision() > namespace.stat().createdRevision();
   }
 

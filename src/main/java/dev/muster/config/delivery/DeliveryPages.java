@@ -61,9 +61,9 @@ final class DeliveryPages {
     }
     Preconditions.requireItem(state, namespace, item);
     List<Guard> guards = List.of(new Guard.Exists(NamespaceNodes.path(namespace)));
-    Path path = Deliveries.of(namespace, item).child(Segments.of(node));
+    Path path = Deliveries.of(namespace, item).child(Segments.encode(node));
     Node pages = state.tree().find(path);
-    if (pages != null && !Deliveries.belongsTo(pages, namespaceNode)) {
+    if (pages != null && !Deliveries.belongsToCurrentNamespace(pages, namespaceNode)) {
       // Left over from a deleted namespace of the same name. Delete them and retry.
       return new PlannedWrite(guards, List.of(new Change.DeleteSubtree(path)), done -> null);
     }
@@ -94,10 +94,12 @@ final class DeliveryPages {
     Node all = state.tree().find(Deliveries.ALL);
     long bytes = all == null ? 0 : all.subtreeBytes();
     long quarter = capacityBytes / ConfigLimits.DELIVERY_BUDGET_DIVISOR / 4;
-    return records.stream().filter(record -> bytes < quarter * quarters(record.result())).toList();
+    return records.stream()
+        .filter(record -> bytes < quarter * allowedQuarters(record.result()))
+        .toList();
   }
 
-  private static int quarters(Result result) {
+  private static int allowedQuarters(Result result) {
     return switch (result) {
       case RECEIVED -> 2;
       case APPLIED -> 3;
@@ -121,13 +123,13 @@ final class DeliveryPages {
     names.forEach(name -> changes.add(new Change.Delete(path.child(name))));
     if (!records.isEmpty()) {
       long endMillis =
-          names.stream().map(pages::child).mapToLong(DeliveryPages::endMillis).max().orElse(0);
+          names.stream().map(pages::child).mapToLong(DeliveryPages::expiryMillis).max().orElse(0);
       changes.add(page(path, records, endMillis - nowMillis));
     }
     return changes;
   }
 
-  private static long endMillis(@Nullable Node page) {
+  private static long expiryMillis(@Nullable Node page) {
     return page != null && page.stat().lifetime() instanceof NodeLifetime.Ttl ttl
         ? page.stat().createdMillis() + ttl.ttlMillis()
         : 0;
@@ -135,16 +137,20 @@ final class DeliveryPages {
 
   /** Merges small pages. Their expiry times must be close, because they will expire together. */
   private static List<Change> mergePages(Path path, Node pages, long nowMillis) {
-    Map<Long, List<String>> byEnd =
+    Map<Long, List<String>> byExpiry =
         pages.children().entrySet().stream()
             .filter(page -> page.getValue().data().length() <= ConfigLimits.DELIVERY_PAGE_BYTES)
             .sorted(Comparator.comparingInt(page -> page.getValue().data().length()))
             .collect(
                 Collectors.groupingBy(
-                    page -> endMillis(page.getValue()) / ConfigLimits.DELIVERY_MERGE_WINDOW_MILLIS,
+                    page ->
+                        expiryMillis(page.getValue()) / ConfigLimits.DELIVERY_MERGE_WINDOW_MILLIS,
                     Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
     List<String> small =
-        byEnd.values().stream().max(Comparator.comparingInt(List::size)).orElse(List.of()).stream()
+        byExpiry.values().stream()
+            .max(Comparator.comparingInt(List::size))
+            .orElse(List.of())
+            .stream()
             .limit(ConfigLimits.DELIVERY_PAGES_MAX / 2)
             .toList();
     if (small.size() < 2) {
@@ -189,17 +195,17 @@ final class DeliveryPages {
     long rewritten = 0;
     for (Compaction each : compactions) {
       if (freed < SHRINK_BYTES && rewritten < REWRITTEN_BYTES_MAX) {
-        changes.addAll(replacePages(path, pages, List.of(each.name), each.rest, nowMillis));
-        freed += bytes(each.all) - bytes(each.rest);
-        rewritten += bytes(each.rest);
+        changes.addAll(replacePages(path, pages, List.of(each.name), each.retained, nowMillis));
+        freed += bytes(each.all) - bytes(each.retained);
+        rewritten += bytes(each.retained);
       }
     }
     return changes.isEmpty() ? deleteOldest(path, pages) : changes;
   }
 
-  private record Compaction(String name, List<DeliveryRecord> all, List<DeliveryRecord> rest) {
+  private record Compaction(String name, List<DeliveryRecord> all, List<DeliveryRecord> retained) {
     int obsolete() {
-      return all.size() - rest.size();
+      return all.size() - retained.size();
     }
   }
 

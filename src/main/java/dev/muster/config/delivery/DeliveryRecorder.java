@@ -77,7 +77,7 @@ public final class DeliveryRecorder implements AutoCloseable {
 
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
-  private final AtomicInteger renewing = new AtomicInteger();
+  private final AtomicInteger queuedRenewals = new AtomicInteger();
 
   /** The last record per recipient, to deduplicate repeated reads that send no revision. */
   private final Map<Recipient, DeliveryRecord> lastRecorded =
@@ -182,14 +182,14 @@ public final class DeliveryRecorder implements AutoCloseable {
     if (isRecorded(recipient, revision)) {
       return;
     }
-    if (renewing.incrementAndGet() > Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX)) {
-      renewing.decrementAndGet(); // The client will report it again.
+    if (queuedRenewals.incrementAndGet() > Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX)) {
+      queuedRenewals.decrementAndGet(); // The client will report it again.
       return;
     }
     // The lookup may take milliseconds.
     timer.run(
         () -> {
-          renewing.decrementAndGet();
+          queuedRenewals.decrementAndGet();
           renew(recipient, revision);
         },
         0);
@@ -292,7 +292,7 @@ public final class DeliveryRecorder implements AutoCloseable {
    *
    * @return completes when all are written, which requires a leader
    */
-  public CompletableFuture<Void> finish() {
+  public CompletableFuture<Void> flushAndStop() {
     List<Item> remaining;
     synchronized (this) {
       isClosed = true;

@@ -102,7 +102,7 @@ public final class Watchlist {
   }
 
   /** Returns the client's newest revision. It must not be served an older state. */
-  public long newest() {
+  public long newestRevision() {
     return Arrays.stream(revisions).max().orElse(ABSENT);
   }
 

@@ -42,7 +42,7 @@ public class EffectiveConfigs {
 
   /** Like {@link #layers(State, ClientSpec)}, but includes the caller's secrets and canaries. */
   public Layers layers(State state, ClientSpec client, Viewer viewer) {
-    ParsedItemCache items = parsed.of(client);
+    ParsedItemCache items = parsed.forClient(client);
     Layers layers =
         LayerSearch.find(
             state, client, viewer, decryptingReader(state, client.namespace(), items, items::get));
@@ -76,7 +76,8 @@ public class EffectiveConfigs {
       return null;
     }
     try {
-      Layers layers = LayerSearch.find(state, client, viewer, parsed.of(client).inlineReader());
+      Layers layers =
+          LayerSearch.find(state, client, viewer, parsed.forClient(client).inlineReader());
       return rules != null && EncryptedValues.needDecryption(layers, rules.cipher())
           ? null
           : layers;
@@ -103,7 +104,7 @@ public class EffectiveConfigs {
   }
 
   /** Returns a check that finds the configurations that the written or deleted items break. */
-  public PublishCheck check(
+  public PublishCheck publishCheck(
       State state, String namespace, Set<String> written, Predicate<String> mayReveal) {
     return new PublishCheck(
         state,
@@ -115,7 +116,7 @@ public class EffectiveConfigs {
   }
 
   /** Returns a single-use search over all items of a namespace. Run it on a worker. */
-  public KeySearch keys(State state, String namespace) {
+  public KeySearch keySearch(State state, String namespace) {
     return new KeySearch(state, namespace, this, parsed);
   }
 }

@@ -94,7 +94,7 @@ public final class PublishCheck {
     Map<String, Failure> failures = new LinkedHashMap<>();
 
     for (ClientSpec client : clients()) {
-      Failure failure = compute(client);
+      Failure failure = findFailure(client);
       if (failure != null) {
         failures.putIfAbsent(failure.detail(), failure);
       }
@@ -132,10 +132,11 @@ public final class PublishCheck {
             .allMatch(
                 section ->
                     section.includes().isEmpty()
-                        && section.properties().keySet().stream().allMatch(PublishCheck::isPlain));
+                        && section.properties().keySet().stream()
+                            .allMatch(PublishCheck::isHarmlessKey));
   }
 
-  private static boolean isPlain(String key) {
+  private static boolean isHarmlessKey(String key) {
     return key.length() <= EffectiveLimits.KEY_CHARS_MAX && !key.startsWith(ActiveProfiles.PREFIX);
   }
 
@@ -161,7 +162,7 @@ public final class PublishCheck {
         .toList();
   }
 
-  private @Nullable Failure compute(ClientSpec client) {
+  private @Nullable Failure findFailure(ClientSpec client) {
     Set<String> used = new HashSet<>();
     try {
       Layers layers =

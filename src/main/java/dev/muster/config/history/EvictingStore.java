@@ -45,7 +45,9 @@ public final class EvictingStore extends ForwardingStore {
       return super.propose(command);
     }
     long growth =
-        transaction.changes().stream().anyMatch(Releases::isPublishedBy) ? growth(transaction) : 0;
+        transaction.changes().stream().anyMatch(Releases::isPublishedBy)
+            ? growthBytes(transaction)
+            : 0;
     if (growth == 0) {
       return submitAndEvict(transaction);
     }
@@ -67,8 +69,8 @@ public final class EvictingStore extends ForwardingStore {
     return super.propose(transaction)
         .thenApply(
             applied -> {
-              boolean full = isFull(applied);
-              var unused = eviction.run(full ? growth(transaction) : 0, full);
+              boolean full = isOverBudget(applied);
+              var unused = eviction.run(full ? growthBytes(transaction) : 0, full);
               return applied;
             });
   }
@@ -77,30 +79,30 @@ public final class EvictingStore extends ForwardingStore {
    * Submits a publication. If the data budget is full, evicts history and retries if any changed.
    */
   private CompletableFuture<Applied> publish(Command.Transact transaction, int attempts) {
-    long revision = HistoryEviction.revision(local());
+    long revision = HistoryEviction.lastHistoryRevision(local());
     return super.propose(transaction)
         .thenCompose(
             applied -> {
-              if (!isFull(applied) || attempts == 1) {
+              if (!isOverBudget(applied) || attempts == 1) {
                 return CompletableFuture.completedFuture(applied);
               }
               return eviction
                   .run(publishingBytes.get(), true)
                   .thenCompose(
                       evicted ->
-                          HistoryEviction.revision(local()) == revision
+                          HistoryEviction.lastHistoryRevision(local()) == revision
                               ? CompletableFuture.completedFuture(applied)
                               : publish(transaction, attempts - 1));
             });
   }
 
   /** Returns the space to free for a transaction, which is none if it can never fit. */
-  private long growth(Command.Transact transaction) {
+  private long growthBytes(Command.Transact transaction) {
     long bytes = TransactionCost.of(transaction, local().tree()).growthBytes();
     return bytes > capacityBytes() ? 0 : bytes;
   }
 
-  private static boolean isFull(Applied applied) {
+  private static boolean isOverBudget(Applied applied) {
     return applied.reply() instanceof Reply.Rejected rejected
         && rejected.reason() == RejectionReason.DATA_BUDGET;
   }

@@ -18,9 +18,12 @@ import java.util.PriorityQueue;
 /**
  * Chooses which history to evict when the cluster is nearly full, in this order:
  *
- * <ol> <li>the histories of deleted items, earliest deletion first; <li>superseded releases,
- * longest history first, so that a busy item cannot displace the few releases of a quiet one;
- * <li>the histories of deleted secrets, which keep an item secret if it is created again. </ol>
+ * <ol>
+ *   <li>the histories of deleted items, earliest deletion first;
+ *   <li>superseded releases, longest history first, so that a busy item cannot displace the few
+ *       releases of a quiet one;
+ *   <li>the histories of deleted secrets, which keep an item secret if it is created again.
+ * </ol>
  *
  * <p>The current release of an existing item is never evicted.
  */
@@ -71,7 +74,7 @@ final class EvictionPlan {
         continue;
       }
       if (Releases.endsInDeletion(history)) {
-        boolean secret = Releases.wasSecret(state, namespace, Segments.name(entry.getKey()));
+        boolean secret = Releases.wasSecret(state, namespace, Segments.decode(entry.getKey()));
         (secret ? deletedSecrets : deleted).add(new Candidate(path, entry.getKey(), history));
         evictableBytes += history.subtreeBytes();
       } else if (history.children().size() > 1) {
@@ -90,9 +93,9 @@ final class EvictionPlan {
   /** Returns independent transactions that free at least this much, or else all that they can. */
   List<Command.Transact> free(long bytes) {
     List<Command.Transact> commands = new ArrayList<>();
-    long missing = removeHistories(deleted, bytes, commands);
-    missing = trimHistories(missing, commands);
-    removeHistories(deletedSecrets, missing, commands);
+    long bytesToFree = removeHistories(deleted, bytes, commands);
+    bytesToFree = trimHistories(bytesToFree, commands);
+    removeHistories(deletedSecrets, bytesToFree, commands);
     return commands;
   }
 
@@ -100,13 +103,13 @@ final class EvictionPlan {
       List<Candidate> candidates, long bytes, List<Command.Transact> commands) {
     candidates.sort(
         Comparator.comparingLong(candidate -> candidate.history.stat().childrenRevision()));
-    long missing = bytes;
-    for (Iterator<Candidate> next = candidates.iterator(); missing > 0 && next.hasNext(); ) {
+    long bytesToFree = bytes;
+    for (Iterator<Candidate> next = candidates.iterator(); bytesToFree > 0 && next.hasNext(); ) {
       Candidate candidate = next.next();
       commands.add(removal(candidate.path(), candidate.history));
-      missing -= candidate.history.subtreeBytes();
+      bytesToFree -= candidate.history.subtreeBytes();
     }
-    return missing;
+    return bytesToFree;
   }
 
   private long trimHistories(long bytes, List<Command.Transact> commands) {
@@ -117,10 +120,10 @@ final class EvictionPlan {
     PriorityQueue<Trim> longestFirst =
         new PriorityQueue<>(Comparator.comparingInt(Trim::remaining).reversed());
     longestFirst.addAll(trims);
-    long missing = bytes;
-    while (missing > 0 && !longestFirst.isEmpty()) {
+    long bytesToFree = bytes;
+    while (bytesToFree > 0 && !longestFirst.isEmpty()) {
       Trim trim = longestFirst.remove();
-      missing -= trim.oldestFirst.next().getValue().subtreeBytes();
+      bytesToFree -= trim.oldestFirst.next().getValue().subtreeBytes();
       trim.selected++;
       if (trim.remaining() > 1) {
         longestFirst.add(trim);
@@ -131,7 +134,7 @@ final class EvictionPlan {
         commands.add(pruning(trim.candidate.path(), trim.candidate.history, trim.selected));
       }
     }
-    return missing;
+    return bytesToFree;
   }
 
   /** Returns the transaction that removes a history, unless its item is restored first. */

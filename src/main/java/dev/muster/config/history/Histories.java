@@ -44,8 +44,8 @@ public final class Histories {
     int scanned = 0;
     String last = afterItem;
     for (Map.Entry<String, Node> entry :
-        all.children().tailMap(Segments.of(afterItem), false).entrySet()) {
-      String item = Segments.name(entry.getKey());
+        all.children().tailMap(Segments.encode(afterItem), false).entrySet()) {
+      String item = Segments.decode(entry.getKey());
       History history = history(item, entry.getValue());
       if (history != null && (history.isDeleted() || !deletedOnly)) {
         if (found.size() == limit) {

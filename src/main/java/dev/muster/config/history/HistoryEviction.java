@@ -99,10 +99,10 @@ final class HistoryEviction {
 
   private boolean isWorthScanning(State state, boolean urgent) {
     Scan last = lastScan;
-    if (last == null || (urgent && last.revision != revision(state))) {
+    if (last == null || (urgent && last.revision != lastHistoryRevision(state))) {
       return true;
     }
-    long evictable = last.evictableBytes + surplusBytes(state) - last.surplusBytes;
+    long evictable = last.evictableBytes + historyMinusItemBytes(state) - last.surplusBytes;
     return evictable > (urgent ? 0 : percentOfCapacity(1)) && !isFutile(state, evictable);
   }
 
@@ -122,7 +122,8 @@ final class HistoryEviction {
             ? List.of()
             : plan.free(size + incomingBytes - percentOfCapacity(TARGET_PERCENT));
     synchronized (this) {
-      lastScan = new Scan(revision(state), surplusBytes(state), plan.evictableBytes());
+      lastScan =
+          new Scan(lastHistoryRevision(state), historyMinusItemBytes(state), plan.evictableBytes());
       if (!commands.isEmpty() && state.timeMillis() >= nextLogMillis) {
         nextLogMillis = state.timeMillis() + LOG_INTERVAL_MILLIS;
         LOG.warnf(
@@ -158,12 +159,12 @@ final class HistoryEviction {
   }
 
   /** Returns the revision that last changed any history. */
-  static long revision(State state) {
+  static long lastHistoryRevision(State state) {
     Node all = state.tree().find(Releases.ALL);
     return all == null ? 0 : all.stat().subtreeRevision();
   }
 
-  private static long surplusBytes(State state) {
+  private static long historyMinusItemBytes(State state) {
     return bytes(state, Releases.ALL) - bytes(state, NamespaceNodes.CONFIG);
   }
 

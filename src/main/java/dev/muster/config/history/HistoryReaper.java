@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * with the leader's.
  */
 public final class HistoryReaper implements LeaderTask {
-  static final long PAUSE_MILLIS = 60_000;
+  static final long PASS_INTERVAL_MILLIS = 60_000;
 
   /** Histories scanned per tick. The next tick resumes from there. */
   static final int SCANNED_MAX = 2_000;
@@ -48,14 +48,14 @@ public final class HistoryReaper implements LeaderTask {
   private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long nextPassMillis;
 
-  /** With {@link #history}, the position at which the scan resumes; empty at the start. */
-  private String namespace = "";
+  /** With {@link #resumeHistory}, the position at which the scan resumes; empty at the start. */
+  private String resumeNamespace = "";
 
-  private String history = "";
+  private String resumeHistory = "";
   private int scanned;
 
   /** The revision of the namespace list at the last check that found no orphaned histories. */
-  private long cleanRevision;
+  private long orphanFreeRevision;
 
   /** Creates the task with the clock that log entries are stamped with. */
   public HistoryReaper(ReplicatedStore store, LongSupplier clockMillis) {
@@ -67,7 +67,7 @@ public final class HistoryReaper implements LeaderTask {
   public synchronized void begin(LeaderTerm newTerm) {
     leaderTerm = newTerm;
     nextPassMillis = 0;
-    cleanRevision = -1;
+    orphanFreeRevision = -1;
     resumeAt("", "");
     inFlight.clear();
   }
@@ -90,13 +90,13 @@ public final class HistoryReaper implements LeaderTask {
     scanned = 0;
     if (all == null || scan(state, all)) {
       resumeAt("", "");
-      nextPassMillis = termMillis + PAUSE_MILLIS;
+      nextPassMillis = termMillis + PASS_INTERVAL_MILLIS;
     }
   }
 
   private void removeOrphans(State state, Node all) {
     long revision = state.tree().subtreeRevision(NamespaceNodes.ALL);
-    if (revision == cleanRevision) {
+    if (revision == orphanFreeRevision) {
       return;
     }
     boolean clean = true;
@@ -110,7 +110,7 @@ public final class HistoryReaper implements LeaderTask {
       }
     }
     if (clean) {
-      cleanRevision = revision;
+      orphanFreeRevision = revision;
     }
   }
 
@@ -122,26 +122,26 @@ public final class HistoryReaper implements LeaderTask {
     }
     List<Change> changes = new ArrayList<>();
     long nodes = 0;
-    for (Map.Entry<String, Node> history : histories.children().entrySet()) {
-      nodes += history.getValue().subtreeNodes();
+    for (Map.Entry<String, Node> resumeHistory : histories.children().entrySet()) {
+      nodes += resumeHistory.getValue().subtreeNodes();
       if (!changes.isEmpty()
           && (nodes > ORPHAN_BATCH_MAX || changes.size() == Limits.BATCH_CHANGES_MAX)) {
         break;
       }
-      changes.add(new Change.DeleteSubtree(path.child(history.getKey())));
+      changes.add(new Change.DeleteSubtree(path.child(resumeHistory.getKey())));
     }
     return new Command.Transact(guards, changes);
   }
 
   private void resumeAt(String nextNamespace, String nextHistory) {
-    namespace = nextNamespace;
-    history = nextHistory;
+    resumeNamespace = nextNamespace;
+    resumeHistory = nextHistory;
   }
 
   /** Continues the scan, and returns whether it finished. */
   private boolean scan(State state, Node all) {
-    for (Map.Entry<String, Node> entry : all.children().tailMap(namespace, true).entrySet()) {
-      String from = entry.getKey().equals(namespace) ? history : "";
+    for (Map.Entry<String, Node> entry : all.children().tailMap(resumeNamespace, true).entrySet()) {
+      String from = entry.getKey().equals(resumeNamespace) ? resumeHistory : "";
       Node namespaceNode = NamespaceNodes.find(state, entry.getKey());
       if (namespaceNode != null && !scan(entry.getKey(), namespaceNode, entry.getValue(), from)) {
         return false;

@@ -104,7 +104,7 @@ public final class RecentChanges {
   private static PriorityQueue<Head> newestHeads(State state, Selection selection) {
     int headsMax = (selection.filter == null ? selection.limit : selection.scanMax) + 1;
     PriorityQueue<Head> oldestFirst = new PriorityQueue<>(Comparator.reverseOrder());
-    String start = Segments.of(selection.prefix);
+    String start = Segments.encode(selection.prefix);
     for (Map.Entry<String, Node> namespace : namespaces(state, selection.namespace)) {
       if (isTooOld(namespace.getValue(), oldestFirst, headsMax)) {
         break;
@@ -154,7 +154,7 @@ public final class RecentChanges {
     /** Returns the history's first release after the position, or null. */
     static @Nullable Head first(
         String namespace, Map.Entry<String, Node> history, @Nullable Position after) {
-      String item = Segments.name(history.getKey());
+      String item = Segments.decode(history.getKey());
       Iterator<Map.Entry<String, Node>> releases =
           history.getValue().children().descendingMap().entrySet().iterator();
       while (releases.hasNext()) {

@@ -99,7 +99,7 @@ public final class Releases {
   }
 
   public static Path path(String namespace, String item) {
-    return ALL.resolve(namespace + '/' + Segments.of(item));
+    return ALL.resolve(namespace + '/' + Segments.encode(item));
   }
 
   static long numberOf(String name) {

@@ -50,14 +50,14 @@ public record Retention(int releasesMax, int days, int deletedDays) {
 
     public Update {
       if (releasesMax != null) {
-        Limits.between(
+        Limits.requireBetween(
             "history.releasesMax", releasesMax, 1, ConfigLimits.RETAINED_RELEASES_MAX, "releases");
       }
       if (days != null) {
-        Limits.between("history.days", days, 0, ConfigLimits.HISTORY_DAYS_MAX, "days");
+        Limits.requireBetween("history.days", days, 0, ConfigLimits.HISTORY_DAYS_MAX, "days");
       }
       if (deletedDays != null) {
-        Limits.between(
+        Limits.requireBetween(
             "history.deletedDays", deletedDays, 1, ConfigLimits.HISTORY_DAYS_MAX, "days");
       }
     }
@@ -134,7 +134,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   /** Returns the releases to prune, oldest first, stopping at {@code firstRetained} if given. */
   private List<String> selectPrunable(
       Node history, Surplus surplus, @Nullable String firstRetained, long nowMillis, int atMost) {
-    long windowMillis = days == 0 ? Long.MIN_VALUE : nowMillis - TimeUnit.DAYS.toMillis(days);
+    long cutoffMillis = days == 0 ? Long.MIN_VALUE : nowMillis - TimeUnit.DAYS.toMillis(days);
     List<String> pruned = new ArrayList<>();
     int releases = surplus.releases;
     long bytes = surplus.bytes;
@@ -142,7 +142,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
     Map.@Nullable Entry<String, Node> release = oldest.hasNext() ? oldest.next() : null;
     while (release != null && pruned.size() < atMost && !release.getKey().equals(firstRetained)) {
       Map.@Nullable Entry<String, Node> next = oldest.hasNext() ? oldest.next() : null;
-      boolean old = next != null && next.getValue().stat().createdMillis() <= windowMillis;
+      boolean old = next != null && next.getValue().stat().createdMillis() <= cutoffMillis;
       if (releases <= 0 && bytes <= 0 && !old) {
         break;
       }

@@ -74,7 +74,7 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
     if (!isType(type)) {
       throw MusterException.field("contentType", "The content type must be " + TYPE_RULE + ".");
     }
-    Limits.atMost("node.data", data.length(), Limits.NODE_DATA_BYTES_MAX, "bytes");
+    Limits.requireAtMost("node.data", data.length(), Limits.NODE_DATA_BYTES_MAX, "bytes");
     return this;
   }
 

@@ -80,7 +80,7 @@ public record ItemMetadata(
         DESCRIPTION,
         description.replaceAll("[\\t\\r\\n]", " "),
         ConfigLimits.DESCRIPTION_BYTES_MAX);
-    Limits.atMost("item.labels", labels.size(), ConfigLimits.LABELS_MAX, "labels");
+    Limits.requireAtMost("item.labels", labels.size(), ConfigLimits.LABELS_MAX, "labels");
     long bytes = 0;
     for (Map.Entry<String, String> label : labels.entrySet()) {
       String name = checkLabelName(label.getKey());
@@ -90,13 +90,13 @@ public record ItemMetadata(
       }
       bytes += name.length() + label.getValue().length();
     }
-    Limits.atMost("item.labels.bytes", bytes, ConfigLimits.LABELS_BYTES_MAX, "bytes");
+    Limits.requireAtMost("item.labels.bytes", bytes, ConfigLimits.LABELS_BYTES_MAX, "bytes");
     return this;
   }
 
   private static void checkText(String field, String text, int bytesMax) {
     DisplayText.requirePlain(field, text);
-    Limits.atMost("item." + field, Bytes.utf8(text).length(), bytesMax, "bytes");
+    Limits.requireAtMost("item." + field, Bytes.utf8(text).length(), bytesMax, "bytes");
   }
 
   /**

@@ -13,7 +13,7 @@ public record MetadataChange(
   public static final MetadataChange NONE = new MetadataChange(null, null, null, null);
 
   /** Replaces all metadata. This can make an item secret, but never plain. */
-  public static MetadataChange to(ItemMetadata metadata) {
+  public static MetadataChange replaceAll(ItemMetadata metadata) {
     return new MetadataChange(
         metadata.owner(),
         metadata.description(),

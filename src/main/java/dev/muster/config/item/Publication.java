@@ -12,12 +12,13 @@ public record Publication(String author, String message) {
   public static final Publication ANONYMOUS = new Publication("", "");
 
   public Publication {
-    Limits.atMost("release.author", Bytes.utf8(author).length(), AUTHOR_BYTES_MAX, "bytes");
-    Limits.atMost("release.message", Bytes.utf8(message).length(), MESSAGE_BYTES_MAX, "bytes");
+    Limits.requireAtMost("release.author", Bytes.utf8(author).length(), AUTHOR_BYTES_MAX, "bytes");
+    Limits.requireAtMost(
+        "release.message", Bytes.utf8(message).length(), MESSAGE_BYTES_MAX, "bytes");
   }
 
   /** Fills empty fields from another publication. */
-  public Publication or(Publication other) {
+  public Publication withDefaultsFrom(Publication other) {
     return new Publication(
         author.isEmpty() ? other.author : author, message.isEmpty() ? other.message : message);
   }

@@ -116,13 +116,14 @@ public class Namespaces {
     }
 
     public NamespaceUpdate {
-      Limits.atMost(
+      Limits.requireAtMost(
           "namespace.description",
           description == null ? 0 : Bytes.utf8(description).length(),
           DESCRIPTION_BYTES_MAX,
           "bytes");
       if (instancesMax != null) {
-        Limits.between("namespace.instances", instancesMax, 0, INSTANCE_QUOTA_MAX, "instances");
+        Limits.requireBetween(
+            "namespace.instances", instancesMax, 0, INSTANCE_QUOTA_MAX, "instances");
       }
     }
 
@@ -177,12 +178,12 @@ public class Namespaces {
       List<Guard> guards = new ArrayList<>();
       List<Change> changes = new ArrayList<>();
       for (Path branch : List.of(configs(name), services(name))) {
-        Node foreign = state.tree().find(branch);
-        if (foreign == null) {
+        Node existingBranch = state.tree().find(branch);
+        if (existingBranch == null) {
           guards.add(new Guard.Absent(branch));
-        } else if (foreign.stat().lifetime() instanceof NodeLifetime.Container
-            && foreign.children().isEmpty()
-            && foreign.data().length() == 0) {
+        } else if (existingBranch.stat().lifetime() instanceof NodeLifetime.Container
+            && existingBranch.children().isEmpty()
+            && existingBranch.data().length() == 0) {
           // Curator creates an empty container as soon as a client queries a missing service.
           guards.add(new Guard.Unchanged(branch, state.revision()));
           changes.add(new Change.Delete(branch));
@@ -191,7 +192,7 @@ public class Namespaces {
                   ErrorCode.NAMESPACE_NOT_GONE,
                   branch
                       + " belongs to a ZooKeeper client, such as Kafka or Dubbo. Choose another name, or delete that node first.",
-                  foreign.subtreeNodes())
+                  existingBranch.subtreeNodes())
               .toException();
         }
       }
@@ -258,12 +259,12 @@ public class Namespaces {
           "Namespace '%s' has deleted items that can still be restored. Use ?force=true to delete their history too."
               .formatted(name));
     }
-    long coordinated = countCoordinationObjects(state.tree().find(coordination(name)));
-    if (!force && coordinated > 0) {
+    long coordinationObjects = countCoordinationObjects(state.tree().find(coordination(name)));
+    if (!force && coordinationObjects > 0) {
       throw notEmpty(
-          coordinated,
+          coordinationObjects,
           "Namespace '%s' has %d locks, elections, counters or other coordination objects in use. Use ?force=true to delete them too."
-              .formatted(name, coordinated));
+              .formatted(name, coordinationObjects));
     }
     List<Guard> guards = new ArrayList<>();
     guards.add(new Guard.Modified(path, existing.stat().modifiedRevision()));

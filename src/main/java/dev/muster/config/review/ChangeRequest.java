@@ -41,7 +41,7 @@ import org.pcollections.TreePMap;
  * @param editors the identities that created or edited it
  * @param publication the author and message for its releases
  * @param approvals the time of each reviewer's approval of this version
- * @param atMillis the scheduled publication time; 0 if not scheduled
+ * @param scheduledAtMillis the scheduled publication time; 0 if not scheduled
  * @param resolution null while it is open
  * @param scheduleFailure why the scheduled publication failed; otherwise empty
  */
@@ -51,7 +51,7 @@ public record ChangeRequest(
     SortedSet<String> editors,
     Publication publication,
     SortedMap<String, Long> approvals,
-    long atMillis,
+    long scheduledAtMillis,
     @Nullable Resolution resolution,
     String scheduleFailure,
     Node node) {
@@ -60,12 +60,12 @@ public record ChangeRequest(
 
   private static final String PREFIX = "r";
   private static final String VERSION = "version";
-  private static final String MADE_BY = "made-by.";
+  private static final String EDITOR_PREFIX = "made-by.";
   private static final String APPROVAL = "approval.";
-  private static final String AT = "at";
-  private static final String ENDED = "ended";
+  private static final String SCHEDULED_AT = "at";
+  private static final String RESOLUTION = "ended";
   private static final String REJECTED = "rejected";
-  private static final String MISSED = "missed";
+  private static final String SCHEDULE_FAILURE = "missed";
   private static final String BASE = "base";
   private static final String DELETE = "delete";
 
@@ -130,7 +130,7 @@ public record ChangeRequest(
     private static Item of(String segment, Node node) {
       PSortedMap<String, String> attributes = node.attributes();
       return new Item(
-          Segments.name(segment),
+          Segments.decode(segment),
           attributes.containsKey(DELETE),
           attributes.containsKey(Configs.CONTENT_TYPE) ? Content.of(node) : null,
           ItemMetadata.of(attributes),
@@ -207,20 +207,20 @@ public record ChangeRequest(
         (key, value) -> {
           if (key.startsWith(APPROVAL)) {
             approvals.put(key.substring(APPROVAL.length()), Long.valueOf(value));
-          } else if (key.startsWith(MADE_BY)) {
-            editors.add(key.substring(MADE_BY.length()));
+          } else if (key.startsWith(EDITOR_PREFIX)) {
+            editors.add(key.substring(EDITOR_PREFIX.length()));
           }
         });
-    String stored = attributes.containsKey(REJECTED) ? REJECTED : attributes.get(ENDED);
+    String stored = attributes.containsKey(REJECTED) ? REJECTED : attributes.get(RESOLUTION);
     return new ChangeRequest(
         Long.parseLong(name.substring(PREFIX.length())),
         Long.parseLong(attributes.getOrDefault(VERSION, "1")),
         editors,
         Releases.publication(node),
         approvals,
-        Long.parseLong(attributes.getOrDefault(AT, "0")),
+        Long.parseLong(attributes.getOrDefault(SCHEDULED_AT, "0")),
         stored == null ? null : Resolution.valueOf(stored.toUpperCase(Locale.ROOT)),
-        attributes.getOrDefault(MISSED, ""),
+        attributes.getOrDefault(SCHEDULE_FAILURE, ""),
         node);
   }
 
@@ -236,7 +236,7 @@ public record ChangeRequest(
 
   /** Returns the state as the API shows it, such as {@code open} or {@code rejected}. */
   public String state() {
-    return resolution != null ? resolution.text() : atMillis == 0 ? "open" : "scheduled";
+    return resolution != null ? resolution.text() : scheduledAtMillis == 0 ? "open" : "scheduled";
   }
 
   /** Returns the error for a caller that expected another version. */
@@ -251,7 +251,7 @@ public record ChangeRequest(
   /** Returns the attributes of a new version, which has no approvals. */
   public static PSortedMap<String, String> versionAttributes(
       long version, Set<String> editors, Publication publication) {
-    Limits.atMost(
+    Limits.requireAtMost(
         "request.message",
         Bytes.utf8(publication.message()).length(),
         ConfigLimits.REQUEST_MESSAGE_BYTES_MAX,
@@ -259,7 +259,7 @@ public record ChangeRequest(
     PSortedMap<String, String> attributes =
         Releases.with(TreePMap.singleton(VERSION, Long.toString(version)), publication);
     for (String editor : editors) {
-      attributes = attributes.plus(MADE_BY + editor, "");
+      attributes = attributes.plus(EDITOR_PREFIX + editor, "");
     }
     return attributes;
   }
@@ -282,11 +282,11 @@ public record ChangeRequest(
   }
 
   public PSortedMap<String, String> scheduled(long millis) {
-    return node.attributes().minus(MISSED).plus(AT, Long.toString(millis));
+    return node.attributes().minus(SCHEDULE_FAILURE).plus(SCHEDULED_AT, Long.toString(millis));
   }
 
   public PSortedMap<String, String> withScheduleFailure(String reason) {
-    return node.attributes().minus(AT).plus(MISSED, reason);
+    return node.attributes().minus(SCHEDULED_AT).plus(SCHEDULE_FAILURE, reason);
   }
 
   /** Returns the changes that close the request and drop its contents to free the quota. */
@@ -297,7 +297,7 @@ public record ChangeRequest(
       if (item.content != null) {
         changes.add(
             new Change.Put(
-                path.child(Segments.of(item.name)),
+                path.child(Segments.encode(item.name)),
                 Bytes.EMPTY,
                 item.withoutContent().attributes()));
       }
@@ -306,10 +306,11 @@ public record ChangeRequest(
     // publish it.
     Map<String, String> end =
         resolution == Resolution.REJECTED
-            ? Map.of(ENDED, Resolution.WITHDRAWN.text(), REJECTED, "")
-            : Map.of(ENDED, resolution.text());
+            ? Map.of(RESOLUTION, Resolution.WITHDRAWN.text(), REJECTED, "")
+            : Map.of(RESOLUTION, resolution.text());
     changes.add(
-        new Change.SetAttributes(path, node.attributes().minus(AT).minus(MISSED).plusAll(end)));
+        new Change.SetAttributes(
+            path, node.attributes().minus(SCHEDULED_AT).minus(SCHEDULE_FAILURE).plusAll(end)));
     return changes;
   }
 }

@@ -52,7 +52,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
         throw MusterException.field("freezes", "a freeze must end after it starts");
       }
       DisplayText.requirePlain("freezes", reason);
-      Limits.atMost(
+      Limits.requireAtMost(
           "freeze.reason",
           Bytes.utf8(reason).length(),
           ConfigLimits.FREEZE_REASON_BYTES_MAX,
@@ -76,11 +76,12 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
 
     public Update {
       if (approvals != null) {
-        Limits.between(
+        Limits.requireBetween(
             "namespace.approvals", approvals, 0, ConfigLimits.APPROVALS_MAX, "approvals");
       }
       if (freezes != null) {
-        Limits.atMost("namespace.freezes", freezes.size(), ConfigLimits.FREEZES_MAX, "windows");
+        Limits.requireAtMost(
+            "namespace.freezes", freezes.size(), ConfigLimits.FREEZES_MAX, "windows");
         freezes = freezes.stream().map(Freeze::validated).toList();
       }
     }

@@ -35,16 +35,18 @@ public record Audience(
   private static final int ALL = 100;
 
   public Audience {
-    Limits.between("rollout.percent", percent, 0, ALL, "percent");
+    Limits.requireBetween("rollout.percent", percent, 0, ALL, "percent");
     clients = Collections.unmodifiableSortedSet(new TreeSet<>(clients));
     addresses = List.copyOf(addresses);
-    Limits.atMost("rollout.where", where.toString().length(), Selector.LENGTH_MAX, "characters");
+    Limits.requireAtMost(
+        "rollout.where", where.toString().length(), Selector.LENGTH_MAX, "characters");
     checkSize("rollout.clients", String.join(",", clients));
     checkSize("rollout.addresses", joined(addresses));
   }
 
   private static void checkSize(String limit, String text) {
-    Limits.atMost(limit, Bytes.utf8(text).length(), ConfigLimits.ROLLOUT_NAMES_BYTES_MAX, "bytes");
+    Limits.requireAtMost(
+        limit, Bytes.utf8(text).length(), ConfigLimits.ROLLOUT_NAMES_BYTES_MAX, "bytes");
   }
 
   private static String joined(List<AddressRange> addresses) {

@@ -36,12 +36,12 @@ public final class CanaryFeed implements ChangeFeed {
   private final Audience.Recipient recipient;
 
   /** The revision of each canary that the client has, by item. */
-  private final Map<String, Long> sent = new HashMap<>();
+  private final Map<String, Long> sentCanaries = new HashMap<>();
 
   /** The revision up to which missed rollout changes have been replayed; negative when done. */
-  private long replayed;
+  private long replayedRevision;
 
-  private long reconciled;
+  private long reconciledRevision;
 
   /** Creates one connection's feed, which resumes after a revision or, if negative, from now. */
   public CanaryFeed(
@@ -56,29 +56,29 @@ public final class CanaryFeed implements ChangeFeed {
     this.namespace = namespace;
     this.isWatched = isWatched;
     this.recipient = recipient;
-    this.replayed = resumeFrom;
+    this.replayedRevision = resumeFrom;
   }
 
   @Override
   public synchronized boolean isCurrent(State state, long revision) {
     return items.isCurrent(state, revision)
-        && Rollouts.lastChanged(state, namespace) <= Math.max(revision, reconciled);
+        && Rollouts.lastChanged(state, namespace) <= Math.max(revision, reconciledRevision);
   }
 
   @Override
   public synchronized CompletableFuture<Changes> changes(long after) {
     State state = store.local();
-    if (replayed >= 0 && Rollouts.lastChanged(state, namespace) > replayed) {
-      return rolloutChanges(replayed).thenApply(missed -> replay(missed, after));
+    if (replayedRevision >= 0 && Rollouts.lastChanged(state, namespace) > replayedRevision) {
+      return rolloutChanges(replayedRevision).thenApply(missed -> replay(missed, after));
     }
-    replayed = -1;
+    replayedRevision = -1;
     List<Event> pending = reconcile(state, after);
     if (!pending.isEmpty()) {
       return CompletableFuture.completedFuture(new Changes.Batch(after, pending));
     }
-    reconciled = state.revision();
+    reconciledRevision = state.revision();
     CompletableFuture<Changes> nextItemChanges = items.changes(after);
-    CompletableFuture<Changes> nextRolloutChanges = rolloutChanges(reconciled);
+    CompletableFuture<Changes> nextRolloutChanges = rolloutChanges(reconciledRevision);
     CompletableFuture<Changes> next =
         nextItemChanges.applyToEither(
             nextRolloutChanges.<Changes>thenApply(any -> new Changes.Batch(after, List.of())),
@@ -103,8 +103,8 @@ public final class CanaryFeed implements ChangeFeed {
     batch.events().stream()
         .map(event -> Rollouts.item(event.path()))
         .filter(item -> !item.isEmpty() && isWatched.test(item))
-        .forEach(item -> sent.put(item, UNKNOWN));
-    replayed = batch.upTo();
+        .forEach(item -> sentCanaries.put(item, UNKNOWN));
+    replayedRevision = batch.upTo();
     return new Changes.Batch(after, List.of());
   }
 
@@ -115,14 +115,14 @@ public final class CanaryFeed implements ChangeFeed {
     List<Event> events = reconcile(store.local(), after);
     for (Event event : batch.events()) {
       events.add(event);
-      sent.remove(Configs.name(event.path()));
+      sentCanaries.remove(Configs.name(event.path()));
     }
     return new Changes.Batch(batch.upTo(), events);
   }
 
   /** Returns an event for each item whose canary differs from the one that the client has. */
   private List<Event> reconcile(State state, long after) {
-    Set<String> names = new TreeSet<>(sent.keySet());
+    Set<String> names = new TreeSet<>(sentCanaries.keySet());
     Rollouts.page(state, namespace, "", Integer.MAX_VALUE).entries().stream()
         .map(Rollout::item)
         .filter(isWatched)
@@ -135,9 +135,9 @@ public final class CanaryFeed implements ChangeFeed {
       }
       Node selected = Rollouts.select(state, namespace, name, item, recipient);
       Long revision = selected.stat().modifiedRevision();
-      if (selected == item && sent.remove(name) != null) {
+      if (selected == item && sentCanaries.remove(name) != null) {
         events.add(new Event(after, Event.Type.DATA_CHANGED, Configs.path(namespace, name), item));
-      } else if (selected != item && !revision.equals(sent.put(name, revision))) {
+      } else if (selected != item && !revision.equals(sentCanaries.put(name, revision))) {
         events.add(
             new Event(after, Event.Type.DATA_CHANGED, Rollouts.path(namespace, name), selected));
       }

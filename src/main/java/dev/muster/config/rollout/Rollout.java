@@ -39,7 +39,7 @@ public record Rollout(String item, RolloutPlan plan, Node node, Node content) {
   public @Nullable Integer nextPercent() {
     int percent = plan.audience().percent();
     return plan.status() == RolloutStatus.RUNNING && percent > 0
-        ? plan.steps().after(percent)
+        ? plan.steps().nextPercentAfter(percent)
         : null;
   }
 

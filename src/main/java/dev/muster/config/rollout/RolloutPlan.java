@@ -29,8 +29,8 @@ public record RolloutPlan(
   private static final String STEPS = "steps";
   private static final String FAILURES = "failures";
   private static final String SERVICE = "service";
-  private static final String PACE = "pace";
-  private static final String WHY = "why";
+  private static final String STATUS_ATTRIBUTE = "pace";
+  private static final String REASON_ATTRIBUTE = "why";
   private static final String APPROVALS = "approvals";
 
   public enum RolloutStatus {
@@ -46,7 +46,7 @@ public record RolloutPlan(
   }
 
   public RolloutPlan {
-    Limits.between(
+    Limits.requireBetween(
         "rollout.failures", failuresMax, 0, ConfigLimits.ROLLOUT_FAILURES_MAX, "clients");
   }
 
@@ -56,7 +56,7 @@ public record RolloutPlan(
 
   /** Creates a running plan at its first step. */
   public static RolloutPlan of(RolloutSteps steps, Selector where, int failuresMax) {
-    Integer first = steps.after(0);
+    Integer first = steps.nextPercentAfter(0);
     Audience audience =
         new Audience(first == null ? 0 : first, where, Collections.emptySortedSet(), List.of());
     return of(audience, steps, failuresMax);
@@ -72,18 +72,18 @@ public record RolloutPlan(
     return new RolloutPlan(audience, steps, failuresMax, service, other, shortened, approvals);
   }
 
-  public RolloutPlan gatedBy(String otherService) {
+  public RolloutPlan withHealthGate(String otherService) {
     return new RolloutPlan(audience, steps, failuresMax, otherService, status, reason, approvals);
   }
 
-  public RolloutPlan approvedBy(int count) {
+  public RolloutPlan withApprovals(int count) {
     return new RolloutPlan(audience, steps, failuresMax, service, status, reason, count);
   }
 
   /** Returns this plan with the previous one's approvals, or none if any setting differs. */
-  public RolloutPlan replacing(RolloutPlan before) {
+  public RolloutPlan inheritApprovals(RolloutPlan before) {
 
-    return approvedBy(hasSameSettings(before) ? before.approvals : 0);
+    return withApprovals(hasSameSettings(before) ? before.approvals : 0);
   }
 
   /** Returns whether this plan only pauses the previous one. */
@@ -112,8 +112,9 @@ public record RolloutPlan(
         RolloutSteps.parse(attributes.getOrDefault(STEPS, "")),
         Integer.parseInt(attributes.getOrDefault(FAILURES, "0")),
         attributes.getOrDefault(SERVICE, ""),
-        RolloutStatus.valueOf(attributes.getOrDefault(PACE, RolloutStatus.RUNNING.name())),
-        attributes.getOrDefault(WHY, ""),
+        RolloutStatus.valueOf(
+            attributes.getOrDefault(STATUS_ATTRIBUTE, RolloutStatus.RUNNING.name())),
+        attributes.getOrDefault(REASON_ATTRIBUTE, ""),
         Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")));
   }
 
@@ -123,8 +124,8 @@ public record RolloutPlan(
             .addTo(attributes)
             .plus(STEPS, steps.toString())
             .plus(FAILURES, Integer.toString(failuresMax))
-            .plus(PACE, status.name())
-            .plus(WHY, reason);
+            .plus(STATUS_ATTRIBUTE, status.name())
+            .plus(REASON_ATTRIBUTE, reason);
     all = service.isEmpty() ? all.minus(SERVICE) : all.plus(SERVICE, service);
     return approvals == 0 ? all : all.plus(APPROVALS, Integer.toString(approvals));
   }

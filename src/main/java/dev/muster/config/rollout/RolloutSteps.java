@@ -24,7 +24,7 @@ public record RolloutSteps(List<Step> steps) {
 
   public RolloutSteps {
     steps = List.copyOf(steps);
-    Limits.atMost("rollout.steps", steps.size(), ConfigLimits.ROLLOUT_STEPS_MAX, "steps");
+    Limits.requireAtMost("rollout.steps", steps.size(), ConfigLimits.ROLLOUT_STEPS_MAX, "steps");
   }
 
   /** A percentage and the time until the next step, which is 0 for the last step. */
@@ -36,13 +36,13 @@ public record RolloutSteps(List<Step> steps) {
       }
       String unit = "s";
       for (String larger : List.of("m", "h", "d")) {
-        unit = waitMillis % unit(larger) == 0 ? larger : unit;
+        unit = waitMillis % unitMillis(larger) == 0 ? larger : unit;
       }
-      return percent + ":" + waitMillis / unit(unit) + unit;
+      return percent + ":" + waitMillis / unitMillis(unit) + unit;
     }
   }
 
-  private static long unit(String name) {
+  private static long unitMillis(String name) {
     return UNITS.getOrDefault(name, 1L);
   }
 
@@ -91,9 +91,9 @@ public record RolloutSteps(List<Step> steps) {
               ? "Step \"" + text + "\" is the last step and must not have a duration."
               : "Step \"" + text + "\" needs a duration, for example `" + percent + ":10m`.");
     }
-    long waitMillis = isLast ? 0 : Long.parseLong(parts.group(2)) * unit(parts.group(3));
+    long waitMillis = isLast ? 0 : Long.parseLong(parts.group(2)) * unitMillis(parts.group(3));
     if (!isLast) {
-      Limits.between(
+      Limits.requireBetween(
           "rollout.wait",
           waitMillis,
           ConfigLimits.ROLLOUT_WAIT_MILLIS_MIN,
@@ -109,7 +109,7 @@ public record RolloutSteps(List<Step> steps) {
   }
 
   /** Returns the next higher percentage, or null if there is none. */
-  public @Nullable Integer after(int percent) {
+  public @Nullable Integer nextPercentAfter(int percent) {
     for (Step step : steps) {
       if (step.percent > percent) {
         return step.percent;

@@ -53,7 +53,7 @@ public final class Rollouts {
   }
 
   public static Path path(String namespace, String item) {
-    return path(namespace).child(Segments.of(item));
+    return path(namespace).child(Segments.encode(item));
   }
 
   /** Returns the last revision that changed a rollout of the namespace; 0 if it never had one. */
@@ -65,7 +65,7 @@ public final class Rollouts {
   /** Returns the item that a rollout's path belongs to, or empty for a path above the rollouts. */
   public static String item(Path rollout) {
     int depth = ALL.depth() + 1;
-    return rollout.depth() > depth ? Segments.name(rollout.segment(depth)) : "";
+    return rollout.depth() > depth ? Segments.decode(rollout.segment(depth)) : "";
   }
 
   public static boolean isRolloutPath(Path path) {
@@ -77,7 +77,7 @@ public final class Rollouts {
   }
 
   public static @Nullable Rollout find(@Nullable Node all, String item) {
-    String name = Segments.of(item);
+    String name = Segments.encode(item);
     Node node = all == null ? null : all.child(name);
     return node == null ? null : read(name, node);
   }
@@ -85,7 +85,7 @@ public final class Rollouts {
   /** Decodes a child of a namespace's rollouts node, or returns null if it has no content. */
   public static @Nullable Rollout read(String name, Node node) {
     Node content = node.child(CONTENT);
-    return content == null ? null : Rollout.of(Segments.name(name), node, content);
+    return content == null ? null : Rollout.of(Segments.decode(name), node, content);
   }
 
   /**
@@ -94,7 +94,7 @@ public final class Rollouts {
    */
   public static ListPage<Rollout> page(State state, String namespace, String afterItem, int limit) {
     return ListPage.of(
-        ListPage.childrenAfter(state.tree().find(path(namespace)), Segments.of(afterItem))
+        ListPage.childrenAfter(state.tree().find(path(namespace)), Segments.encode(afterItem))
             .map(entry -> read(entry.getKey(), entry.getValue()))
             .filter(Objects::nonNull),
         limit);
@@ -177,7 +177,7 @@ public final class Rollouts {
   }
 
   /** Appends the deletion of a halted rollout, if any, and a guard that none starts or resumes. */
-  public static void addEnd(
+  public static void addHaltedRolloutRemoval(
       State state, String namespace, String item, List<Guard> guards, List<Change> changes) {
     Rollout halted = find(state, namespace, item);
     guards.add(unchanged(namespace, item, halted));

@@ -48,7 +48,7 @@ public final class Schemas {
   }
 
   public static Path path(String namespace, String target) {
-    return path(namespace).child(Segments.of(target));
+    return path(namespace).child(Segments.encode(target));
   }
 
   public static @Nullable Schema find(State state, String namespace, String target) {
@@ -68,8 +68,8 @@ public final class Schemas {
   public static ListPage<Schema> page(
       State state, String namespace, String afterTarget, int limit) {
     return ListPage.of(
-        ListPage.childrenAfter(state.tree().find(path(namespace)), Segments.of(afterTarget))
-            .map(entry -> schema(Segments.name(entry.getKey()), entry.getValue())),
+        ListPage.childrenAfter(state.tree().find(path(namespace)), Segments.encode(afterTarget))
+            .map(entry -> schema(Segments.decode(entry.getKey()), entry.getValue())),
         limit);
   }
 
@@ -88,7 +88,7 @@ public final class Schemas {
   }
 
   private static void add(Node all, String target, Scope scope, List<Schema> covering) {
-    Node node = all.child(Segments.of(target));
+    Node node = all.child(Segments.encode(target));
     if (node != null) {
       Schema schema = schema(target, node);
       if (schema.scope == scope) {

@@ -30,7 +30,7 @@ public final class MasterKeyCheck {
    * Returns the ids of keys that are absent, wrong or unreachable. Concurrent callers share one
    * check. It bypasses the cache of data keys, which hides a lost master key until a restart.
    */
-  public synchronized CompletableFuture<List<String>> missing(State state) {
+  public synchronized CompletableFuture<List<String>> findUnusableKeys(State state) {
     if (latest == null || latest.isDone()) {
       latest = CompletableFuture.supplyAsync(() -> check(state), workers);
     }

@@ -47,7 +47,7 @@ public final class Secrets {
       Bytes plaintext,
       List<Guard> guards,
       List<Change> changes) {
-    Limits.atMost("secret.bytes", plaintext.length(), BYTES_MAX, "bytes");
+    Limits.requireAtMost("secret.bytes", plaintext.length(), BYTES_MAX, "bytes");
     DataKeys.DataKey key = keys.current(state, namespace, changes);
     guards.addAll(key.guards());
     changes.addAll(key.changes());

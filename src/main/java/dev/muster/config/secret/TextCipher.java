@@ -69,8 +69,8 @@ public final class TextCipher {
   }
 
   /** A text split into its selectors and the rest. */
-  private record Selected(Map<String, String> selectors, String prefix, String rest) {
-    static Selected parse(String text) {
+  private record ParsedText(Map<String, String> selectors, String prefix, String rest) {
+    static ParsedText parse(String text) {
       Map<String, String> selectors = new LinkedHashMap<>();
       Matcher selector = SELECTOR.matcher(text);
       int end = 0;
@@ -79,7 +79,7 @@ public final class TextCipher {
         end = selector.end();
       }
       int start = end + (text.startsWith(PLAIN, end) ? PLAIN.length() : 0);
-      return new Selected(selectors, text.substring(0, end), text.substring(start));
+      return new ParsedText(selectors, text.substring(0, end), text.substring(start));
     }
   }
 
@@ -134,7 +134,7 @@ public final class TextCipher {
 
   /** Encrypts a text and keeps its selectors in front. Returns empty if they select no key. */
   public Optional<String> encrypt(String text) {
-    Selected selected = Selected.parse(text);
+    ParsedText selected = ParsedText.parse(text);
     try {
       byte[] plain = selected.rest().getBytes(UTF_8);
       return Optional.of(selected.prefix() + locate(selected.selectors()).encrypt(plain));
@@ -145,7 +145,7 @@ public final class TextCipher {
 
   /** Decrypts the text after the {@link #MARKER}. Returns empty if no key can decrypt it. */
   public Optional<String> decrypt(String text) {
-    Selected selected = Selected.parse(text);
+    ParsedText selected = ParsedText.parse(text);
     try {
       return Optional.of(new String(locate(selected.selectors()).decrypt(selected.rest()), UTF_8));
     } catch (GeneralSecurityException | IllegalArgumentException invalid) {

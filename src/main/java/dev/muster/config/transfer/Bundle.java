@@ -55,7 +55,7 @@ public record Bundle(
   }
 
   /** Returns the same items moved into a folder, or this bundle if the folder name is empty. */
-  public Bundle under(String folder) {
+  public Bundle inFolder(String folder) {
     if (folder.isEmpty()) {
       return this;
     }

@@ -23,12 +23,15 @@ import org.pcollections.TreePMap;
  */
 public final class DoubleBarrier {
   private static final String MEMBER = "member-";
-  private static final String NEEDED = "members";
+  private static final String ROUND_SIZE = "members";
 
   /** The attribute that holds the creation revision of the round's last member, or {@link #ALL}. */
-  private static final String OPEN_TO = "open-to";
+  private static final String ADMITTED_UP_TO = "open-to";
 
-  /** The {@link #OPEN_TO} value that admits every member created up to the revision that set it. */
+  /**
+   * The {@link #ADMITTED_UP_TO} value that admits every member created up to the revision that set
+   * it.
+   */
   private static final String ALL = "all";
 
   private static final Comparator<Member> BY_AGE = Comparator.comparingLong(Member::revision);
@@ -41,20 +44,20 @@ public final class DoubleBarrier {
   /** Reads a double barrier from its node, which is null if the barrier is unused. */
   public DoubleBarrier(@Nullable Node node) {
     this.node = node;
-    long openTo = openTo(node);
+    long admittedUpTo = admittedUpTo(node);
     int roundSize = 0;
     for (Node child : Primitives.children(node, MEMBER).values()) {
       Member member = Member.of(child);
-      (member.revision() <= openTo ? inside : waiting).add(member);
-      roundSize = Integer.parseInt(child.attributes().getOrDefault(NEEDED, "0"));
+      (member.revision() <= admittedUpTo ? inside : waiting).add(member);
+      roundSize = Integer.parseInt(child.attributes().getOrDefault(ROUND_SIZE, "0"));
     }
     this.needed = roundSize;
     inside.sort(BY_AGE);
     waiting.sort(BY_AGE);
   }
 
-  private static long openTo(@Nullable Node node) {
-    String text = node == null ? null : node.attributes().get(OPEN_TO);
+  private static long admittedUpTo(@Nullable Node node) {
+    String text = node == null ? null : node.attributes().get(ADMITTED_UP_TO);
     if (node == null || text == null) {
       return 0;
     }
@@ -128,13 +131,14 @@ public final class DoubleBarrier {
   }
 
   static PSortedMap<String, String> attributes(int needed) {
-    return TreePMap.singleton(NEEDED, Integer.toString(needed));
+    return TreePMap.singleton(ROUND_SIZE, Integer.toString(needed));
   }
 
   /** Returns the change that opens a round for the members that have waited longest. */
   Change open(PrimitiveKey key) {
     long last = waiting.get(needed - 1).revision();
-    return new Change.SetAttributes(key.path(), TreePMap.singleton(OPEN_TO, Long.toString(last)));
+    return new Change.SetAttributes(
+        key.path(), TreePMap.singleton(ADMITTED_UP_TO, Long.toString(last)));
   }
 
   /**
@@ -142,6 +146,6 @@ public final class DoubleBarrier {
    * transaction.
    */
   static Change openToAll(PrimitiveKey key) {
-    return new Change.SetAttributes(key.path(), TreePMap.singleton(OPEN_TO, ALL));
+    return new Change.SetAttributes(key.path(), TreePMap.singleton(ADMITTED_UP_TO, ALL));
   }
 }

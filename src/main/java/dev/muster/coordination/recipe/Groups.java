@@ -84,7 +84,8 @@ public final class Groups {
   /** Adds a member or replaces its data. Idempotent. Fails if the data is too large. */
   public CompletableFuture<JoinResult> join(PrimitiveKey key, String id, long session, Bytes data) {
     Path path = memberPath(key, id);
-    Limits.atMost("member.data", data.length(), CoordinationLimits.MEMBER_DATA_BYTES_MAX, "bytes");
+    Limits.requireAtMost(
+        "member.data", data.length(), CoordinationLimits.MEMBER_DATA_BYTES_MAX, "bytes");
     return writer.run(
         key.path(),
         state -> {

@@ -51,7 +51,8 @@ public final class Queues {
 
   /** Appends an item and returns its id. Fails if the item is too large or the queue is full. */
   public CompletableFuture<Long> add(PrimitiveKey key, Bytes content, String contentType) {
-    Limits.atMost("queue.item", content.length(), CoordinationLimits.QUEUE_ITEM_BYTES_MAX, "bytes");
+    Limits.requireAtMost(
+        "queue.item", content.length(), CoordinationLimits.QUEUE_ITEM_BYTES_MAX, "bytes");
     return writer.run(
         key.path(),
         state -> {

@@ -38,9 +38,10 @@ public record Claim(int permits, String note, Bytes data, long request) {
           ErrorCode.INVALID_FIELD,
           "Invalid note: " + PlainText.describe(note, fault.getAsInt()) + ".");
     }
-    Limits.atMost(
+    Limits.requireAtMost(
         "claim.note", Bytes.utf8(note).length(), CoordinationLimits.NOTE_BYTES_MAX, "bytes");
-    Limits.atMost("claim.data", data.length(), CoordinationLimits.PROCLAMATION_BYTES_MAX, "bytes");
+    Limits.requireAtMost(
+        "claim.data", data.length(), CoordinationLimits.PROCLAMATION_BYTES_MAX, "bytes");
   }
 
   public Claim(int permits, String note, Bytes data) {

@@ -15,17 +15,17 @@ final class SyncDraft {
   /** The sessions whose permits the plan releases. */
   final Set<Long> released = new HashSet<>();
 
-  long free;
+  long freePermits;
   boolean granted;
 
   SyncDraft(Synchronizer before) {
     this.before = before;
-    this.free = before.free();
+    this.freePermits = before.freePermits();
   }
 
-  @Nullable Contender head() {
+  @Nullable Contender firstWaiter() {
     if (dequeued.isEmpty()) {
-      return before.head();
+      return before.firstWaiter();
     }
     List<Contender> waiters = waiters();
     return waiters.isEmpty() ? null : waiters.get(0);
@@ -53,6 +53,6 @@ final class SyncDraft {
   /** Returns whether the waiter's permits can be granted in this plan, ignoring its position. */
   boolean hasPermitsFor(long session) {
     Contender waiter = waiter(session);
-    return !granted && waiter != null && waiter.permits() <= free;
+    return !granted && waiter != null && waiter.permits() <= freePermits;
   }
 }

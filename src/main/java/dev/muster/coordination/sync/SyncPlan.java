@@ -34,7 +34,7 @@ final class SyncPlan {
 
   private final State state;
   private final Map<SyncKey, SyncDraft> drafts = new TreeMap<>();
-  private final Set<SyncKey> prepared = new HashSet<>();
+  private final Set<SyncKey> ensuredNodes = new HashSet<>();
   private final List<Change> changes = new ArrayList<>();
   private final Set<Long> addedSessions = new HashSet<>();
 
@@ -82,7 +82,7 @@ final class SyncPlan {
 
   /** Returns whether a new claim for these permits can be granted without waiting. */
   boolean canGrantNow(SyncKey key, long session, int permits) {
-    return permits <= draft(key).free && isNext(key, session);
+    return permits <= draft(key).freePermits && isNext(key, session);
   }
 
   /**
@@ -91,7 +91,7 @@ final class SyncPlan {
    * since all other waiters wait for it.
    */
   private boolean isNext(SyncKey key, long session) {
-    Contender head = draft(key).head();
+    Contender head = draft(key).firstWaiter();
     return head == null || head.session() == session || waitsFor(head, session);
   }
 
@@ -165,7 +165,7 @@ final class SyncPlan {
   }
 
   void ensureNode(SyncKey key) {
-    if (prepared.add(key)) {
+    if (ensuredNodes.add(key)) {
       changes.addAll(key.primitiveKey().ensureNode(state));
     }
   }
@@ -177,14 +177,14 @@ final class SyncPlan {
     if (state.tree().find(marker) != null) {
       changes.add(new Change.Delete(marker));
     }
-    draft.free += holder.permits();
+    draft.freePermits += holder.permits();
     draft.released.add(holder.session());
   }
 
   /** Ends a lock delay, which frees the expired holder's permits. */
   void endLockDelay(SyncKey key, LockDelayMarker marker) {
     changes.add(new Change.Delete(key.lockDelayPath(marker.session())));
-    draft(key).free += marker.permits();
+    draft(key).freePermits += marker.permits();
   }
 
   /** Removes a waiter from the queues of all the locks that it claimed together. */
@@ -216,7 +216,7 @@ final class SyncPlan {
   boolean grantNext(SyncKey key) {
     int before = changes.size();
     while (changes.size() <= CHANGES_MAX && drafts.size() <= SYNCHRONIZERS_MAX) {
-      Contender head = draft(key).head();
+      Contender head = draft(key).firstWaiter();
       if (head == null || head.permits() <= draft(key).before.capacity()) {
         boolean granted = head != null && (grant(key, head) || grantOutOfOrder(key, head));
         return granted || changes.size() > before;
@@ -247,7 +247,7 @@ final class SyncPlan {
   private boolean grantOutOfOrder(SyncKey key, Contender head) {
     SyncDraft draft = draft(key);
     if (draft.granted
-        || draft.free <= 0
+        || draft.freePermits <= 0
         || draft.before.waitersCount() - draft.dequeued.size() < 2) {
       return false;
     }
@@ -267,7 +267,7 @@ final class SyncPlan {
 
   private void grant(SyncKey key, long session, Contender contender) {
     SyncDraft draft = draft(key);
-    draft.free -= contender.permits();
+    draft.freePermits -= contender.permits();
     draft.granted = true;
     create(key.holderPath(session), contender);
     long delayMillis = draft.before.settings().lockDelayMillis();

@@ -32,7 +32,7 @@ public record SyncSettings(@Nullable Integer permits, long lockDelayMillis) {
               + permits
               + ".");
     }
-    Limits.between(
+    Limits.requireBetween(
         "lock.delay", lockDelayMillis, 0, CoordinationLimits.LOCK_DELAY_MILLIS_MAX, "ms");
   }
 

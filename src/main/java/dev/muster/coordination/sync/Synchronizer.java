@@ -59,7 +59,7 @@ public record Synchronizer(SyncKey key, @Nullable Node node) {
    * Returns the number of available permits, which is negative if a semaphore has shrunk below its
    * use.
    */
-  public long free() {
+  public long freePermits() {
     long taken = 0;
     for (Node holder : Primitives.children(node, SyncKey.HOLDER).values()) {
       taken += Contender.permits(holder);
@@ -107,7 +107,7 @@ public record Synchronizer(SyncKey key, @Nullable Node node) {
   }
 
   /** Returns the first waiter, or null. */
-  public @Nullable Contender head() {
+  public @Nullable Contender firstWaiter() {
     return Primitives.children(node, SyncKey.WAITER).entrySet().stream()
         .min(Comparator.comparingLong(child -> child.getValue().stat().createdRevision()))
         .map(child -> Contender.of(child.getKey(), child.getValue()))
@@ -145,7 +145,7 @@ public record Synchronizer(SyncKey key, @Nullable Node node) {
     if (ahead != null) {
       return List.of(ahead.session());
     }
-    return waiter.permits() <= free()
+    return waiter.permits() <= freePermits()
         ? List.of()
         : holders().stream().map(Contender::session).limit(BLOCKERS_MAX).toList();
   }

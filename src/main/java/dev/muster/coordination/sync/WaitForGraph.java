@@ -91,7 +91,7 @@ final class WaitForGraph {
         draft.waiters().stream()
             .filter(each -> each.revision() > afterRevision && each.revision() <= upToRevision)
             .toList();
-    if (range.stream().anyMatch(each -> each.permits() > draft.free)) {
+    if (range.stream().anyMatch(each -> each.permits() > draft.freePermits)) {
       for (Contender holder : draft.holders()) {
         holders.add(holder.session());
         add(holder.session());

@@ -71,13 +71,14 @@ public record Selection(
       String id, Node node, Instance instance, int weight, int distance) {}
 
   /** Returns whether instances can be selected without decoding or sorting them. */
-  public boolean isPlain() {
+  public boolean filtersOnlyByHealth() {
     return tags.isEmpty() && where.isAll() && port == null && near == null && subset == 0;
   }
 
   /** Returns whether an instance passes the filters, ignoring distance and subsetting. */
   public boolean matches(String id, Node node) {
-    return matchesHealth(node) && (isPlain() || matches(id, StoredInstance.decode(node.data())));
+    return matchesHealth(node)
+        && (filtersOnlyByHealth() || matches(id, StoredInstance.decode(node.data())));
   }
 
   private boolean matchesHealth(Node node) {

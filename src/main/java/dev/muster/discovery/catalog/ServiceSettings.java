@@ -60,11 +60,11 @@ public record ServiceSettings(
           .build();
 
   public ServiceSettings {
-    TextRules.checkPlain("owner", owner);
-    Limits.atMost(
+    TextRules.checkPrintable("owner", owner);
+    Limits.requireAtMost(
         "service.owner", TextRules.utf8Length(owner), DiscoveryLimits.OWNER_BYTES_MAX, "bytes");
-    TextRules.checkPlain("description", description);
-    Limits.atMost(
+    TextRules.checkPrintable("description", description);
+    Limits.requireAtMost(
         "service.description",
         TextRules.utf8Length(description),
         DiscoveryLimits.DESCRIPTION_BYTES_MAX,
@@ -74,20 +74,21 @@ public record ServiceSettings(
       throw new InvalidInstanceException(
           "protectionThreshold", "must be greater than 0 and at most 1; 1 disables protection");
     }
-    Limits.between(
+    Limits.requireBetween(
         "service.protection",
         protectionMaxMillis,
         DiscoveryLimits.PROTECTION_MILLIS_MIN,
         DiscoveryLimits.PROTECTION_MILLIS_MAX,
         "ms");
-    Limits.atMost("service.weights", weights.size(), DiscoveryLimits.WEIGHT_RULES_MAX, "rules");
+    Limits.requireAtMost(
+        "service.weights", weights.size(), DiscoveryLimits.WEIGHT_RULES_MAX, "rules");
     weights = List.copyOf(weights);
   }
 
   /** Sets the weight of the instances whose {@link InstanceLabels} match a selector. */
   public record WeightRule(Selector where, int weight) {
     public WeightRule {
-      Limits.between("service.weight", weight, 0, DiscoveryLimits.WEIGHT_MAX, "");
+      Limits.requireBetween("service.weight", weight, 0, DiscoveryLimits.WEIGHT_MAX, "");
     }
   }
 

@@ -45,35 +45,36 @@ public final class ServiceSettingsStore {
   /**
    * Updates a service's settings.
    *
-   * @param expected the expected modification revision; 0 requires that no settings exist, and null
-   *     accepts any
+   * @param expectedRevision the expected modification revision; 0 requires that no settings exist,
+   *     and null accepts any
    * @param change receives the current settings or the defaults; may run several times
    */
   public CompletableFuture<SettingsWritten> update(
       String namespace,
       String service,
-      @Nullable Long expected,
+      @Nullable Long expectedRevision,
       UnaryOperator<ServiceSettings> change) {
     Path path = InstanceKey.servicePath(namespace, service);
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
         () -> DiscoveryErrors.contention(service),
-        () -> tryUpdate(namespace, path, expected, change));
+        () -> tryUpdate(namespace, path, expectedRevision, change));
   }
 
   /** Deletes a service's settings, and yields the resulting revision. */
-  public CompletableFuture<Long> reset(String namespace, String service, @Nullable Long expected) {
+  public CompletableFuture<Long> reset(
+      String namespace, String service, @Nullable Long expectedRevision) {
     Path path = InstanceKey.servicePath(namespace, service);
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
         () -> DiscoveryErrors.contention(service),
-        () -> tryReset(namespace, service, path.child(ServiceSettings.NODE), expected));
+        () -> tryReset(namespace, service, path.child(ServiceSettings.NODE), expectedRevision));
   }
 
   private CompletableFuture<@Nullable SettingsWritten> tryUpdate(
       String namespace,
       Path service,
-      @Nullable Long expected,
+      @Nullable Long expectedRevision,
       UnaryOperator<ServiceSettings> change) {
     State state = store.local();
     Node services = state.tree().find(InstanceKey.namespacePath(namespace));
@@ -86,11 +87,11 @@ public final class ServiceSettingsStore {
     Node node = state.tree().find(service);
     Node before = ServiceSettings.node(node);
     Path path = service.child(ServiceSettings.NODE);
-    if (hasOtherRevision(before, expected)) {
-      return failIfStillConflicting(path, service.name(), expected);
+    if (hasOtherRevision(before, expectedRevision)) {
+      return failIfStillConflicting(path, service.name(), expectedRevision);
     }
     if (node == null) {
-      InstanceLimits.requireReadable(service.name(), state);
+      InstanceLimits.requireReadableByAllMembers(service.name(), state);
       DiscoveryLimits.checkServiceLimit(services);
     }
     ServiceSettings updated = change.apply(ServiceSettings.of(node));
@@ -119,7 +120,7 @@ public final class ServiceSettingsStore {
   }
 
   private CompletableFuture<@Nullable Long> tryReset(
-      String namespace, String service, Path path, @Nullable Long expected) {
+      String namespace, String service, Path path, @Nullable Long expectedRevision) {
     Node before = store.local().tree().find(path);
     if (before == null) {
       return RetryLoop.retryIfFound(
@@ -127,15 +128,15 @@ public final class ServiceSettingsStore {
           latest -> latest.tree().find(path) != null,
           DiscoveryErrors.unknownService(namespace, service));
     }
-    if (hasOtherRevision(before, expected)) {
-      return failIfStillConflicting(path, service, expected);
+    if (hasOtherRevision(before, expectedRevision)) {
+      return failIfStillConflicting(path, service, expectedRevision);
     }
     return GuardedWrites.commit(
         store, List.of(GuardedWrites.unchanged(path, before)), List.of(new Change.Delete(path)));
   }
 
-  private static boolean hasOtherRevision(@Nullable Node before, @Nullable Long expected) {
-    return expected != null && expected != revision(before);
+  private static boolean hasOtherRevision(@Nullable Node before, @Nullable Long expectedRevision) {
+    return expectedRevision != null && expectedRevision != revision(before);
   }
 
   private static long revision(@Nullable Node node) {
@@ -143,15 +144,17 @@ public final class ServiceSettingsStore {
   }
 
   private <T> CompletableFuture<@Nullable T> failIfStillConflicting(
-      Path path, String service, @Nullable Long expected) {
+      Path path, String service, @Nullable Long expectedRevision) {
     return store
         .linearizable()
         .thenApply(
             latest -> {
               Node current = latest.tree().find(path);
-              if (expected != null && hasOtherRevision(current, expected)) {
+              if (expectedRevision != null && hasOtherRevision(current, expectedRevision)) {
                 throw DiscoveryErrors.conflict(
-                    "the configuration of service '" + service + "'", expected, revision(current));
+                    "the configuration of service '" + service + "'",
+                    expectedRevision,
+                    revision(current));
               }
               return null;
             });

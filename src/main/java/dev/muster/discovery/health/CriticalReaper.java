@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CriticalReaper implements LeaderTask {
   /** A new leader waits this long, so that checks can recover from an outage of the cluster. */
-  public static final long SETTLE_MILLIS = 60_000;
+  public static final long INITIAL_DELAY_MILLIS = 60_000;
 
   public static final long SCAN_INTERVAL_MILLIS = 5_000;
 
@@ -37,11 +37,11 @@ public final class CriticalReaper implements LeaderTask {
 
   private final ReplicatedStore store;
   private final LongSupplier clockMillis;
-  private final Deque<Level> scan = new ArrayDeque<>();
+  private final Deque<ScanFrame> scan = new ArrayDeque<>();
   private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long nextScanMillis;
 
-  private record Level(Path path, Iterator<Map.Entry<String, Node>> children) {}
+  private record ScanFrame(Path path, Iterator<Map.Entry<String, Node>> children) {}
 
   public CriticalReaper(ReplicatedStore store, LongSupplier clockMillis) {
     this.store = store;
@@ -51,7 +51,7 @@ public final class CriticalReaper implements LeaderTask {
   @Override
   public void begin(LeaderTerm term) {
     leaderTerm = term;
-    nextScanMillis = SETTLE_MILLIS;
+    nextScanMillis = INITIAL_DELAY_MILLIS;
     scan.clear();
   }
 
@@ -67,7 +67,7 @@ public final class CriticalReaper implements LeaderTask {
       descend(InstanceKey.SERVICES, store.local().tree().find(InstanceKey.SERVICES));
     }
     for (int budget = TICK_BUDGET; budget > 0 && !scan.isEmpty(); budget--) {
-      Level level = scan.getFirst();
+      ScanFrame level = scan.getFirst();
       if (!level.children.hasNext()) {
         scan.pop();
         continue;
@@ -88,7 +88,7 @@ public final class CriticalReaper implements LeaderTask {
 
   private void descend(Path path, @Nullable Node node) {
     if (node != null) {
-      scan.push(new Level(path, node.children().entrySet().iterator()));
+      scan.push(new ScanFrame(path, node.children().entrySet().iterator()));
     }
   }
 

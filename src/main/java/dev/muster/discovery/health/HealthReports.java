@@ -106,8 +106,9 @@ public final class HealthReports {
     long now = clockMillis.getAsLong();
     InstanceStatus updated =
         status
-            .with(InstanceStatus.HEARTBEAT, report.health(), report.output(), now)
-            .with(InstanceStatus.LEASE, Health.PASSING, StatusWording.HEARTBEATS_RESUMED, now);
+            .withComponentHealth(InstanceStatus.HEARTBEAT, report.health(), report.output(), now)
+            .withComponentHealth(
+                InstanceStatus.LEASE, Health.PASSING, StatusWording.HEARTBEATS_RESUMED, now);
     boolean isBetter = updated.health().compareTo(status.health()) < 0;
     long hold =
         isBetter && status.protectedBy() == null && safeguards.flapDamping()

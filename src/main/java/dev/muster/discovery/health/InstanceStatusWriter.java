@@ -59,7 +59,7 @@ public final class InstanceStatusWriter {
         result.key(),
         result.createdRevision(),
         status ->
-            status.with(
+            status.withComponentHealth(
                 result.component(), result.health(), result.output(), clockMillis.getAsLong()));
   }
 
@@ -139,7 +139,8 @@ public final class InstanceStatusWriter {
       UnaryOperator<InstanceStatus> change =
           status -> {
             InstanceStatus updated =
-                status.with(result.component(), result.health(), result.output(), now);
+                status.withComponentHealth(
+                    result.component(), result.health(), result.output(), now);
             return extraUpdate == null ? updated : extraUpdate.apply(updated);
           };
       StatusUpdate update = StatusUpdate.of(state, result.key(), result.createdRevision(), change);

@@ -51,7 +51,7 @@ public record AgentOptions(String host, Health reported, Map<String, Long> remov
   }
 
   /** Replaces or removes the options in a node's attributes. */
-  public static PSortedMap<String, String> store(
+  public static PSortedMap<String, String> writeTo(
       @Nullable AgentOptions options, PSortedMap<String, String> attributes) {
     var result =
         attributes.minusAll(

@@ -40,8 +40,8 @@ public record Instance(
 
   public Instance {
     InstanceAddresses.check(address);
-    Limits.between("instance.port", port, 0, DiscoveryLimits.PORT_MAX, "");
-    Limits.between("instance.weight", weight, 0, DiscoveryLimits.WEIGHT_MAX, "");
+    Limits.requireBetween("instance.port", port, 0, DiscoveryLimits.PORT_MAX, "");
+    Limits.requireBetween("instance.weight", weight, 0, DiscoveryLimits.WEIGHT_MAX, "");
     ports = checkPorts(ports);
     if (zone != null) {
       checkLocality("zone", zone);
@@ -50,8 +50,8 @@ public record Instance(
       checkLocality("region", region);
     }
     if (version != null) {
-      TextRules.checkPlain("version", version);
-      Limits.between(
+      TextRules.checkPrintable("version", version);
+      Limits.requireBetween(
           "instance.version",
           TextRules.utf8Length(version),
           1,
@@ -116,7 +116,7 @@ public record Instance(
   }
 
   private static List<Port> checkPorts(List<Port> ports) {
-    Limits.between("instance.ports", ports.size(), 0, DiscoveryLimits.PORTS_MAX, "ports");
+    Limits.requireBetween("instance.ports", ports.size(), 0, DiscoveryLimits.PORTS_MAX, "ports");
     Set<String> names = new HashSet<>();
     for (Port port : ports) {
       if (!names.add(port.name())) {

@@ -32,23 +32,23 @@ public record InstanceLimits(int nameLength, int metadataEntries, int metadataBy
     checkName(key.service(), nameLength);
     checkName(key.id(), nameLength);
     TextRules.checkMetadataSize(instance.metadata(), metadataEntries, metadataBytes);
-    requireReadable(key, instance, state);
+    requireReadableByAllMembers(key, instance, state);
   }
 
   /** Fails if the cluster may have a member that could not read the instance. */
-  public static void requireReadable(InstanceKey key, Instance instance, State state) {
+  public static void requireReadableByAllMembers(InstanceKey key, Instance instance, State state) {
     requireBaseline(
         state,
         () -> {
           checkName(key.service(), BASELINE_NAME_LENGTH);
           checkName(key.id(), BASELINE_NAME_LENGTH);
-          Limits.between("instance.port", instance.port(), PORT_MIN, PORT_MAX, "");
+          Limits.requireBetween("instance.port", instance.port(), PORT_MIN, PORT_MAX, "");
           TextRules.checkServiceMetadata(instance.metadata());
         });
   }
 
   /** Fails if the cluster may have a member that could not read the service's name. */
-  public static void requireReadable(String service, State state) {
+  public static void requireReadableByAllMembers(String service, State state) {
     requireBaseline(state, () -> checkName(service, BASELINE_NAME_LENGTH));
   }
 
@@ -65,6 +65,6 @@ public record InstanceLimits(int nameLength, int metadataEntries, int metadataBy
   }
 
   private static void checkName(String name, int lengthMax) {
-    Limits.atMost("instance.name", name.length(), lengthMax, "characters");
+    Limits.requireAtMost("instance.name", name.length(), lengthMax, "characters");
   }
 }

@@ -185,7 +185,8 @@ public record InstanceStatus(
    * Records a component's health. If the health is the same, the status stays unchanged, except
    * that the first result replaces {@link #NOT_CHECKED}.
    */
-  public InstanceStatus with(String component, Health health, String output, long nowMillis) {
+  public InstanceStatus withComponentHealth(
+      String component, Health health, String output, long nowMillis) {
     if (health(component) == health && (!isUnchecked(component) || output.equals(NOT_CHECKED))) {
       return this;
     }

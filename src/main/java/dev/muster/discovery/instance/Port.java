@@ -31,7 +31,8 @@ public record Port(String name, int number, @Nullable String protocol) {
               + "' is not a valid port name: use 1 to 15 of a-z, 0-9 and inner hyphens, with "
               + "at least one letter");
     }
-    Limits.between("instance.port", number, DiscoveryLimits.PORT_MIN, DiscoveryLimits.PORT_MAX, "");
+    Limits.requireBetween(
+        "instance.port", number, DiscoveryLimits.PORT_MIN, DiscoveryLimits.PORT_MAX, "");
     if (protocol != null && !PROTOCOL.matcher(protocol).matches()) {
       throw new InvalidInstanceException(
           "ports",

@@ -121,8 +121,8 @@ public final class StoredInstance {
   }
 
   /** Returns the payload that another protocol's client registered, if any. */
-  public static @Nullable String original(Bytes stored) {
-    return originalOffset(stored) < 0 ? null : textOrNull(JSON.read(stored).original);
+  public static @Nullable String originalPayload(Bytes stored) {
+    return payloadOffset(stored) < 0 ? null : textOrNull(JSON.read(stored).original);
   }
 
   /** Tests for checks without parsing. Every node sees every registration, and most have none. */
@@ -144,9 +144,9 @@ public final class StoredInstance {
    * Returns the instance as lists show it. That excludes the original payload and the checks, which
    * are long and may have credentials in their headers.
    */
-  public static Bytes asListed(Bytes stored) {
+  public static Bytes withoutChecksAndPayload(Bytes stored) {
     int checks = checksOffset(stored);
-    int comma = checks < 0 ? originalOffset(stored) : checks - 1;
+    int comma = checks < 0 ? payloadOffset(stored) : checks - 1;
     if (comma < 0) {
       return stored;
     }
@@ -171,7 +171,7 @@ public final class StoredInstance {
   }
 
   /** Returns the offset of the comma before the payload, or -1. No other last field is a string. */
-  private static int originalOffset(Bytes stored) {
+  private static int payloadOffset(Bytes stored) {
     byte[] array = stored.array();
     return array.length > 2 && array[array.length - 2] == '"'
         ? new String(array, StandardCharsets.ISO_8859_1).lastIndexOf(ORIGINAL_START)

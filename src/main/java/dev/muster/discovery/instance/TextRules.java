@@ -28,7 +28,7 @@ public final class TextRules {
   /**
    * Returns the text, or throws {@link InvalidInstanceException} if it has unprintable characters.
    */
-  public static String checkPlain(String field, String text) {
+  public static String checkPrintable(String field, String text) {
     PlainText.firstInvalidIndex(text)
         .ifPresent(
             fault -> {
@@ -43,11 +43,11 @@ public final class TextRules {
 
   /** Validates tags and sorts them, so that a different order is not a change. */
   static SortedSet<String> checkTags(Collection<String> tags) {
-    Limits.between("instance.tags", tags.size(), 0, TAGS_MAX, "tags");
+    Limits.requireBetween("instance.tags", tags.size(), 0, TAGS_MAX, "tags");
     int index = 0;
     for (String tag : tags) {
-      checkPlain("tags[" + index + "]", tag);
-      Limits.between("instance.tag", utf8Length(tag), 1, TAG_BYTES_MAX, "bytes");
+      checkPrintable("tags[" + index + "]", tag);
+      Limits.requireBetween("instance.tag", utf8Length(tag), 1, TAG_BYTES_MAX, "bytes");
       index++;
     }
     return Collections.unmodifiableSortedSet(new TreeSet<>(tags));
@@ -58,33 +58,34 @@ public final class TextRules {
     checkMetadataSize(metadata, INSTANCE_METADATA_MAX, INSTANCE_METADATA_BYTES_MAX);
     metadata.forEach(
         (key, value) -> {
-          Limits.between(
+          Limits.requireBetween(
               "instance.metadata.key", key.length(), 1, INSTANCE_METADATA_BYTES_MAX, "bytes");
-          checkPlain("metadata", key);
-          checkPlain(
+          checkPrintable("metadata", key);
+          checkPrintable(
               "metadata." + key, value.replace('\t', ' ').replace('\n', ' ').replace('\r', ' '));
         });
     return Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
   }
 
   static void checkMetadataSize(Map<String, String> metadata, int entriesMax, int bytesMax) {
-    Limits.between("instance.metadata", metadata.size(), 0, entriesMax, "entries");
+    Limits.requireBetween("instance.metadata", metadata.size(), 0, entriesMax, "entries");
     long bytes = 0;
     for (Map.Entry<String, String> entry : metadata.entrySet()) {
       bytes += utf8Length(entry.getKey()) + utf8Length(entry.getValue());
     }
-    Limits.between("instance.metadata.bytes", bytes, 0, bytesMax, "bytes");
+    Limits.requireBetween("instance.metadata.bytes", bytes, 0, bytesMax, "bytes");
   }
 
   public static SortedMap<String, String> checkServiceMetadata(Map<String, String> metadata) {
     checkMetadataSize(metadata, METADATA_MAX, METADATA_BYTES_MAX);
     for (Map.Entry<String, String> entry : metadata.entrySet()) {
-      checkPlain("metadata", entry.getKey());
-      checkPlain("metadata." + entry.getKey(), entry.getValue());
+      checkPrintable("metadata", entry.getKey());
+      checkPrintable("metadata." + entry.getKey(), entry.getValue());
       long keyBytes = utf8Length(entry.getKey());
       long valueBytes = utf8Length(entry.getValue());
-      Limits.between("instance.metadata.key", keyBytes, 1, METADATA_KEY_BYTES_MAX, "bytes");
-      Limits.between("instance.metadata.value", valueBytes, 0, METADATA_VALUE_BYTES_MAX, "bytes");
+      Limits.requireBetween("instance.metadata.key", keyBytes, 1, METADATA_KEY_BYTES_MAX, "bytes");
+      Limits.requireBetween(
+          "instance.metadata.value", valueBytes, 0, METADATA_VALUE_BYTES_MAX, "bytes");
     }
     return Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
   }

@@ -26,7 +26,7 @@ sealed interface FailureDomain {
   InstanceStatus.ProtectionScope scope();
 
   /** Returns the changes that store the protection and create its parent node. */
-  List<Change> protect(Protection protection);
+  List<Change> changesToStore(Protection protection);
 
   /**
    * The conditions under which a domain is protected.
@@ -34,16 +34,20 @@ sealed interface FailureDomain {
    * @param instancesMin the minimum number of serving instances before the failure
    * @param servicesMin the minimum number of services with expired instances
    * @param threshold the fraction of the serving instances that the expired ones must exceed
-   * @param millisMax the maximum duration of the protection
+   * @param durationMillisMax the maximum duration of the protection
    */
-  record ProtectionPolicy(int instancesMin, int servicesMin, double threshold, long millisMax) {
-    boolean isTriggered(int lost, int services, int total) {
-      return total >= instancesMin && services >= servicesMin && lost > threshold * total;
+  record ProtectionPolicy(
+      int instancesMin, int servicesMin, double threshold, long durationMillisMax) {
+    boolean isMassFailure(int expiredInstances, int affectedServices, int servingBefore) {
+      return servingBefore >= instancesMin
+          && affectedServices >= servicesMin
+          && expiredInstances > threshold * servingBefore;
     }
 
     /** Returns whether any total could meet the conditions. If not, counting is unnecessary. */
-    boolean mayTrigger(int lost, int services) {
-      return isTriggered(lost, services, Math.max(lost, instancesMin));
+    boolean couldBeMassFailure(int expiredInstances, int affectedServices) {
+      return isMassFailure(
+          expiredInstances, affectedServices, Math.max(expiredInstances, instancesMin));
     }
   }
 
@@ -94,7 +98,7 @@ sealed interface FailureDomain {
     }
 
     @Override
-    public List<Change> protect(Protection protection) {
+    public List<Change> changesToStore(Protection protection) {
       return List.of(protection.putAt(protectionPath()));
     }
 
@@ -135,7 +139,7 @@ sealed interface FailureDomain {
     }
 
     @Override
-    public List<Change> protect(Protection protection) {
+    public List<Change> changesToStore(Protection protection) {
       return List.of(
           new Change.Ensure(Zones.PROTECTED, NodeLifetime.persistent()),
           protection.putAt(protectionPath()));

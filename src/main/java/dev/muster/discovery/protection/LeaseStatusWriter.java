@@ -66,7 +66,7 @@ final class LeaseStatusWriter {
   private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long nowMillis;
   private boolean writing;
-  private int writesLeft;
+  private int batchesLeftInTick;
 
   /** Creates a writer. Writes complete on other threads, which must use {@code withLock}. */
   LeaseStatusWriter(
@@ -144,12 +144,12 @@ final class LeaseStatusWriter {
   /** Writes queued updates, and drops those that the tree already shows. */
   void write(long termMillis) {
     nowMillis = termMillis;
-    writesLeft = BATCHES_PER_TICK_MAX;
+    batchesLeftInTick = BATCHES_PER_TICK_MAX;
     write();
   }
 
   private void write() {
-    if (writing || writesLeft == 0) {
+    if (writing || batchesLeftInTick == 0) {
       return;
     }
     State state = store.local();
@@ -163,7 +163,7 @@ final class LeaseStatusWriter {
       return;
     }
     writing = true;
-    writesLeft--;
+    batchesLeftInTick--;
     LeaderTerm term = leaderTerm;
     var unused =
         CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new))
@@ -210,7 +210,7 @@ final class LeaseStatusWriter {
         ProtectionScope scope = lease.protectionScope(instance);
         if (node == null
             || !InstanceLifetime.belongsTo(node, lease.session)
-            || isMarked(node, scope)) {
+            || isExpiryStored(node, scope)) {
           continue;
         }
         HealthResult result =
@@ -243,7 +243,7 @@ final class LeaseStatusWriter {
     }
   }
 
-  private static boolean isMarked(Node node, @Nullable ProtectionScope scope) {
+  private static boolean isExpiryStored(Node node, @Nullable ProtectionScope scope) {
     return InstanceStatus.health(node) == Health.CRITICAL
         && InstanceStatus.protectedBy(node) == scope
         && InstanceStatus.of(node).isLeaseExpired();

@@ -177,30 +177,31 @@ final class MassFailureProtector {
       FailureDomain domain, DomainFailures failures, State state, long nowMillis) {
     FailureDomain.ProtectionPolicy policy = domain.policy(state);
     int services = failures.countServices(policy.servicesMin());
-    if (!policy.mayTrigger(failures.recent().size(), services)
+    if (!policy.couldBeMassFailure(failures.recent().size(), services)
         || !failures.needsCount(policy, nowMillis)) {
       return null;
     }
     failures.forgetReplaced(state);
-    int lost = failures.recent().size();
+    int expired = failures.recent().size();
     int total = domain.count(state, zoneCounter).serving() + countNotServing(failures, state);
     failures.recordCount(total, nowMillis);
-    if (!policy.isTriggered(lost, failures.countServices(policy.servicesMin()), total)) {
+    if (!policy.isMassFailure(expired, failures.countServices(policy.servicesMin()), total)) {
       return null;
     }
     LOG.warnf(
         "%s is protected: %d of %d serving instances missed their heartbeats "
             + "(threshold %s). Serving the last known healthy instances",
-        domain, lost, total, policy.threshold());
+        domain, expired, total, policy.threshold());
     long now = clockMillis.getAsLong();
-    return new Protection(now, lost, total, policy.threshold(), now + policy.millisMax());
+    return new Protection(
+        now, expired, total, policy.threshold(), now + policy.durationMillisMax());
   }
 
   /** Counts the failed instances that the tree no longer shows as serving. */
   private static int countNotServing(DomainFailures failures, State state) {
     int count = 0;
-    for (Path lost : failures.recent()) {
-      Node node = state.tree().find(lost);
+    for (Path expired : failures.recent()) {
+      Node node = state.tree().find(expired);
       count += node != null && InstanceStatus.receivesTraffic(node, Health.WARNING) ? 0 : 1;
     }
     return count;
@@ -288,7 +289,7 @@ final class MassFailureProtector {
             : protection;
     failures.update(current);
     if (!current.equals(stored)) {
-      submit(domain.protect(current), failures, nowMillis);
+      submit(domain.changesToStore(current), failures, nowMillis);
     }
   }
 
@@ -310,7 +311,7 @@ final class MassFailureProtector {
       if (failures != null
           && protection != null
           && !failures.observeStored(storedProtection(domain, state) != null)) {
-        changes.addAll(domain.protect(protection));
+        changes.addAll(domain.changesToStore(protection));
         failures.onWriteSubmitted(nowMillis);
       }
     }

@@ -27,7 +27,7 @@ public record Admission(Guard guard, PSortedMap<String, String> attributes) {
    * @throws dev.muster.store.core.LimitExceededException if it has reached its service limit
    */
   public static Admission admit(InstanceKey key, Instance instance, State state) {
-    InstanceLimits.requireReadable(key, instance, state);
+    InstanceLimits.requireReadableByAllMembers(key, instance, state);
     Node node = state.tree().find(key.path());
     String maintenance = HostMaintenance.maintenanceReason(state, instance.address());
     Guard guard = HostMaintenance.unchangedGuard(state, instance.address());

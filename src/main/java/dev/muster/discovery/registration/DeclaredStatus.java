@@ -12,7 +12,7 @@ public record DeclaredStatus(Health health, String reason, boolean draining) {
   InstanceStatus applyTo(InstanceStatus status, long nowMillis) {
     InstanceStatus changed =
         status
-            .with(InstanceStatus.HEARTBEAT, health, reason, nowMillis)
+            .withComponentHealth(InstanceStatus.HEARTBEAT, health, reason, nowMillis)
             .withDraining(
                 draining
                     ? Objects.requireNonNullElse(status.drainingSinceMillis(), nowMillis)

@@ -68,8 +68,9 @@ public final class HostMaintenance {
    */
   public CompletableFuture<MaintenanceChanged> begin(String address, String reason) {
     Path path = path(address);
-    TextRules.checkPlain("reason", reason);
-    Limits.between("host.reason", TextRules.utf8Length(reason), 1, MAINTENANCE_BYTES_MAX, "bytes");
+    TextRules.checkPrintable("reason", reason);
+    Limits.requireBetween(
+        "host.reason", TextRules.utf8Length(reason), 1, MAINTENANCE_BYTES_MAX, "bytes");
     List<Change> changes =
         List.of(
             new Change.Ensure(ALL, NodeLifetime.persistent()),
@@ -133,7 +134,7 @@ public final class HostMaintenance {
                     instance ->
                         statusWriter.update(
                             instance.key,
-                            instance.created,
+                            instance.createdRevision,
                             List.of(guard),
                             status ->
                                 status.withMaintenance(
@@ -143,7 +144,8 @@ public final class HostMaintenance {
   }
 
   /** An affected instance, with the maintenance reason of its other (agent or advertised) host. */
-  private record HostedInstance(InstanceKey key, long created, @Nullable String otherReason) {}
+  private record HostedInstance(
+      InstanceKey key, long createdRevision, @Nullable String otherReason) {}
 
   private static List<HostedInstance> findInstances(
       String host, boolean onlyInMaintenance, State state) {

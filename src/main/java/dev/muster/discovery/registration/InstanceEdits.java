@@ -45,7 +45,7 @@ public final class InstanceEdits {
           DiscoveryErrors.unknownInstance(key));
     }
     Instance changed = change.apply(StoredInstance.decode(node.data()));
-    InstanceLimits.requireReadable(key, changed, store.local());
+    InstanceLimits.requireReadableByAllMembers(key, changed, store.local());
     return submit(
         store,
         key,

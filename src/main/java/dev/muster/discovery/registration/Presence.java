@@ -17,14 +17,15 @@ public sealed interface Presence {
     public static final Lease DEFAULT = new Lease(DiscoveryLimits.TTL_MILLIS_DEFAULT);
 
     public Lease {
-      Limits.between(
+      Limits.requireBetween(
           "instance.ttl",
           ttlMillis,
           DiscoveryLimits.TTL_MILLIS_MIN,
           DiscoveryLimits.TTL_MILLIS_MAX,
           "ms");
       if (graceMillis != null) {
-        Limits.between("instance.grace", graceMillis, 0, DiscoveryLimits.GRACE_MILLIS_MAX, "ms");
+        Limits.requireBetween(
+            "instance.grace", graceMillis, 0, DiscoveryLimits.GRACE_MILLIS_MAX, "ms");
       }
     }
 

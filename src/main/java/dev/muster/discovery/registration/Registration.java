@@ -114,7 +114,7 @@ public record Registration(
         new Presence.Lease(
             DiscoveryLimits.TTL_MILLIS_DEFAULT, grace.isPresent() ? grace.getAsLong() : null);
     return new Registration(instance, CheckJson.readStored(stored), presence)
-        .encode(StoredInstance.original(stored));
+        .encode(StoredInstance.originalPayload(stored));
   }
 
   /** Returns whether registering can change the status even if the stored data stays the same. */
@@ -140,21 +140,24 @@ public record Registration(
     } else if (agent == null) {
       // This is probably a new process, which has not reported its health yet.
       status =
-          status.with(InstanceStatus.HEARTBEAT, Health.PASSING, "registration changed", nowMillis);
+          status.withComponentHealth(
+              InstanceStatus.HEARTBEAT, Health.PASSING, "registration changed", nowMillis);
     } else {
       if (before == null
           || !InstanceLifetime.hasOwnLease(before)
           || !(presence instanceof Presence.Lease)) {
         status =
-            status.with(
+            status.withComponentHealth(
                 InstanceStatus.HEARTBEAT, agent.reported(), InstanceStatus.NOT_CHECKED, nowMillis);
       } else if (status.isLeaseExpired() && status.protectedBy() == null) {
         // Registering renews the lease, but only a heartbeat restores the health.
-        status = status.with(InstanceStatus.HEARTBEAT, Health.CRITICAL, "lease expired", nowMillis);
+        status =
+            status.withComponentHealth(
+                InstanceStatus.HEARTBEAT, Health.CRITICAL, "lease expired", nowMillis);
       }
       status =
           status
-              .with(
+              .withComponentHealth(
                   InstanceStatus.LEASE, Health.PASSING, StatusWording.HEARTBEATS_RESUMED, nowMillis)
               .withProtection(null);
     }
@@ -164,7 +167,7 @@ public record Registration(
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(null);
-    return AgentOptions.store(
+    return AgentOptions.writeTo(
         agent, safeguards.writeTo(status.withMaintenance(maintenance).writeTo(base)));
   }
 
@@ -174,7 +177,7 @@ public record Registration(
    */
   List<Guard> guards(InstanceKey key, @Nullable Node before, State state) {
     if (!state.settings().has(Feature.EXTENDED_CATALOG)
-        && checks.stream().anyMatch(CheckSpec::isExtended)) {
+        && checks.stream().anyMatch(CheckSpec::requiresExtendedCatalog)) {
       throw new InvalidInstanceException(
           "checks",
           "a request body, PUT, PATCH, DELETE or a timeout above the interval needs all members of the cluster to be upgraded");
@@ -220,14 +223,14 @@ public record Registration(
       String component = InstanceStatus.CHECK + check.settings().id();
       if (!before.components().containsKey(component)) {
         status =
-            status.with(
+            status.withComponentHealth(
                 component, check.settings().initial(), InstanceStatus.NOT_CHECKED, nowMillis);
       }
     }
-    return status.retainComponents(this::hasSource, nowMillis);
+    return status.retainComponents(this::isConfiguredComponent, nowMillis);
   }
 
-  private boolean hasSource(String component) {
+  private boolean isConfiguredComponent(String component) {
     return !component.startsWith(InstanceStatus.CHECK)
         || checks.stream()
             .anyMatch(check -> component.equals(InstanceStatus.CHECK + check.settings().id()));

@@ -118,7 +118,7 @@ public final class PropertyText {
 
     /** Adds this subtree to a mapping, under one name or under several dotted names. */
     private void addTo(Map<String, Value.Member> members, String name) {
-      boolean isNested = value == null && isElement();
+      boolean isNested = value == null && isSingleValue();
       if (value != null || isNested) {
         Value element = element();
         members.put(name, new Value.Member(element.span(), element));
@@ -132,7 +132,7 @@ public final class PropertyText {
     private boolean isSequence() {
       for (int i = 0; i < children.size(); i++) {
         Branch element = children.get("[" + i + "]");
-        if (element == null || !element.isElement()) {
+        if (element == null || !element.isSingleValue()) {
           return false;
         }
       }
@@ -140,7 +140,7 @@ public final class PropertyText {
     }
 
     /** Returns whether this subtree can be written as one value, without dotted names. */
-    private boolean isElement() {
+    private boolean isSingleValue() {
       if (value != null) {
         return children.isEmpty();
       }

@@ -132,7 +132,7 @@ public final class SingleProperty {
             && get(document, key).filter(old -> old.value().equals(newValue.text())).isPresent()) {
           return document.text();
         }
-        Span container = container(document.root(), path.steps());
+        Span container = innermostContainerSpan(document.root(), path.steps());
         editor.replace(path.last(), newValue, container);
         return editor.result(with(document.root(), path.steps(), newValue));
       }
@@ -201,7 +201,7 @@ public final class SingleProperty {
         && (first.contains(".") || first.contains("[") || first.contains("]"));
   }
 
-  private static Span container(Value root, List<Object> steps) {
+  private static Span innermostContainerSpan(Value root, List<Object> steps) {
     Value value = root;
     Span narrowest = root.span();
     for (Object step : steps) {

@@ -42,9 +42,9 @@ final class HoconReferences {
   private static final char CLOSE = '\uFFFF';
   private static final Pattern MARK = Pattern.compile(OPEN + "(\\d+)" + CLOSE);
 
-  private static final String TEXT_ONLY =
+  private static final String CONCATENATION_ERROR =
       "A substitution from another item cannot be concatenated with an object or a list.";
-  private static final String OVERRIDING =
+  private static final String MULTIPLE_OVERRIDES_ERROR =
       "A value can be overridden by only one optional substitution from another item.";
 
   /** The substitution behind a marker. A required substitution has no default. */
@@ -95,7 +95,7 @@ final class HoconReferences {
       for (Reference reference : entry.getValue().references()) {
         // The default was computed without optional substitutions, so it must not depend on any.
         if (!reference.path().equals(ownPath) && isOptional(resolved, reference)) {
-          throw error(entry.getValue().line(), OVERRIDING);
+          throw error(entry.getValue().line(), MULTIPLE_OVERRIDES_ERROR);
         }
       }
     }
@@ -124,7 +124,7 @@ final class HoconReferences {
       leaves
           .values()
           .forEach(this::requireExpressible); // Reports the error with its line, if possible.
-      throw String.valueOf(e.getMessage()).indexOf(OPEN) < 0 ? e : error(0, TEXT_ONLY);
+      throw String.valueOf(e.getMessage()).indexOf(OPEN) < 0 ? e : error(0, CONCATENATION_ERROR);
     }
   }
 
@@ -167,7 +167,7 @@ final class HoconReferences {
       boolean container = definition.object() || definition.list();
       boolean merged = definitions.size() > 1 && objects;
       if ((container || merged) && definition.references().stream().anyMatch(this::isUndefined)) {
-        throw error(leaf.line(), TEXT_ONLY);
+        throw error(leaf.line(), CONCATENATION_ERROR);
       }
     }
   }
@@ -191,7 +191,7 @@ final class HoconReferences {
                 .flatMap(definition -> definition.references().stream())
                 .anyMatch(reference -> reference.optional() && isUndefined(reference));
     if (several) {
-      throw error(leaf.line(), OVERRIDING);
+      throw error(leaf.line(), MULTIPLE_OVERRIDES_ERROR);
     }
     return last.references().get(0);
   }
@@ -202,7 +202,7 @@ final class HoconReferences {
       return "";
     }
     if (lower instanceof ConfigObject || lower instanceof ConfigList) {
-      throw error(line, TEXT_ONLY);
+      throw error(line, CONCATENATION_ERROR);
     }
     String value = lower.unwrapped().toString();
     String literal = MARK.matcher(value).replaceAll("");

@@ -12,7 +12,7 @@ final class ParseLimit {
   /** Shorter texts never wait, because event loops parse them. */
   private static final int EXEMPT_CHARS = 32 << 10;
 
-  private static final Semaphore CHARS = new Semaphore(Heap.PARSING_CHARS, true);
+  private static final Semaphore CHAR_PERMITS = new Semaphore(Heap.PARSING_CHARS, true);
 
   private ParseLimit() {}
 
@@ -22,11 +22,11 @@ final class ParseLimit {
       return parse.get();
     }
     int permits = Math.min(length, Heap.PARSING_CHARS);
-    CHARS.acquireUninterruptibly(permits);
+    CHAR_PERMITS.acquireUninterruptibly(permits);
     try {
       return parse.get();
     } finally {
-      CHARS.release(permits);
+      CHAR_PERMITS.release(permits);
     }
   }
 }

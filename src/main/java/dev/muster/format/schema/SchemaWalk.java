@@ -17,7 +17,7 @@ import java.util.Set;
  */
 final class SchemaWalk {
   /** Keywords that map user-defined names to schemas. */
-  private static final Set<String> NAMED =
+  private static final Set<String> SCHEMA_MAP_KEYWORDS =
       Set.of(
           "properties",
           "patternProperties",
@@ -27,7 +27,7 @@ final class SchemaWalk {
           "dependencies");
 
   /** Keywords that hold data, not schemas. */
-  private static final Set<String> DATA = Set.of("const", "enum", "default", "examples");
+  private static final Set<String> DATA_KEYWORDS = Set.of("const", "enum", "default", "examples");
 
   private final JsonNode root;
   private final Set<String> ids = new HashSet<>();
@@ -54,9 +54,9 @@ final class SchemaWalk {
       JsonNode value = member.getValue();
       if (value.isTextual()) {
         visitString(keyword, value.asText());
-      } else if (NAMED.contains(keyword)) {
+      } else if (SCHEMA_MAP_KEYWORDS.contains(keyword)) {
         value.properties().forEach(named -> visitNamed(keyword, named));
-      } else if (!DATA.contains(keyword)) {
+      } else if (!DATA_KEYWORDS.contains(keyword)) {
         visit(value);
       }
     }

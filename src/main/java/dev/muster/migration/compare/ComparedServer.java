@@ -133,7 +133,7 @@ public record ComparedServer(
     request.uri(url).header("User-Agent", "muster-compare").header("Accept", "application/json");
     try {
       headers.apply(url).forEach(request::setHeader);
-    } catch (IllegalArgumentException quotesTheValue) {
+    } catch (IllegalArgumentException mayContainCredentials) {
       throw new ReadException(name + " has credentials that are not one line of ASCII.", true);
     }
     var body = new ByteArrayOutputStream();
@@ -222,7 +222,7 @@ public record ComparedServer(
           throw failure("an unexpected response");
         }
         return json;
-      } catch (IOException quotesTheBody) {
+      } catch (IOException mayContainSecrets) {
         throw failure("invalid JSON");
       }
     }

@@ -50,10 +50,10 @@ record SpringClient(String requested, String platform) {
 
     /** Binds a YAML list or a comma-separated value. */
     List<String> list(String key) {
-      String wanted = relaxed(key);
+      String wanted = relaxedName(key);
       return values.entrySet().stream()
           .filter(each -> each.getKey().regionMatches(true, 0, "spring.", 0, 7))
-          .filter(each -> root(each.getKey()).equals(wanted))
+          .filter(each -> bindingName(each.getKey()).equals(wanted))
           .flatMap(each -> split(each.getValue().asText()))
           .toList();
     }
@@ -91,8 +91,8 @@ record SpringClient(String requested, String platform) {
       source.values.forEach(
           (key, value) ->
               properties.putIfAbsent(
-                  key, new Property(value, source.name, bound.contains(root(key)))));
-      source.values.keySet().forEach(key -> bound.add(root(key)));
+                  key, new Property(value, source.name, bound.contains(bindingName(key)))));
+      source.values.keySet().forEach(key -> bound.add(bindingName(key)));
     }
     properties.keySet().removeIf(key -> key.startsWith(ACTIVATE));
     return properties;
@@ -145,7 +145,7 @@ record SpringClient(String requested, String platform) {
   private boolean isActive(Source source, List<String> profiles) {
     List<String> expressions = source.list(ACTIVATE + "on-profile");
     return source.list(ACTIVATE + "on-cloud-platform").stream()
-            .allMatch(each -> relaxed(each).equals(relaxed(platform)))
+            .allMatch(each -> relaxedName(each).equals(relaxedName(platform)))
         && (expressions.isEmpty()
             || expressions.stream()
                 .map(each -> TOKEN.matcher(each).results().map(MatchResult::group).toList())
@@ -176,11 +176,11 @@ record SpringClient(String requested, String platform) {
   }
 
   /** Returns the name that Spring binds. For a list element, that is the name of the list. */
-  private static String root(String key) {
-    return relaxed(INDEX.matcher(key).replaceFirst(""));
+  private static String bindingName(String key) {
+    return relaxedName(INDEX.matcher(key).replaceFirst(""));
   }
 
-  private static String relaxed(String key) {
+  private static String relaxedName(String key) {
     return key.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
   }
 }

@@ -45,7 +45,7 @@ final class TransactionLogFile {
         }
         byte[] body = in.readNBytes(length);
         int terminator = in.read();
-        if (terminator <= 0 && onlyZerosRemain(in) && !endsEarlier(body, checksum)) {
+        if (terminator <= 0 && onlyZerosRemain(in) && !containsCompleteRecord(body, checksum)) {
           if (checksum != 0 || length != 0) {
             warnings.accept(
                 "Skipped the incomplete last record of %s at byte %d.".formatted(file, offset));
@@ -79,7 +79,7 @@ final class TransactionLogFile {
    * Returns whether a complete record ends inside the body. That reveals a corrupt length, which
    * would make all later records look like one incomplete record.
    */
-  private static boolean endsEarlier(byte[] body, long checksum) {
+  private static boolean containsCompleteRecord(byte[] body, long checksum) {
     var prefix = new Adler32();
     for (byte next : body) {
       if (next == TERMINATOR && prefix.getValue() == checksum) {

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 @Singleton
 public class ApolloAdapter extends HttpAdapter {
   private static final String NAMESPACE = "{app}/{cluster}/{namespace}";
-  private static final String META = "services/config";
+  private static final String META_SERVICE_PATH = "services/config";
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(60);
 
   private final ApolloConfig config;
@@ -58,16 +58,16 @@ public class ApolloAdapter extends HttpAdapter {
         .get(
             "configfiles/" + NAMESPACE,
             Action.READ,
-            file(release -> text(Format.TEXT, release.asProperties())))
+            configFileHandler(release -> text(Format.TEXT, release.asProperties())))
         .get(
             "configfiles/json/" + NAMESPACE,
             Action.READ,
-            file(release -> json(release.configurations())))
-        .get("configfiles/raw/" + NAMESPACE, Action.READ, file(ApolloAdapter::raw))
-        .get("notifications/v2", Action.READ, this::notifications)
-        .get("notifications", Action.READ, this::notification)
+            configFileHandler(release -> json(release.configurations())))
+        .get("configfiles/raw/" + NAMESPACE, Action.READ, configFileHandler(ApolloAdapter::raw))
+        .get("notifications/v2", Action.READ, this::notificationsV2)
+        .get("notifications", Action.READ, this::notificationsV1)
         // Clients do not sign this request.
-        .unauthenticated(HttpMethod.GET, META, Action.BROWSE, this::services);
+        .unauthenticated(HttpMethod.GET, META_SERVICE_PATH, Action.BROWSE, this::services);
   }
 
   @Override
@@ -83,7 +83,7 @@ public class ApolloAdapter extends HttpAdapter {
     }
     RequestSignature signature = RequestSignature.parse(exchange, System.currentTimeMillis());
     return keys.authenticate(
-        new ItemKey(exchange.namespace(), ApolloNames.accessKeys(signature.app())),
+        new ItemKey(exchange.namespace(), ApolloNames.accessKeysItem(signature.app())),
         signature::isSignedWith);
   }
 
@@ -102,7 +102,7 @@ public class ApolloAdapter extends HttpAdapter {
                         scope.app(),
                         "cluster",
                         scope
-                            .clusterOf(release.top().name(), namespace)
+                            .clusterOf(release.winningItem().name(), namespace)
                             .orElse(exchange.path("cluster")),
                         "namespaceName",
                         namespace,
@@ -112,14 +112,14 @@ public class ApolloAdapter extends HttpAdapter {
                         release.key())));
   }
 
-  private Routes.Handler file(Function<ApolloRelease, HttpResult> encoder) {
+  private Routes.Handler configFileHandler(Function<ApolloRelease, HttpResult> encoder) {
     return exchange -> read(exchange, scope(exchange), encoder);
   }
 
   private Uni<HttpResult> read(
       Exchange exchange, AppScope scope, Function<ApolloRelease, HttpResult> encoder) {
     String namespace = exchange.path("namespace");
-    long seen =
+    long minRevision =
         Math.max(
             ApolloRelease.versionOf(exchange.parameter("releaseKey", "")),
             Notifications.notifiedRevision(exchange));
@@ -128,7 +128,7 @@ public class ApolloAdapter extends HttpAdapter {
             exchange.call(),
             exchange.namespace(),
             scope.locate(namespace),
-            ReadOptions.LOCAL.atLeast(seen),
+            ReadOptions.LOCAL.atLeast(minRevision),
             !exchange.isHead())
         .flatMap(
             result -> {
@@ -143,12 +143,12 @@ public class ApolloAdapter extends HttpAdapter {
             });
   }
 
-  private Uni<HttpResult> notifications(Exchange exchange) {
+  private Uni<HttpResult> notificationsV2(Exchange exchange) {
     return poll(exchange, Notifications.decode(exchange), Notifications::encode);
   }
 
   /** The first version of the long poll, which watches one namespace. */
-  private Uni<HttpResult> notification(Exchange exchange) {
+  private Uni<HttpResult> notificationsV1(Exchange exchange) {
     return poll(
         exchange,
         Map.of(
@@ -182,7 +182,7 @@ public class ApolloAdapter extends HttpAdapter {
                 () -> Stream.of(HttpCalls.origin(context) + HttpCalls.originalPath(context)));
     return exchange.constant(
         json(
-            urls.map(url -> url.substring(0, url.lastIndexOf(META)))
+            urls.map(url -> url.substring(0, url.lastIndexOf(META_SERVICE_PATH)))
                 .map(
                     url ->
                         Map.of(
@@ -203,7 +203,7 @@ public class ApolloAdapter extends HttpAdapter {
     return text(
         release.isProperties()
             ? Format.TEXT
-            : Format.ofName(release.top().name()).orElse(Format.TEXT),
+            : Format.ofName(release.winningItem().name()).orElse(Format.TEXT),
         release.asRaw());
   }
 

@@ -38,12 +38,12 @@ record ApolloRelease(List<SelectedItem> items, long version) {
     return key.endsWith("." + fingerprint());
   }
 
-  SelectedItem top() {
+  SelectedItem winningItem() {
     return items.get(items.size() - 1);
   }
 
   boolean isProperties() {
-    return top().name().endsWith(ApolloNames.PROPERTIES);
+    return winningItem().name().endsWith(ApolloNames.PROPERTIES);
   }
 
   /**
@@ -51,7 +51,7 @@ record ApolloRelease(List<SelectedItem> items, long version) {
    */
   Map<String, String> configurations() {
     if (!isProperties()) {
-      return Map.of("content", text(top()));
+      return Map.of("content", text(winningItem()));
     }
     Map<String, String> merged = new LinkedHashMap<>();
     for (SelectedItem item : items) {
@@ -73,7 +73,7 @@ record ApolloRelease(List<SelectedItem> items, long version) {
   }
 
   String asRaw() {
-    return isProperties() ? asProperties() : text(top());
+    return isProperties() ? asProperties() : text(winningItem());
   }
 
   /** Includes the names, because items that were published together share a revision. */

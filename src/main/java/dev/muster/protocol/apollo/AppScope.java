@@ -46,7 +46,7 @@ record AppScope(String app, List<String> clusters) {
     Fallback own = new Fallback(names.stream().map(name -> app + "/" + name).toList(), null, true);
     return file.equalsIgnoreCase(ApolloNames.file("application"))
         ? List.of(own)
-        : List.of(new Fallback(names, ApolloNames.owner(file), true), own);
+        : List.of(new Fallback(names, ApolloNames.ownerItem(file), true), own);
   }
 
   /** Returns the cluster that an item belongs to, unless it is another application's. */

@@ -60,7 +60,7 @@ public final class ConsulJson {
       T value = json.length == 0 ? null : MAPPER.readValue(json, type);
       return value == null ? MAPPER.readValue(EMPTY_OBJECT, type) : value;
     } catch (IOException malformed) {
-      MusterException cause = Json.problem(malformed);
+      MusterException cause = Json.decodingError(malformed);
       throw new MusterException(cause.code(), "Request decode failed: " + cause.detail());
     }
   }

@@ -36,7 +36,9 @@ public record ConsulQuery(
     Duration staleMax = GoDuration.parse("max_stale", exchange.parameter("max_stale", "0"));
     return new ConsulQuery(
         replica,
-        stale && (staleMax.isZero() || replica.contact().lost().compareTo(staleMax) <= 0),
+        stale
+            && (staleMax.isZero()
+                || replica.leaderContact().timeWithoutLeader().compareTo(staleMax) <= 0),
         exchange.has("consistent"),
         index < 0 ? Long.MAX_VALUE : index,
         wait.isZero() || wait.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : wait);
@@ -60,8 +62,8 @@ public record ConsulQuery(
       HttpResult result, long version, ReplicaStatus.LeaderContact leader) {
     return result
         .withHeader("X-Consul-Index", Long.toString(Math.max(1, version)))
-        .withHeader("X-Consul-KnownLeader", Boolean.toString(leader.known()))
-        .withHeader("X-Consul-LastContact", Long.toString(leader.lost().toMillis()));
+        .withHeader("X-Consul-KnownLeader", Boolean.toString(leader.hasLeader()))
+        .withHeader("X-Consul-LastContact", Long.toString(leader.timeWithoutLeader().toMillis()));
   }
 
   /**
@@ -87,8 +89,8 @@ public record ConsulQuery(
    * also applies to a query that has only waited on local data.
    */
   private ReplicaStatus.LeaderContact leaderContact() {
-    ReplicaStatus.LeaderContact leader = replica.contact();
-    if (!stale && !leader.known()) {
+    ReplicaStatus.LeaderContact leader = replica.leaderContact();
+    if (!stale && !leader.hasLeader()) {
       throw new MusterException(ErrorCode.UNAVAILABLE, "No cluster leader");
     }
     return leader;

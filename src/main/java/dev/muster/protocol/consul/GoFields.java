@@ -59,7 +59,7 @@ public final class GoFields {
     return health;
   }
 
-  public static boolean bool(String parameter, String text) {
+  public static boolean parseBoolean(String parameter, String text) {
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "1", "t", "true" -> true;
       case "0", "f", "false" -> false;

@@ -42,7 +42,7 @@ final class ConsulZone implements AuthoritativeZone {
   private final EndpointCache<Target> targets = new EndpointCache<>();
 
   /** Builds the records that both domains have in common. */
-  private final MusterZone common;
+  private final MusterZone musterZone;
 
   private final Name datacenter;
   private final AddressNames addressNames;
@@ -64,7 +64,7 @@ final class ConsulZone implements AuthoritativeZone {
     this.settings = settings;
     this.consul = consul;
     this.random = random;
-    this.common = new MusterZone(settings.withDomain(consul.domain()), random);
+    this.musterZone = new MusterZone(settings.withDomain(consul.domain()), random);
     this.datacenter =
         Objects.requireNonNullElse(
             DnsEndpoint.parseName(consul.datacenter(), consul.domain()), consul.domain());
@@ -79,7 +79,7 @@ final class ConsulZone implements AuthoritativeZone {
 
   @Override
   public Record soaRecord(Snapshot snapshot) {
-    return common.soaRecord(snapshot);
+    return musterZone.soaRecord(snapshot);
   }
 
   @Override
@@ -93,7 +93,7 @@ final class ConsulZone implements AuthoritativeZone {
   @Override
   public LookupResult find(Snapshot snapshot, Name name, int type) {
     if (name.equals(domain()) || QueryName.labels(name, domain()).equals(List.of("ns"))) {
-      return common.find(snapshot, name, type);
+      return musterZone.find(snapshot, name, type);
     }
     ConsulName query = parse(name);
     if (query == null) {
@@ -108,7 +108,9 @@ final class ConsulZone implements AuthoritativeZone {
       case NODE -> node(snapshot, query.subject(), name, type);
       case ADDRESS -> {
         InetAddress address = AddressNames.decode(query.subject());
-        yield address == null ? LookupResult.NO_NAME : common.host(name, address, type);
+        yield address == null
+            ? LookupResult.NO_NAME
+            : musterZone.addressResult(name, address, type);
       }
       default -> service(snapshot, query, name, type);
     };
@@ -126,7 +128,7 @@ final class ConsulZone implements AuthoritativeZone {
     // Consul shuffles the instances evenly, and leaves weights to the client.
     Map<Target, Integer> matching = new LinkedHashMap<>();
     for (ServiceView service : services(snapshot, query)) {
-      for (Target target : targets.of(service, () -> decode(service))) {
+      for (Target target : targets.getOrDecode(service, () -> decodeTargets(service))) {
         if (query.tag().isEmpty() || target.tags.stream().anyMatch(query.tag()::equalsIgnoreCase)) {
           matching.put(target, 1);
         }
@@ -143,7 +145,7 @@ final class ConsulZone implements AuthoritativeZone {
     }
     Map<Record, Integer> addresses = new LinkedHashMap<>();
     for (Target target : matching.keySet()) {
-      common.addressOf(name, target.address).stream()
+      musterZone.addressRecord(name, target.address).stream()
           .filter(record -> type == Type.ANY || record.getType() == type)
           .forEach(record -> addresses.put(record, 1));
     }
@@ -153,7 +155,7 @@ final class ConsulZone implements AuthoritativeZone {
     matching.keySet().removeIf(target -> target.address != null);
     return matching.isEmpty()
         ? LookupResult.NO_DATA
-        : common.alias(name, WeightedSample.of(matching, 1, random).get(0).host);
+        : musterZone.cnameResult(name, WeightedSample.of(matching, 1, random).get(0).host);
   }
 
   private LookupResult srv(List<Target> sampled, Name name) {
@@ -170,13 +172,13 @@ final class ConsulZone implements AuthoritativeZone {
                 target.weight,
                 target.port,
                 target.host));
-        additional.addAll(common.addressOf(target.host, target.address));
+        additional.addAll(musterZone.addressRecord(target.host, target.address));
       }
     }
     return new LookupResult(Rcode.NOERROR, List.copyOf(answers), List.copyOf(additional));
   }
 
-  private List<Target> decode(ServiceView service) {
+  private List<Target> decodeTargets(ServiceView service) {
     return ServiceEntry.all(service)
         .filter(entry -> entry.health() != Health.CRITICAL)
         .map(this::target)
@@ -221,8 +223,8 @@ final class ConsulZone implements AuthoritativeZone {
     }
     InetAddress address = DnsSettings.parseAddress(entry.nodeAddress());
     return address == null
-        ? common.alias(name, DnsEndpoint.parseName(entry.nodeAddress(), Name.root))
-        : common.host(name, address, type);
+        ? musterZone.cnameResult(name, DnsEndpoint.parseName(entry.nodeAddress(), Name.root))
+        : musterZone.addressResult(name, address, type);
   }
 
   /** Finds a node's record, or else anything that is registered on it. */

@@ -22,7 +22,7 @@ import java.util.function.DoubleSupplier;
  */
 public final class DnsServer implements AutoCloseable {
   /** Attempts to find a random port that is free for both UDP and TCP. */
-  private static final int ATTEMPTS_MAX = 20;
+  private static final int BIND_ATTEMPTS_MAX = 20;
 
   private final DnsSettings settings;
   private final QueryHandler handler;
@@ -60,7 +60,7 @@ public final class DnsServer implements AutoCloseable {
   /** Starts serving, and yields the port. Fails with {@link BindException} if it is in use. */
   public Future<Integer> listen() {
     handler.catchUp();
-    return listen(ATTEMPTS_MAX);
+    return listen(BIND_ATTEMPTS_MAX);
   }
 
   private Future<Integer> listen(int attempts) {
@@ -77,10 +77,10 @@ public final class DnsServer implements AutoCloseable {
                             || !(failure instanceof BindException)) {
                           return Future.failedFuture(failure);
                         }
-                        DatagramSocket other = udp;
+                        DatagramSocket previousUdp = udp;
                         udp = createUdpSocket();
                         tcp = createTcpServer();
-                        return other.close().compose(closed -> listen(attempts - 1));
+                        return previousUdp.close().compose(closed -> listen(attempts - 1));
                       });
             });
   }

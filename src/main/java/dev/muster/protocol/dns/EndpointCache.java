@@ -19,7 +19,7 @@ final class EndpointCache<T> {
           .weigher((String service, Entry<T> entry) -> Math.max(1, entry.endpoints.size()))
           .build();
 
-  List<T> of(ServiceView service, Supplier<List<T>> decode) {
+  List<T> getOrDecode(ServiceView service, Supplier<List<T>> decode) {
     List<T> endpoints = find(service);
     if (endpoints == null) {
       endpoints = decode.get();

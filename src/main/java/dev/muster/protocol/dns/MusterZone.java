@@ -104,16 +104,16 @@ final class MusterZone implements AuthoritativeZone {
     }
     Resolved resolved = resolve(snapshot, name);
     if (name.equals(nameServer)) {
-      return host(name, settings.ownAddress(), type);
+      return addressResult(name, settings.ownAddress(), type);
     }
     if (resolved == null) {
       InetAddress encoded = addressNames.decode(name);
       return encoded != null || name.equals(addressNames.parent())
-          ? host(name, encoded, type)
+          ? addressResult(name, encoded, type)
           : LookupResult.NO_NAME;
     }
     ServiceView service = resolved.service;
-    if (service == null || resolved.query.bare()) {
+    if (service == null || resolved.query.emptyNonTerminal()) {
       return type == Type.ANY ? minimalAny(name) : LookupResult.NO_DATA;
     }
     return serviceRecords(resolved, service, name, type);
@@ -145,20 +145,20 @@ final class MusterZone implements AuthoritativeZone {
           new LookupResult(
               Rcode.NOERROR,
               List.of(new NSRecord(name, DClass.IN, settings.ttlSeconds(), nameServer)),
-              addressOf(nameServer, settings.ownAddress()));
+              addressRecord(nameServer, settings.ownAddress()));
       case Type.ANY -> minimalAny(name);
       default -> LookupResult.NO_DATA;
     };
   }
 
-  LookupResult alias(Name name, @Nullable Name host) {
+  LookupResult cnameResult(Name name, @Nullable Name host) {
     return host == null
         ? LookupResult.NO_DATA
         : LookupResult.of(List.of(new CNAMERecord(name, DClass.IN, settings.ttlSeconds(), host)));
   }
 
-  LookupResult host(Name name, @Nullable InetAddress inet, int type) {
-    List<Record> address = addressOf(name, inet);
+  LookupResult addressResult(Name name, @Nullable InetAddress inet, int type) {
+    List<Record> address = addressRecord(name, inet);
     return type == Type.ANY
         ? minimalAny(name)
         : LookupResult.of(address.stream().filter(record -> record.getType() == type).toList());
@@ -206,7 +206,7 @@ final class MusterZone implements AuthoritativeZone {
   private LookupResult serviceRecords(Resolved resolved, ServiceView service, Name name, int type) {
     List<DnsEndpoint> matching =
         endpoints
-            .of(
+            .getOrDecode(
                 service,
                 () ->
                     service
@@ -223,10 +223,12 @@ final class MusterZone implements AuthoritativeZone {
     if (type == Type.ANY) {
       return minimalAny(name);
     }
-    DnsEndpoint only =
+    DnsEndpoint singleInstance =
         matching.size() == 1 && isSingleInstance(resolved.query) ? matching.get(0) : null;
-    if (only != null && only.address() == null && only.target() != null) {
-      return alias(name, only.target());
+    if (singleInstance != null
+        && singleInstance.address() == null
+        && singleInstance.target() != null) {
+      return cnameResult(name, singleInstance.target());
     }
     return switch (type) {
       case Type.A, Type.AAAA -> addressRecords(resolved.query, matching, name, type);
@@ -266,7 +268,7 @@ final class MusterZone implements AuthoritativeZone {
     }
     List<Record> records = new ArrayList<>();
     for (InetAddress address : WeightedSample.of(weights, DnsLimits.ANSWERS_MAX, random)) {
-      records.addAll(addressOf(name, address));
+      records.addAll(addressRecord(name, address));
     }
     return LookupResult.of(records);
   }
@@ -304,7 +306,7 @@ final class MusterZone implements AuthoritativeZone {
               weight,
               target.port,
               target.name));
-      additional.addAll(addressOf(target.name, addresses.get(target.name)));
+      additional.addAll(addressRecord(target.name, addresses.get(target.name)));
     }
     return new LookupResult(Rcode.NOERROR, records, List.copyOf(additional));
   }
@@ -319,7 +321,7 @@ final class MusterZone implements AuthoritativeZone {
     return LookupResult.of(records);
   }
 
-  List<Record> addressOf(Name name, @Nullable InetAddress address) {
+  List<Record> addressRecord(Name name, @Nullable InetAddress address) {
     if (address == null) {
       return List.of();
     }

@@ -16,18 +16,18 @@ record NameMatch(@Nullable String name, boolean emptyNonTerminal) {
       return new NameMatch(lowercase, false);
     }
     String suffix = "." + lowercase;
-    boolean subdomains = false;
+    boolean hasSubdomains = false;
     int scanned = 0;
     for (String name : names) {
       if (name.equalsIgnoreCase(lowercase)) {
         return new NameMatch(name, false);
       }
-      subdomains |=
+      hasSubdomains |=
           name.length() > suffix.length() && name.toLowerCase(Locale.ROOT).endsWith(suffix);
       if (++scanned == DnsLimits.SCAN_MAX) {
         break;
       }
     }
-    return new NameMatch(null, subdomains);
+    return new NameMatch(null, hasSubdomains);
   }
 }

@@ -17,14 +17,14 @@ import org.xbill.DNS.Rcode;
 final class QueryHandler {
   private static final Logger LOG = Logger.getLogger("muster");
   private static final long RETRY_MILLIS = 1_000;
-  private static final long LOG_NANOS = 60_000_000_000L;
+  private static final long LOG_INTERVAL_NANOS = 60_000_000_000L;
 
   private final Vertx vertx;
   private final PublicCatalog catalog;
   private final Responder responder;
   private final DnsListener listener;
   private final AtomicInteger inFlight = new AtomicInteger();
-  private final AtomicLong loggedNanos = new AtomicLong(System.nanoTime() - LOG_NANOS);
+  private final AtomicLong lastLoggedNanos = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
   private volatile boolean caughtUp;
   private volatile boolean closed;
 
@@ -118,9 +118,9 @@ final class QueryHandler {
 
   private Responder.Reply serverFailure(Responder.Query query, RuntimeException bug) {
     long now = System.nanoTime();
-    long logged = loggedNanos.get();
+    long logged = lastLoggedNanos.get();
     // Rate-limited, so that clients cannot fill the disk.
-    if (now - logged >= LOG_NANOS && loggedNanos.compareAndSet(logged, now)) {
+    if (now - logged >= LOG_INTERVAL_NANOS && lastLoggedNanos.compareAndSet(logged, now)) {
       LOG.error("Failed to resolve a DNS query", bug);
     }
     return responder.reject(query, Rcode.SERVFAIL);

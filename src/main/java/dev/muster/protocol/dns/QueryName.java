@@ -24,14 +24,15 @@ import org.xbill.DNS.Name;
  *
  * @param service empty for the name of a namespace
  * @param port the requested named port, if any
- * @param bare whether a keyword has no value, which makes the name an empty non-terminal
+ * @param emptyNonTerminal whether a keyword has no value, which makes the name an empty
+ *     non-terminal
  */
 record QueryName(
     String namespace,
     String service,
     List<Constraint> constraints,
     @Nullable Port port,
-    boolean bare) {
+    boolean emptyNonTerminal) {
   private static final String TCP = "_tcp";
   private static final String UDP = "_udp";
 
@@ -80,9 +81,9 @@ record QueryName(
   private static QueryName ofService(String namespace, List<String> labels) {
     List<String> remaining = labels;
     Port port = null;
-    boolean bare = false;
+    boolean emptyNonTerminal = false;
     if (remaining.size() > 1 && isProtocol(remaining.get(0))) {
-      bare = true;
+      emptyNonTerminal = true;
       remaining = remaining.subList(1, remaining.size());
     } else if (remaining.size() > 2
         && isProtocol(remaining.get(1))
@@ -102,7 +103,7 @@ record QueryName(
         constraints.add(new Constraint(kind, value));
       }
       if (keyword < 0) {
-        return new QueryName(namespace, service, List.copyOf(constraints), port, bare);
+        return new QueryName(namespace, service, List.copyOf(constraints), port, emptyNonTerminal);
       }
       kind = Keyword.of(remaining.get(keyword));
       remaining = remaining.subList(0, keyword);

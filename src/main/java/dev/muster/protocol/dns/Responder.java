@@ -121,9 +121,10 @@ final class Responder {
       return Rcode.BADVERS;
     }
     int type = question.getType();
-    boolean in = question.getDClass() == DClass.IN || question.getDClass() == DClass.ANY;
+    boolean isInternetClass =
+        question.getDClass() == DClass.IN || question.getDClass() == DClass.ANY;
     boolean transfer = type == Type.AXFR || type == Type.IXFR;
-    return in && !transfer && zoneOf(question.getName()).isPresent()
+    return isInternetClass && !transfer && zoneOf(question.getName()).isPresent()
         ? Rcode.NOERROR
         : Rcode.REFUSED;
   }
@@ -145,7 +146,7 @@ final class Responder {
     MusterZone.LookupResult found = zone.find(snapshot, name, question.getType());
     List<Record> authority =
         found.answers().isEmpty() ? List.of(zone.soaRecord(snapshot)) : List.of();
-    return fit(query, found, authority);
+    return encodeWithinLimit(query, found, authority);
   }
 
   /** Returns an error response without records. */
@@ -158,7 +159,8 @@ final class Responder {
    * Fits a response into its size limit. Drops the additional records first, which the resolver can
    * query separately. Then drops answer records and sets TC, so that it retries over TCP.
    */
-  private Reply fit(Query query, MusterZone.LookupResult found, List<Record> authority) {
+  private Reply encodeWithinLimit(
+      Query query, MusterZone.LookupResult found, List<Record> authority) {
     String rcode = Rcode.string(found.rcode());
     List<Record> answers = found.answers();
     byte[] bytes = encode(query, found.rcode(), answers, authority, found.additional(), false);

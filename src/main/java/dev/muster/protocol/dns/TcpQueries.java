@@ -14,7 +14,7 @@ final class TcpQueries {
   private final NetSocket socket;
   private final QueryHandler handler;
   private final RecordParser parser;
-  private boolean atLength = true;
+  private boolean expectsLength = true;
 
   private TcpQueries(NetSocket socket, QueryHandler handler) {
     this.socket = socket;
@@ -30,8 +30,8 @@ final class TcpQueries {
   }
 
   private void onRecord(Buffer part) {
-    if (!atLength) {
-      atLength = true;
+    if (!expectsLength) {
+      expectsLength = true;
       parser.fixedSizeMode(LENGTH_BYTES);
       parser.pause();
       if (!handler.respond(part.getBytes(), false, this::send)) {
@@ -44,7 +44,7 @@ final class TcpQueries {
       socket.close();
       return;
     }
-    atLength = false;
+    expectsLength = false;
     parser.fixedSizeMode(length);
   }
 

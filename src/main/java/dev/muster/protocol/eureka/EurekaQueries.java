@@ -85,9 +85,9 @@ class EurekaQueries {
     String app = InstanceMapping.app(exchange.path("app"));
     return read(
         exchange,
-        scope(exchange, app),
+        serviceToRead(exchange, app),
         services -> {
-          List<ServiceView> named = named(services, app).toList();
+          List<ServiceView> named = servicesOfApp(services, app).toList();
           if (named.isEmpty()) {
             throw new MusterException(
                 ErrorCode.UNKNOWN_SERVICE, "The application has no instances.");
@@ -102,9 +102,9 @@ class EurekaQueries {
     String id = InstanceMapping.id(exchange.path("id"));
     return read(
         exchange,
-        scope(exchange, app),
+        serviceToRead(exchange, app),
         services ->
-            named(services, app)
+            servicesOfApp(services, app)
                 .filter(service -> service.ids().contains(id))
                 .flatMap(
                     service ->
@@ -140,14 +140,14 @@ class EurekaQueries {
    * Returns the service to read, or null for all. Eureka names ignore case, so all services are
    * searched if the caller has permission.
    */
-  private static @Nullable String scope(Exchange exchange, @Nullable String app) {
+  private static @Nullable String serviceToRead(Exchange exchange, @Nullable String app) {
     return app == null
             || exchange.call().isAllowed(Verb.READ, Addresses.services(exchange.namespace()))
         ? null
         : InstanceMapping.service(app);
   }
 
-  private static Stream<ServiceView> named(ServiceSet services, @Nullable String app) {
+  private static Stream<ServiceView> servicesOfApp(ServiceSet services, @Nullable String app) {
     String name = app == null ? null : InstanceMapping.service(app);
     return services.services().stream()
         .filter(

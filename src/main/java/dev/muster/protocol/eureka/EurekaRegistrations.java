@@ -98,7 +98,7 @@ class EurekaRegistrations {
             renewed -> {
               InstanceInfo stored = InstanceMapping.toEureka(key.service(), renewed.get());
               return stored.isOlderThan(dirtyMillis)
-                      || rules(renewed.get(), stored).listed() == EurekaStatus.UNKNOWN
+                      || rules(renewed.get(), stored).effectiveStatus() == EurekaStatus.UNKNOWN
                   ? HttpResult.of(404)
                   : OK;
             });
@@ -187,7 +187,10 @@ class EurekaRegistrations {
             "Eureka status " + status,
             rules.isDraining());
     return new Update.Store(
-        probed(key, info).orElseGet(() -> leased(key, info)).with(safeguards), declared);
+        probedRegistration(key, info)
+            .orElseGet(() -> leasedRegistration(key, info))
+            .with(safeguards),
+        declared);
   }
 
   private static long ttlMillis(InstanceInfo info) {
@@ -196,14 +199,14 @@ class EurekaRegistrations {
         Math.min(info.number(EurekaField.LEASE_SECONDS) * 1_000L, DiscoveryLimits.TTL_MILLIS_MAX));
   }
 
-  private static Registration leased(InstanceKey key, InstanceInfo info) {
+  private static Registration leasedRegistration(InstanceKey key, InstanceInfo info) {
     long ttlMillis = ttlMillis(info);
     return new Registration(
         InstanceMapping.toMuster(key, info, ttlMillis), new Presence.Lease(ttlMillis));
   }
 
   /** Replaces the lease with a health check if the client sends no heartbeats and can be probed. */
-  private Optional<Registration> probed(InstanceKey key, InstanceInfo info) {
+  private Optional<Registration> probedRegistration(InstanceKey key, InstanceInfo info) {
     String url =
         info.fields()
             .getOrDefault(
@@ -217,14 +220,14 @@ class EurekaRegistrations {
             instance.address(),
             Health.PASSING,
             Map.of(InstanceStatus.CHECK + CHECK_ID, ttlMillis(info)));
-    return check(url, info)
+    return httpCheck(url, info)
         .map(
             check -> new Registration(instance, List.of(check), new Presence.Persistent(), removal))
         .filter(updates::allowsChecks);
   }
 
   /** Takes the scheme, port and path from the URL. Probes always go to the instance's address. */
-  private static Optional<CheckSpec> check(String url, InstanceInfo info) {
+  private static Optional<CheckSpec> httpCheck(String url, InstanceInfo info) {
     URI uri;
     try {
       uri = new URI(url);

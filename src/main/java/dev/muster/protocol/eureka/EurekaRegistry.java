@@ -37,7 +37,7 @@ final class EurekaRegistry {
   /** Limits how often a large namespace is assembled and compressed while it keeps changing. */
   static final long REFRESH_MILLIS = 1_000;
 
-  private record App(
+  private record EncodedService(
       long version, ServiceSettings settings, List<ListedInstance> instances, long bytes) {}
 
   private record Change(ListedInstance instance, long atMillis) {}
@@ -51,7 +51,7 @@ final class EurekaRegistry {
   private final Map<AppAndId, Change> removals = new LinkedHashMap<>();
   private final Map<EurekaEncoding, byte[]> full = new EnumMap<>(EurekaEncoding.class);
   private final Map<EurekaEncoding, byte[]> delta = new EnumMap<>(EurekaEncoding.class);
-  private Map<String, App> apps = Map.of();
+  private Map<String, EncodedService> apps = Map.of();
   private Snapshot snapshot = new Snapshot(Versioned.NONE, Map.of());
   private long oversizedVersion = Versioned.NONE;
   private long refreshedMillis;
@@ -134,14 +134,14 @@ final class EurekaRegistry {
     delta.clear();
   }
 
-  private Map<String, App> load(ServiceSet services) {
+  private Map<String, EncodedService> load(ServiceSet services) {
     if (services.version() == oversizedVersion) {
       throw tooLarge();
     }
-    Map<String, App> loaded = new HashMap<>();
+    Map<String, EncodedService> loaded = new HashMap<>();
     long bytesLeft = bytesMax;
     for (ServiceView service : services.services()) {
-      App app = load(service, apps.get(service.name()), bytesLeft);
+      EncodedService app = load(service, apps.get(service.name()), bytesLeft);
       bytesLeft -= app.bytes;
       if (bytesLeft < 0) {
         oversizedVersion = services.version();
@@ -153,7 +153,8 @@ final class EurekaRegistry {
   }
 
   /** Encodes a service, and stops as soon as it exceeds the space that is left. */
-  private App load(ServiceView service, @Nullable App before, long bytesLeft) {
+  private EncodedService load(
+      ServiceView service, @Nullable EncodedService before, long bytesLeft) {
     if (before != null && before.version == service.version()) {
       return before;
     }
@@ -173,7 +174,7 @@ final class EurekaRegistry {
       instances.add(instance);
       size += instance.json().length();
     }
-    return new App(service.version(), service.settings(), instances, size);
+    return new EncodedService(service.version(), service.settings(), instances, size);
   }
 
   private void expire(long now) {
@@ -181,7 +182,7 @@ final class EurekaRegistry {
     Predicate<Change> expired = change -> now - change.atMillis > RETENTION_MILLIS;
     updates.values().removeIf(expired);
     removals.values().removeIf(expired);
-    long live = apps.values().stream().mapToLong(App::bytes).sum();
+    long live = apps.values().stream().mapToLong(EncodedService::bytes).sum();
     long removed =
         removals.values().stream().mapToLong(change -> change.instance.json().length()).sum();
     for (var oldest = removals.values().iterator(); live + removed > bytesMax; oldest.remove()) {

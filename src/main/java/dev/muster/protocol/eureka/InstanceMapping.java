@@ -62,7 +62,7 @@ final class InstanceMapping {
       metadata.put(SECURE_ADDED, "true");
     }
     Map<EurekaField, String> derived =
-        derive(key.service(), key.id(), instance(info, metadata), ttlMillis);
+        deriveFields(key.service(), key.id(), instance(info, metadata), ttlMillis);
     info.fields()
         .forEach(
             (field, value) -> {
@@ -77,7 +77,7 @@ final class InstanceMapping {
   /** Converts an instance of any protocol. Malformed {@code eureka.*} metadata is ignored. */
   static InstanceInfo toEureka(String service, InstanceView view) {
     Instance instance = view.instance();
-    Map<EurekaField, String> fields = derive(service, view.id(), instance, view.ttlMillis());
+    Map<EurekaField, String> fields = deriveFields(service, view.id(), instance, view.ttlMillis());
     for (EurekaField field : EurekaField.values()) {
       String value = instance.metadata().get(field.metadataKey);
       if (value != null
@@ -122,7 +122,7 @@ final class InstanceMapping {
         || Arrays.stream(EurekaField.values()).anyMatch(field -> field.metadataKey.equals(key));
   }
 
-  private static Map<EurekaField, String> derive(
+  private static Map<EurekaField, String> deriveFields(
       String service, String id, Instance instance, @Nullable Long ttlMillis) {
     Map<EurekaField, String> fields = InstanceInfo.defaults();
     fields.put(EurekaField.INSTANCE_ID, id);

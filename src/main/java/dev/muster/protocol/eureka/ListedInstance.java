@@ -32,7 +32,7 @@ record ListedInstance(
   static ListedInstance of(String service, InstanceView view) {
     InstanceInfo info = InstanceMapping.toEureka(service, view);
     var rules = StatusRules.of(info, view.isDrained() || view.instance().weight() == 0);
-    EurekaStatus status = rules.listed();
+    EurekaStatus status = rules.effectiveStatus();
     EurekaStatus override = rules.override();
     if (!rules.isDraining()) {
       status = status == EurekaStatus.UP && !view.acceptsTraffic() ? EurekaStatus.DOWN : status;

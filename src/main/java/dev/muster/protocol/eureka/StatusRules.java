@@ -20,7 +20,7 @@ record StatusRules(EurekaStatus own, EurekaStatus override) {
     return new StatusRules(stored.status(EurekaField.STATUS), override);
   }
 
-  EurekaStatus listed() {
+  EurekaStatus effectiveStatus() {
     return isDraining() && own != EurekaStatus.DOWN && own != EurekaStatus.STARTING
         ? override
         : own;
@@ -43,11 +43,11 @@ record StatusRules(EurekaStatus own, EurekaStatus override) {
 
   /** Sets an override, unless the instance has that status already. */
   StatusRules setOverride(EurekaStatus value) {
-    if (value == listed()) {
+    if (value == effectiveStatus()) {
       return this;
     }
-    EurekaStatus unlessHidden = isRunning(own) && isDrain(value) ? own : EurekaStatus.UNKNOWN;
-    return new StatusRules(value == EurekaStatus.UP ? value : unlessHidden, value);
+    EurekaStatus retainedOwn = isRunning(own) && isDrain(value) ? own : EurekaStatus.UNKNOWN;
+    return new StatusRules(value == EurekaStatus.UP ? value : retainedOwn, value);
   }
 
   StatusRules removeOverride(EurekaStatus newStatus) {

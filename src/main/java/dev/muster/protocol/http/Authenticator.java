@@ -56,7 +56,9 @@ public class Authenticator {
           .verify(context)
           .map(names -> () -> authentication.bySingleSignOn(names.get()));
     }
-    return secret == null ? ready(() -> byCertificate(context.request())) : secret(context, secret);
+    return secret == null
+        ? toUni(() -> byCertificate(context.request()))
+        : credentialsForSecret(context, secret);
   }
 
   /**
@@ -73,9 +75,9 @@ public class Authenticator {
   }
 
   /** Returns the credentials for a token or sign-in secret that the caller has extracted. */
-  public Uni<Supplier<Identity>> secret(RoutingContext context, String secret) {
+  public Uni<Supplier<Identity>> credentialsForSecret(RoutingContext context, String secret) {
     long seenRevision = Headers.revision(context, Headers.MIN_REVISION);
-    return ready(() -> authentication.bySecret(secret, seenRevision));
+    return toUni(() -> authentication.bySecret(secret, seenRevision));
   }
 
   /**
@@ -91,7 +93,7 @@ public class Authenticator {
         && (sent == null || !sent.contains(Tokens.PREFIX))) {
       return anonymous(context, Identity.ANYONE);
     }
-    return token.isEmpty() ? credentials(context) : secret(context, token);
+    return token.isEmpty() ? credentials(context) : credentialsForSecret(context, token);
   }
 
   /** Ignores any credentials and grants no permissions, for routes such as sign-in. */
@@ -111,10 +113,10 @@ public class Authenticator {
     if (authenticationMode == AuthenticationMode.THIS_MACHINE) {
       Origins.requireDirect(context.request());
     }
-    return ready(() -> identity);
+    return toUni(() -> identity);
   }
 
-  private static Uni<Supplier<Identity>> ready(Supplier<Identity> credentials) {
+  private static Uni<Supplier<Identity>> toUni(Supplier<Identity> credentials) {
     return Uni.createFrom().<Supplier<Identity>>item(credentials);
   }
 

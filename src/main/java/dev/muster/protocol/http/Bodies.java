@@ -54,9 +54,9 @@ public final class Bodies {
   public static <T> Uni<@Nullable T> optionalJson(RoutingContext context, Class<T> type) {
     HttpServerRequest request = context.request();
     String length = request.getHeader(HttpHeaderNames.CONTENT_LENGTH);
-    boolean undeclared =
+    boolean hasNoBody =
         length == null && !isChunked(request) && request.version() != HttpVersion.HTTP_2;
-    if (undeclared || "0".equals(length)) {
+    if (hasNoBody || "0".equals(length)) {
       return Uni.createFrom().nullItem();
     }
     requireJson(context);

@@ -13,23 +13,23 @@ public final class BodyBudget {
   static final int EXEMPT_BYTES = 16 << 10;
 
   private static final String KEY = BodyBudget.class.getName();
-  private static final AtomicLong RESERVED = new AtomicLong();
+  private static final AtomicLong TOTAL_RESERVED_BYTES = new AtomicLong();
 
   private final AtomicLong reservedBytes = new AtomicLong();
 
   /** Tries to grow the reservation to the body's size, capped at half of the budget. */
   boolean reserve(RoutingContext context, long bytes) {
-    long more = Math.min(bytes, Heap.REQUEST_BODY_BYTES / 2) - reservedBytes.get();
-    if (bytes <= EXEMPT_BYTES || more <= 0) {
+    long additionalBytes = Math.min(bytes, Heap.REQUEST_BODY_BYTES / 2) - reservedBytes.get();
+    if (bytes <= EXEMPT_BYTES || additionalBytes <= 0) {
       return true;
     }
     if (context.response().closed()) {
       return false;
     }
-    if (reservedBytes.getAndAdd(more) == 0) {
+    if (reservedBytes.getAndAdd(additionalBytes) == 0) {
       context.put(KEY, this).addEndHandler(ended -> release());
     }
-    if (RESERVED.addAndGet(more) <= Heap.REQUEST_BODY_BYTES) {
+    if (TOTAL_RESERVED_BYTES.addAndGet(additionalBytes) <= Heap.REQUEST_BODY_BYTES) {
       return true;
     }
     release();
@@ -45,7 +45,7 @@ public final class BodyBudget {
   }
 
   private void release() {
-    RESERVED.addAndGet(-reservedBytes.getAndSet(0));
+    TOTAL_RESERVED_BYTES.addAndGet(-reservedBytes.getAndSet(0));
   }
 
   static MusterException exhausted() {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * that probes, heartbeats and administration keep working.
  */
 final class ConnectionAdmission {
-  static final ConnectionAdmission NODE = new ConnectionAdmission(Heap.CLIENTS);
+  static final ConnectionAdmission INSTANCE = new ConnectionAdmission(Heap.CLIENTS);
 
   /** The heap size of an idle connection, as measured with a heap histogram. */
   private static final long CONNECTION_BYTES = 4 << 10;
@@ -35,7 +35,7 @@ final class ConnectionAdmission {
   private static final AttributeKey<Admission> KEY =
       AttributeKey.valueOf(ConnectionAdmission.class, "admission");
 
-  private static final String OVERLOADED =
+  private static final String OVERLOADED_RESPONSE =
       """
       HTTP/1.1 503 Service Unavailable\r
       Retry-After: 1\r
@@ -94,7 +94,8 @@ final class ConnectionAdmission {
         channel.config().setAutoRead(false);
         var unused =
             encoder
-                .writeAndFlush(Unpooled.copiedBuffer(OVERLOADED, StandardCharsets.US_ASCII))
+                .writeAndFlush(
+                    Unpooled.copiedBuffer(OVERLOADED_RESPONSE, StandardCharsets.US_ASCII))
                 .addListener(ChannelFutureListener.CLOSE);
       }
     }
@@ -112,9 +113,9 @@ final class ConnectionAdmission {
 
   /** Returns the connection's admission, decided on first use. Call on its event loop. */
   Admission of(Channel channel) {
-    Admission known = channel.attr(KEY).get();
-    if (known != null) {
-      return known;
+    Admission existing = channel.attr(KEY).get();
+    if (existing != null) {
+      return existing;
     }
     boolean isTls = channel.pipeline().get(SslHandler.class) != null;
     long bytes = CONNECTION_BYTES + (isTls ? TLS_BYTES : 0) + WaitingCalls.CALL_BYTES;

@@ -19,7 +19,7 @@ final class ContentEncoding {
   /** Smaller bodies gain nothing: they fit in the same packet as the headers. */
   static final int BYTES_MIN = 1 << 10;
 
-  private static final Set<String> TYPES =
+  private static final Set<String> COMPRESSIBLE_TYPES =
       Set.of(
           "application/json",
           "application/yaml",
@@ -40,7 +40,7 @@ final class ContentEncoding {
     }
     String type = MediaTypes.withoutParameters(contentType);
     return type.startsWith("text/")
-        || TYPES.contains(type)
+        || COMPRESSIBLE_TYPES.contains(type)
         || type.endsWith("+json")
         || type.endsWith("+xml")
         || type.endsWith("+yaml");
@@ -55,20 +55,20 @@ final class ContentEncoding {
   static boolean acceptsGzip(String header) {
     double gzip = -1;
     double identity = -1;
-    double others = -1;
+    double wildcard = -1;
     for (String element : header.toLowerCase(Locale.ROOT).split(",", -1)) {
       String[] parts = element.split(";", -1);
       double weight = weight(parts);
       switch (parts[0].trim()) {
         case GZIP, "x-gzip" -> gzip = weight;
         case "identity" -> identity = weight;
-        case "*" -> others = weight;
+        case "*" -> wildcard = weight;
         default -> {
           // Unsupported coding.
         }
       }
     }
-    double gzipWeight = gzip < 0 ? others : gzip;
+    double gzipWeight = gzip < 0 ? wildcard : gzip;
     return gzipWeight > 0 && gzipWeight >= identity;
   }
 

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public final class EntityTag {
 
-  private static final String GZIP_END = "-" + ContentEncoding.GZIP + "\"";
+  private static final String GZIP_SUFFIX = "-" + ContentEncoding.GZIP + "\"";
 
   private EntityTag() {}
 
@@ -27,7 +27,7 @@ public final class EntityTag {
    * In a precondition, both tags mean the same revision.
    */
   static String gzipText(long revision) {
-    return "\"" + revision + GZIP_END;
+    return "\"" + revision + GZIP_SUFFIX;
   }
 
   /** Returns the tag for a 304 response, in the variant that the client sent. */
@@ -85,7 +85,7 @@ public final class EntityTag {
 
   private static long revision(String tag) {
     if (tag.length() >= 3 && tag.startsWith("\"") && tag.endsWith("\"")) {
-      int end = tag.endsWith(GZIP_END) ? tag.length() - GZIP_END.length() : tag.length() - 1;
+      int end = tag.endsWith(GZIP_SUFFIX) ? tag.length() - GZIP_SUFFIX.length() : tag.length() - 1;
       String digits = tag.substring(1, Math.max(1, end));
       if (!digits.isEmpty() && digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
         try {

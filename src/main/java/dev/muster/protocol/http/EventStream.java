@@ -40,7 +40,7 @@ public final class EventStream {
   private final Subscription subscription;
   private final Timeouts timeouts;
   private WaitingCalls.@Nullable Ticket ticket;
-  private long after;
+  private long sentRevision;
   private long timer = -1;
   private long lastWritableMillis = System.nanoTime() / 1_000_000;
   private boolean idle = true;
@@ -51,8 +51,8 @@ public final class EventStream {
   private boolean encoding;
   private boolean closed;
   private List<Event> pending = List.of();
-  private int next;
-  private long upTo;
+  private int nextIndex;
+  private long batchRevision;
   private @Nullable CompletableFuture<Changes> changes;
 
   public EventStream(RoutingContext routing, ChangeStream source, Timeouts timeouts) {
@@ -62,7 +62,7 @@ public final class EventStream {
     this.loop = vertx.getOrCreateContext();
     this.source = source;
     this.subscription = source.subscription();
-    this.after = source.start();
+    this.sentRevision = source.start();
     this.timeouts = timeouts;
   }
 
@@ -80,17 +80,17 @@ public final class EventStream {
   /** Starts the stream with the missed changes if they are ready, or else with a bookmark. */
   public void begin() {
     if (response.closed()) {
-      end();
+      releaseResources();
       return;
     }
     response.setChunked(true);
-    response.closeHandler(ignored -> end());
-    response.exceptionHandler(failure -> end());
+    response.closeHandler(ignored -> releaseResources());
+    response.exceptionHandler(failure -> releaseResources());
     WaitingCalls.Ticket acquired;
     try {
       acquired = source.enter();
-    } catch (MusterException full) {
-      fail(full);
+    } catch (MusterException overloaded) {
+      fail(overloaded);
       return;
     }
     ticket = acquired;
@@ -99,19 +99,19 @@ public final class EventStream {
       return;
     }
     timer = vertx.setPeriodic(timeouts.bookmarkMillis, fired -> tick());
-    CompletableFuture<Changes> first = source.changes(after);
+    CompletableFuture<Changes> first = source.changes(sentRevision);
     // Always write, to flush the headers: all of the first changes may be filtered out.
-    write(first.isDone() ? COMMENT : bookmark(after));
-    subscription.markSent(after);
+    write(first.isDone() ? COMMENT : bookmark(sentRevision));
+    subscription.markSent(sentRevision);
     awaitChanges(first);
-    acquired.whenDraining(() -> loop.runOnContext(stopping -> stop()));
+    acquired.whenDraining(() -> loop.runOnContext(stopping -> closeForShutdown()));
   }
 
   /** On shutdown, sends a bookmark if possible and closes. The client resumes on another node. */
-  private void stop() {
+  private void closeForShutdown() {
     if (!closed) {
-      if (next >= pending.size() && !encoding && !response.writeQueueFull()) {
-        write(bookmark(after));
+      if (nextIndex >= pending.size() && !encoding && !response.writeQueueFull()) {
+        write(bookmark(sentRevision));
       }
       close();
     }
@@ -132,8 +132,8 @@ public final class EventStream {
     changes = null;
     if (result instanceof Changes.Batch batch) {
       pending = batch.events();
-      next = 0;
-      upTo = batch.upTo();
+      nextIndex = 0;
+      batchRevision = batch.upTo();
       send();
     } else if (result instanceof Changes.Compacted compacted) {
       write("event: reset\ndata: {\"oldest\":" + compacted.oldest() + "}\n\n");
@@ -163,7 +163,7 @@ public final class EventStream {
 
   private void sendPending() {
     source.call().reauthorize();
-    while (next < pending.size()) {
+    while (nextIndex < pending.size()) {
       if (closed) {
         return;
       }
@@ -177,7 +177,7 @@ public final class EventStream {
         return;
       }
       List<Event> events = nextRevision();
-      next += events.size();
+      nextIndex += events.size();
       if (ChangeStream.contentBytes(events) > Workers.INLINE_BYTES_MAX) {
         encodeOnWorker(events);
         return;
@@ -185,20 +185,21 @@ public final class EventStream {
       write(encode(events));
     }
     pending = List.of();
-    after = Math.max(after, upTo);
-    subscription.markSent(after);
+    sentRevision = Math.max(sentRevision, batchRevision);
+    subscription.markSent(sentRevision);
     if (!hasSentId) {
-      write(bookmark(after)); // All missed changes were filtered out.
+      write(bookmark(sentRevision)); // All missed changes were filtered out.
     }
-    awaitChanges(source.changes(after));
+    awaitChanges(source.changes(sentRevision));
   }
 
   private List<Event> nextRevision() {
-    int end = next;
-    while (end < pending.size() && pending.get(end).revision() == pending.get(next).revision()) {
+    int end = nextIndex;
+    while (end < pending.size()
+        && pending.get(end).revision() == pending.get(nextIndex).revision()) {
       end++;
     }
-    return pending.subList(next, end);
+    return pending.subList(nextIndex, end);
   }
 
   /** Encodes large contents on a worker, to keep the event loop free. */
@@ -237,7 +238,7 @@ public final class EventStream {
     }
     return lastStart < 0
         ? ""
-        : text.insert(lastStart, "id: " + Math.max(after, events.get(0).revision()) + "\n")
+        : text.insert(lastStart, "id: " + Math.max(sentRevision, events.get(0).revision()) + "\n")
             .toString();
   }
 
@@ -268,10 +269,10 @@ public final class EventStream {
       return;
     }
     if (idle) {
-      long current = next >= pending.size() && !encoding ? source.bookmark(after) : -1;
+      long current = nextIndex >= pending.size() && !encoding ? source.bookmark(sentRevision) : -1;
       if (current >= 0) {
-        after = current;
-        write(bookmark(after));
+        sentRevision = current;
+        write(bookmark(sentRevision));
       } else {
         write(COMMENT);
       }
@@ -309,11 +310,11 @@ public final class EventStream {
   }
 
   private void close() {
-    end();
+    releaseResources();
     response.end();
   }
 
-  private void end() {
+  private void releaseResources() {
     if (closed) {
       return;
     }

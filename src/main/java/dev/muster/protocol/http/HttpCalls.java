@@ -19,9 +19,10 @@ public final class HttpCalls {
   /** Creates the request's call, which is not authenticated yet. */
   public static Call begin(Policy policy, RoutingContext context) {
     String agent = context.request().getHeader(HttpHeaderNames.USER_AGENT);
-    Call call = new Call(policy, Caller.at(address(context), agent == null ? "" : agent));
+    Call call =
+        new Call(policy, Caller.unauthenticated(address(context), agent == null ? "" : agent));
     if (context.request().connection() instanceof ConnectionBase connection) {
-      call.chargedTo(ConnectionAdmission.NODE.of(connection.channel()).account());
+      call.chargedTo(ConnectionAdmission.INSTANCE.of(connection.channel()).account());
     }
     context.put(KEY, call);
     return call;
@@ -38,11 +39,11 @@ public final class HttpCalls {
   /** Returns the client's IP address, or an empty string if the connection has none. */
   public static String address(RoutingContext context) {
     Forwarding forwarding = Forwarding.of(context);
-    return forwarding == null ? peer(context) : forwarding.client();
+    return forwarding == null ? peerAddress(context) : forwarding.client();
   }
 
   /** Returns the IP address at the other end of the connection, which may be a proxy's. */
-  static String peer(RoutingContext context) {
+  static String peerAddress(RoutingContext context) {
     var remote = context.request().remoteAddress();
     return remote == null ? "" : String.valueOf(remote.hostAddress());
   }

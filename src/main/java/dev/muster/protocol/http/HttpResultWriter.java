@@ -38,12 +38,12 @@ import org.jspecify.annotations.Nullable;
 public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
   public static final String REVISION = "Muster-Revision";
 
-  private static final String HOLD = HttpResultWriter.class.getName();
+  private static final String HOLD_KEY = HttpResultWriter.class.getName();
   private static final AttributeKey<Boolean> CLOSING =
       AttributeKey.valueOf(HttpResultWriter.class, "closing");
 
   /** Long enough for the client to read the response before the connection is reset. */
-  private static final long CLOSE_MILLIS = 200;
+  private static final long CLOSE_DELAY_MILLIS = 200;
 
   @Override
   public boolean isWriteable(
@@ -87,7 +87,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     if (context.response().headWritten()) {
       return; // A failed connection reports its close as a second failure.
     }
-    putClose(context);
+    markClosing(context);
     send(context, result);
     // Vert.x defers the flush until the read completes, but here it closes first.
     if (context.request().connection() instanceof ConnectionBase connection) {
@@ -97,13 +97,13 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
 
   /** Sends a response, and closes the connection once the client has had time to read it. */
   static void writeAndClose(RoutingContext context, HttpResult result) {
-    putClose(context);
+    markClosing(context);
     write(context, result);
     closeSoon(context);
   }
 
   /** Sets {@code Connection: close} and marks the connection so that later requests are ignored. */
-  private static void putClose(RoutingContext context) {
+  private static void markClosing(RoutingContext context) {
     context.response().putHeader(HttpHeaderNames.CONNECTION, "close");
     // Vert.x ignores that header and would keep serving pipelined requests.
     // HTTP/2 streams are independent of each other.
@@ -126,12 +126,12 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
 
   private static void closeSoon(RoutingContext context) {
     HttpConnection connection = context.request().connection();
-    context.vertx().setTimer(CLOSE_MILLIS, fired -> connection.close());
+    context.vertx().setTimer(CLOSE_DELAY_MILLIS, fired -> connection.close());
   }
 
   /** Delays the response, for example until its audit event is written. */
   public static void holdUntil(RoutingContext context, Uni<Void> done) {
-    context.put(HOLD, done);
+    context.put(HOLD_KEY, done);
   }
 
   /** Sends a resource's result, or an error if no service authorized it, which is a bug. */
@@ -154,7 +154,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
 
   /** Sends a response, discarding any unread part of the request body. */
   public static void write(RoutingContext context, HttpResult result) {
-    Uni<Void> hold = context.remove(HOLD);
+    Uni<Void> hold = context.remove(HOLD_KEY);
     if (hold != null) {
       hold.subscribe().with(done -> send(context, result));
     } else {
@@ -171,14 +171,14 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
       return;
     }
     HttpServerRequest request = context.request();
-    putHead(context, result);
+    setStatusAndHeaders(context, result);
     if (result.stream() != null) {
       result.stream().accept(context);
       return;
     }
     boolean closing = !request.isEnded() && leavesBodyUnread(request, result);
     if (closing) {
-      putClose(context);
+      markClosing(context);
     } else if (!request.isEnded()) {
       request.resume();
     }
@@ -218,7 +218,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
       endCompressed(context, result, Buffer.buffer(cached));
     } else if (context.request().method() == HttpMethod.HEAD) {
       // HEAD may omit Content-Length, so skip the compression.
-      putCompressed(context, result);
+      setGzipHeaders(context, result);
       context.response().end();
     } else if (body.length() <= Workers.INLINE_BYTES_MAX) {
       endCompressed(context, result, Buffer.buffer(compress(body, shared)));
@@ -249,11 +249,11 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
   }
 
   private static void endCompressed(RoutingContext context, HttpResult result, Buffer compressed) {
-    putCompressed(context, result);
+    setGzipHeaders(context, result);
     end(context, compressed);
   }
 
-  private static void putCompressed(RoutingContext context, HttpResult result) {
+  private static void setGzipHeaders(RoutingContext context, HttpResult result) {
     HttpServerResponse response = context.response();
     response.putHeader(HttpHeaderNames.CONTENT_ENCODING, ContentEncoding.GZIP);
     if (result.etag() >= 0) {
@@ -267,7 +267,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
         || Bodies.isChunked(request);
   }
 
-  private static void putHead(RoutingContext context, HttpResult result) {
+  private static void setStatusAndHeaders(RoutingContext context, HttpResult result) {
     HttpServerResponse response = context.response();
     response.setStatusCode(result.status());
     Call call = HttpCalls.find(context);

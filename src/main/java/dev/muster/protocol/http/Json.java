@@ -92,7 +92,7 @@ public final class Json {
       }
       return value;
     } catch (IOException e) {
-      throw problem(e);
+      throw decodingError(e);
     }
   }
 
@@ -110,24 +110,24 @@ public final class Json {
       }
       return value;
     } catch (JsonProcessingException e) {
-      throw problem(e);
+      throw decodingError(e);
     }
   }
 
   /** Rejects UTF-16 and UTF-32, which Jackson would detect by their zero bytes and accept. */
   private static void requireUtf8(byte[] json) {
-    boolean hasForeignBytes = json.length > 2 && json[0] == (byte) 0xEF && json[1] == (byte) 0xBB;
+    boolean hasBomOrNonUtf8 = json.length > 2 && json[0] == (byte) 0xEF && json[1] == (byte) 0xBB;
     for (byte b : json) {
-      hasForeignBytes |= b == 0 || b == (byte) 0xFE || b == (byte) 0xFF;
+      hasBomOrNonUtf8 |= b == 0 || b == (byte) 0xFE || b == (byte) 0xFF;
     }
-    if (hasForeignBytes) {
+    if (hasBomOrNonUtf8) {
       throw new MusterException(
           ErrorCode.INVALID_JSON, "The request body must be UTF-8 JSON without a byte-order mark.");
     }
   }
 
   /** Converts a decoding failure to an error that names the field but no Java class. */
-  public static MusterException problem(IOException error) {
+  public static MusterException decodingError(IOException error) {
     if (error instanceof SurrogateCheck.UnpairedSurrogateException unpaired) {
 
       return invalidField(field(unpaired), "is invalid: " + unpaired.getOriginalMessage());

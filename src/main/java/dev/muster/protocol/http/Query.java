@@ -85,7 +85,7 @@ public final class Query {
   }
 
   /** Returns the raw query for {@link #peek}, or null if it is empty or malformed. */
-  public static @Nullable String ifReadable(@Nullable String raw) {
+  public static @Nullable String nullIfMalformed(@Nullable String raw) {
     try {
       return raw == null || decode(raw).isEmpty() ? null : raw;
     } catch (MusterException malformed) {
@@ -131,7 +131,7 @@ public final class Query {
   }
 
   /** Parses a required timestamp into epoch milliseconds. */
-  public long millis(String name) {
+  public long epochMillis(String name) {
     try {
       return OffsetDateTime.parse(text(name, "")).toInstant().toEpochMilli();
     } catch (DateTimeException | ArithmeticException malformed) {

@@ -61,10 +61,10 @@ final class RequestAdmission extends ChannelDuplexHandler {
 
   /** Accounts for a request head that has only partly arrived. Returns whether it fits. */
   boolean admitPartialHead(long bytes) {
-    return fits(bytes * HEAD_EXPANSION_MAX);
+    return tryResize(bytes * HEAD_EXPANSION_MAX);
   }
 
-  private boolean fits(long moreBytes) {
+  private boolean tryResize(long moreBytes) {
     return account.tryResize(
         Math.max(0, requestBytes + moreBytes + 2 * longestLine - EXEMPT_BYTES));
   }
@@ -77,8 +77,8 @@ final class RequestAdmission extends ChannelDuplexHandler {
     }
     if (message instanceof HttpRequest request) {
       connection.requestArrived();
-      long cost = cost(request);
-      if (!fits(cost)) {
+      long cost = estimateBytes(request);
+      if (!tryResize(cost)) {
         isRejected = true;
         context.fireChannelRead(StrictRequestDecoder.placeholder(request, ErrorCode.UNAVAILABLE));
         context.fireChannelRead(LastHttpContent.EMPTY_LAST_CONTENT);
@@ -91,7 +91,7 @@ final class RequestAdmission extends ChannelDuplexHandler {
     context.fireChannelRead(message);
   }
 
-  private long cost(HttpRequest request) {
+  private long estimateBytes(HttpRequest request) {
     long bytes = REQUEST_BYTES + 3L * request.uri().length();
     longestLine = Math.max(longestLine, request.uri().length());
     Iterator<Map.Entry<CharSequence, CharSequence>> headers =
@@ -122,7 +122,7 @@ final class RequestAdmission extends ChannelDuplexHandler {
     ChannelPromise written = promise;
     if (isLast && !costs.isEmpty()) {
       requestBytes -= costs.remove();
-      fits(0);
+      tryResize(0);
     }
     if (isLast && connection.isReserve()) {
       written = promise.unvoid().addListener(sent -> closeAfterResponse(context));

@@ -13,7 +13,7 @@ final class RequestChecks {
 
   /** Fails if the request could not be decoded or its end is ambiguous. */
   static void checkFraming(HttpServerRequest request) {
-    String code = request.getHeader(StrictRequestDecoder.UNREADABLE);
+    String code = request.getHeader(StrictRequestDecoder.ERROR_CODE_HEADER);
     if (code != null) {
       throw unreadable(code);
     }
@@ -52,7 +52,7 @@ final class RequestChecks {
   }
 
   private static MusterException unreadable(String code) {
-    HttpServerOptions limits = StrictRequests.limits();
+    HttpServerOptions limits = StrictRequests.serverOptions();
     return switch (code) {
       case "UNAVAILABLE" -> BodyBudget.exhausted();
       case "URI_TOO_LONG" ->

@@ -119,7 +119,8 @@ public class RequestGate {
   }
 
   private void admit(RoutingContext context, HttpProtocol protocol) {
-    Forwarding forwarding = proxies.resolve(HttpCalls.peer(context), context.request().headers());
+    Forwarding forwarding =
+        proxies.resolve(HttpCalls.peerAddress(context), context.request().headers());
     if (forwarding != null) {
       forwarding.attachTo(context);
     }

@@ -32,24 +32,25 @@ final class ResponseBudget extends ChannelOutboundHandlerAdapter {
   /** The estimated size of a response's headers and write queue entries. */
   private static final int OVERHEAD_BYTES = 512;
 
-  private static final AtomicLong UNSENT = new AtomicLong();
+  private static final AtomicLong TOTAL_UNSENT_BYTES = new AtomicLong();
 
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
     long length = message instanceof HttpContent part ? part.content().readableBytes() : 0;
-    boolean isReading = context.channel().isWritable();
-    if (isReading && length <= EXEMPT_BYTES) {
+    boolean isClientReading = context.channel().isWritable();
+    if (isClientReading && length <= EXEMPT_BYTES) {
       var unused = context.write(message, promise);
-    } else if (UNSENT.get()
+    } else if (TOTAL_UNSENT_BYTES.get()
         < Heap.UNSENT_BYTES) { // Checked before adding, so any one response fits.
       long bytes = length + OVERHEAD_BYTES;
-      UNSENT.addAndGet(bytes);
+      TOTAL_UNSENT_BYTES.addAndGet(bytes);
       var unused =
-          context.write(message, promise.unvoid().addListener(sent -> UNSENT.addAndGet(-bytes)));
+          context.write(
+              message, promise.unvoid().addListener(sent -> TOTAL_UNSENT_BYTES.addAndGet(-bytes)));
     } else {
       Heap.CLIENTS.countRejection(ClientMemory.Use.RESPONSES);
       ReferenceCountUtil.release(message);
-      if (isReading && message instanceof FullHttpResponse) {
+      if (isClientReading && message instanceof FullHttpResponse) {
         var unused = context.write(unavailable(), promise);
       } else {
         promise.tryFailure(overloaded());

@@ -104,7 +104,8 @@ public class SsoTokenStore extends DefaultTokenStateManager {
                 () ->
                     session == null
                         ? cookie
-                        : OidcUtils.decryptString(session.encrypted, key(session.secret))))
+                        : OidcUtils.decryptString(
+                            session.encrypted, encryptionKey(session.secret))))
         .flatMap(value -> super.getTokens(context, config, value, request));
   }
 
@@ -116,7 +117,10 @@ public class SsoTokenStore extends DefaultTokenStateManager {
         refreshed == null ? sessions.newSecret(subject(context, tokens)) : refreshed.secret;
     long maxAgeSeconds = context.get(CodeAuthenticationMechanism.SESSION_MAX_AGE_PARAM);
     return sessions
-        .put(secret, OidcUtils.encryptString(value, key(secret)), Duration.ofSeconds(maxAgeSeconds))
+        .put(
+            secret,
+            OidcUtils.encryptString(value, encryptionKey(secret)),
+            Duration.ofSeconds(maxAgeSeconds))
         .map(revision -> secret + "~" + revision);
   }
 
@@ -127,7 +131,7 @@ public class SsoTokenStore extends DefaultTokenStateManager {
   }
 
   /** Derives the key from the browser's secret: unencrypted, the value is a valid cookie. */
-  private static SecretKey key(String secret) {
+  private static SecretKey encryptionKey(String secret) {
     return OidcUtils.createSecretKeyFromDigest(secret);
   }
 }

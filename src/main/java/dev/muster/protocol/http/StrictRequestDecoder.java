@@ -34,7 +34,7 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
    * The header that carries a placeholder request's {@link ErrorCode}. Its name is random per
    * process, so clients cannot forge it.
    */
-  static final String UNREADABLE = "Muster-Unreadable-" + UUID.randomUUID();
+  static final String ERROR_CODE_HEADER = "Muster-Unreadable-" + UUID.randomUUID();
 
   private final RequestAdmission admission;
 
@@ -97,7 +97,7 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
     HttpMethod method = request.method().equals(HttpMethod.HEAD) ? HttpMethod.HEAD : HttpMethod.GET;
     HeadersMultiMap headers = HeadersMultiMap.httpHeaders();
     headers.set(HttpHeaderNames.HOST, "unknown");
-    headers.set(UNREADABLE, code.name());
+    headers.set(ERROR_CODE_HEADER, code.name());
     return new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, "/", headers);
   }
 

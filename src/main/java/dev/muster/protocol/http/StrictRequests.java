@@ -36,7 +36,7 @@ public final class StrictRequests extends ChannelInitializerExtension {
   public StrictRequests() {}
 
   /** Returns the server's options, or the defaults before it starts. */
-  static HttpServerOptions limits() {
+  static HttpServerOptions serverOptions() {
     HttpServerOptions known = options;
     return known == null ? new HttpServerOptions() : known;
   }
@@ -113,7 +113,7 @@ public final class StrictRequests extends ChannelInitializerExtension {
       }
       var requests =
           new RequestAdmission(
-              ConnectionAdmission.NODE.of(pipeline.channel()),
+              ConnectionAdmission.INSTANCE.of(pipeline.channel()),
               Heap.CLIENTS.account(ClientMemory.Use.REQUESTS));
       pipeline.addAfter(ENCODER, null, requests).addAfter(ENCODER, null, new ResponseBudget());
       pipeline.replace(DECODER, DECODER, new StrictRequestDecoder(limits, requests));

@@ -33,8 +33,8 @@ public final class SurrogateCheck {
 
   public static Module module() {
     return new SimpleModule()
-        .addDeserializer(String.class, new Values())
-        .addKeyDeserializer(String.class, new Keys());
+        .addDeserializer(String.class, new StringValueDeserializer())
+        .addKeyDeserializer(String.class, new StringKeyDeserializer());
   }
 
   /** Replaces unpaired surrogates with {@code ?}, for error messages. */
@@ -50,10 +50,10 @@ public final class SurrogateCheck {
     return text;
   }
 
-  private static final class Values extends StdScalarDeserializer<String> {
+  private static final class StringValueDeserializer extends StdScalarDeserializer<String> {
     private static final long serialVersionUID = 1L;
 
-    Values() {
+    StringValueDeserializer() {
       super(String.class);
     }
 
@@ -64,7 +64,7 @@ public final class SurrogateCheck {
     }
   }
 
-  private static final class Keys extends KeyDeserializer {
+  private static final class StringKeyDeserializer extends KeyDeserializer {
     @Override
     public Object deserializeKey(String key, DeserializationContext context) throws IOException {
       return check(key, context.getParser());

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 class ConfigRoutes {
   private static final String FIELD_SEPARATOR = "\u0002";
   private static final String ENTRY_SEPARATOR = "\u0001";
-  private static final String LISTENING = "Listening-Configs";
+  private static final String LISTENING_CONFIGS = "Listening-Configs";
 
   /** A long poll ends this much before the client's own timeout. */
   private static final long MARGIN_MILLIS = 500;
@@ -167,15 +167,15 @@ class ConfigRoutes {
   private static List<NacosFields> decodeEntries(NacosFields request) {
     List<NacosFields> entries = new ArrayList<>();
     for (String entry :
-        request.required(LISTENING).split(ENTRY_SEPARATOR, Watchlist.ITEMS_MAX + 1)) {
+        request.required(LISTENING_CONFIGS).split(ENTRY_SEPARATOR, Watchlist.ITEMS_MAX + 1)) {
       if (entry.isEmpty()) {
         continue;
       }
-      Limits.atMost("nacos.listeners", entries.size() + 1L, Watchlist.ITEMS_MAX, "items");
+      Limits.requireAtMost("nacos.listeners", entries.size() + 1L, Watchlist.ITEMS_MAX, "items");
       String[] parts = entry.split(FIELD_SEPARATOR, 4);
       if (parts.length < 3) {
         throw MusterException.invalidParameter(
-            LISTENING, "must list dataId%02group%02md5[%02tenant]%01");
+            LISTENING_CONFIGS, "must list dataId%02group%02md5[%02tenant]%01");
       }
       ObjectNode json =
           JsonNodeFactory.instance

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** Lists configurations by page, as Nacos' search does. Omits the content of secrets. */
 @Singleton
 class ConfigSearch {
-  private static final String LISTING = "nacos";
+  private static final String CURSOR_LISTING = "nacos";
   private static final int PAGE_BYTES_MAX = 16 << 20;
 
   private final ConfigService configs;
@@ -89,7 +89,8 @@ class ConfigSearch {
     if (page.isEmpty()) {
       return Uni.createFrom().item(page);
     }
-    Limits.atMost("nacos.page", page.stream().mapToLong(Item::size).sum(), PAGE_BYTES_MAX, "bytes");
+    Limits.requireAtMost(
+        "nacos.page", page.stream().mapToLong(Item::size).sum(), PAGE_BYTES_MAX, "bytes");
     Set<String> names = page.stream().map(Item::name).collect(Collectors.toSet());
     return items(call, namespace, true)
         .filter(item -> names.contains(item.name()))
@@ -111,7 +112,7 @@ class ConfigSearch {
                         namespace,
                         new ItemFilter("", Map.of(), null, null),
                         withContent,
-                        new Cursor(LISTING, next.get(), "", RequestLimits.PAGE_ITEMS_MAX),
+                        new Cursor(CURSOR_LISTING, next.get(), "", RequestLimits.PAGE_ITEMS_MAX),
                         ReadOptions.LOCAL,
                         "",
                         (key, page) -> page.get())

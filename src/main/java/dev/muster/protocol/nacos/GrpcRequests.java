@@ -102,14 +102,14 @@ class GrpcRequests {
               Route route = routes.get(payload.type());
               return route != null && connection.isEstablished()
                   ? run(route, connection, http, payload)
-                  : Uni.createFrom().item(control(connection, payload, nodeReady));
+                  : Uni.createFrom().item(handleControlMessage(connection, payload, nodeReady));
             })
         .onFailure()
         .recoverWithItem(cause -> failure(ERROR, "", Errors.of(cause)));
   }
 
   /** Responds to the messages that carry no credentials and disclose no data. */
-  private static Buffer control(
+  private static Buffer handleControlMessage(
       NacosConnection connection, NacosPayload payload, BooleanSupplier nodeReady) {
     String id = payload.requestId();
     if (payload.type().equals("ServerCheckRequest")) {
@@ -198,15 +198,16 @@ class GrpcRequests {
   private Uni<Versioned<Map<String, Object>>> instance(Request request) {
     NacosFields instance = request.fields.object("instance");
     return instance.flag("ephemeral", true)
-        ? replace(request, isRegistration(request) ? List.of(instance) : List.of())
+        ? replaceInstances(request, isRegistration(request) ? List.of(instance) : List.of())
         : persistentInstance(request);
   }
 
   private Uni<Versioned<Map<String, Object>>> batch(Request request) {
-    return replace(request, request.fields.list("instances", DiscoveryLimits.BULK_MAX));
+    return replaceInstances(request, request.fields.list("instances", DiscoveryLimits.BULK_MAX));
   }
 
-  private Uni<Versioned<Map<String, Object>>> replace(Request request, List<NacosFields> entries) {
+  private Uni<Versioned<Map<String, Object>>> replaceInstances(
+      Request request, List<NacosFields> entries) {
     ServiceId service = ServiceId.of(request.fields);
     Map<InstanceKey, Overridable> instances = new LinkedHashMap<>();
     entries.forEach(

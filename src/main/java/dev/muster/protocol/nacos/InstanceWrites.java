@@ -122,7 +122,7 @@ class InstanceWrites {
                     .toList())
         .invoke(
             found ->
-                Limits.atMost(
+                Limits.requireAtMost(
                     "nacos.instances", found.size(), DiscoveryLimits.BULK_MAX, "instances"))
         .call(
             found ->

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 @Singleton
 class NacosAdapter extends HttpAdapter {
   /** How long clients wait before they log in again. The token itself keeps its own expiry. */
-  private static final int LOGIN_SECONDS = 18_000;
+  private static final int LOGIN_TTL_SECONDS = 18_000;
 
   private final AuthenticationMode authenticationMode;
   private final SignInService signIns;
@@ -111,7 +111,7 @@ class NacosAdapter extends HttpAdapter {
                 "accessToken",
                 token,
                 "tokenTtl",
-                LOGIN_SECONDS,
+                LOGIN_TTL_SECONDS,
                 "globalAdmin",
                 false,
                 "username",

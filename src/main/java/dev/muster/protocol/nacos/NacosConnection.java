@@ -53,7 +53,7 @@ final class NacosConnection {
   private static final String APP_LABEL_PREFIX = "app_";
   private static final String CLIENT_ID_LABEL = "muster.client";
 
-  private static final long LABEL_BYTES = 128;
+  private static final long LABEL_OVERHEAD_BYTES = 128;
 
   /**
    * The bytes to reserve per unary request, including the part of its message that {@link
@@ -66,7 +66,7 @@ final class NacosConnection {
   private final String id = UUID.randomUUID().toString();
   private final Dependencies dependencies;
   private final HttpConnection transport;
-  private final Context loop;
+  private final Context eventLoop;
   private final String address;
   private final ConnectionLeases.Lease lease;
   private final NacosWatches watches;
@@ -76,8 +76,8 @@ final class NacosConnection {
   private Supplier<Identity> credentials = () -> Caller.UNAUTHENTICATED;
   private @Nullable String clientId;
   private String clientVersion = "";
-  private int requests;
-  private long pushes;
+  private int requestsInFlight;
+  private long lastPushId;
   private long idleMillis;
   private long unreadyMillis;
   private boolean closed;
@@ -92,14 +92,18 @@ final class NacosConnection {
       NamingOperations naming) {}
 
   NacosConnection(
-      Dependencies dependencies, HttpConnection transport, Context loop, MemoryAccount memory) {
+      Dependencies dependencies,
+      HttpConnection transport,
+      Context eventLoop,
+      MemoryAccount memory) {
     this.memory = memory;
     this.dependencies = dependencies;
     this.transport = transport;
-    this.loop = loop;
+    this.eventLoop = eventLoop;
     this.address = transport.remoteAddress().hostAddress();
     this.lease = dependencies.leases.create("Nacos client " + address, LEASE_MILLIS);
-    this.watches = new NacosWatches(this, loop.owner(), dependencies.configs, dependencies.naming);
+    this.watches =
+        new NacosWatches(this, eventLoop.owner(), dependencies.configs, dependencies.naming);
   }
 
   String id() {
@@ -159,7 +163,7 @@ final class NacosConnection {
     clientVersion = fields.text("clientVersion");
     long bytes = clientVersion.length();
     for (Map.Entry<String, String> label : labels.entrySet()) {
-      bytes += LABEL_BYTES + label.getKey().length() + label.getValue().length();
+      bytes += LABEL_OVERHEAD_BYTES + label.getKey().length() + label.getValue().length();
     }
     if (!memory.tryAdd(bytes)) {
       reset();
@@ -180,16 +184,16 @@ final class NacosConnection {
    * working.
    */
   boolean tryBeginRequest() {
-    if (!requestMemory.tryResize(requests * REQUEST_BYTES)) {
+    if (!requestMemory.tryResize(requestsInFlight * REQUEST_BYTES)) {
       return false;
     }
-    requests++;
+    requestsInFlight++;
     return true;
   }
 
   void endRequest() {
-    requests--;
-    requestMemory.tryResize(Math.max(0, requests - 1) * REQUEST_BYTES);
+    requestsInFlight--;
+    requestMemory.tryResize(Math.max(0, requestsInFlight - 1) * REQUEST_BYTES);
   }
 
   /** Releases the connection's memory after the socket has closed. */
@@ -203,7 +207,7 @@ final class NacosConnection {
   }
 
   Call unauthenticatedCall() {
-    return new Call(dependencies.policy, Caller.at(address, clientVersion))
+    return new Call(dependencies.policy, Caller.unauthenticated(address, clientVersion))
         .fromClient(clientId, labels);
   }
 
@@ -215,13 +219,13 @@ final class NacosConnection {
   }
 
   /** Starts a call on the client's behalf. Fails if its credentials are no longer valid. */
-  Call call() {
+  Call authenticatedCall() {
     return unauthenticatedCall().authenticate(credentials);
   }
 
   /** Sends a request to the client, and returns whether the client confirmed it in time. */
   Uni<Boolean> push(String type, Map<String, Object> fields, boolean large) {
-    String requestId = Long.toString(++pushes);
+    String requestId = Long.toString(++lastPushId);
     Map<String, Object> body = new HashMap<>(fields);
     body.put("requestId", requestId);
     return Workers.run(large, () -> NacosPayload.encode(type, body))
@@ -231,13 +235,14 @@ final class NacosConnection {
                     .<Boolean>emitter(
                         ack -> {
                           long timer =
-                              loop.owner()
+                              eventLoop
+                                  .owner()
                                   .setTimer(ACK_TIMEOUT.toMillis(), fired -> ack.complete(false));
                           unacknowledged.put(requestId, ack);
                           ack.onTermination(
                               () -> {
                                 unacknowledged.remove(requestId);
-                                loop.owner().cancelTimer(timer);
+                                eventLoop.owner().cancelTimer(timer);
                               });
                           write(message);
                         }));
@@ -260,8 +265,10 @@ final class NacosConnection {
     unreadyMillis = nodeReady ? 0 : unreadyMillis + TICK_MILLIS;
     try {
       if (idleMillis > IDLE_MILLIS_MAX) {
-        disconnected();
-      } else if (closed || unreadyMillis > UNREADY_MILLIS_MAX || !lease.renew(this::call)) {
+        onClientGone();
+      } else if (closed
+          || unreadyMillis > UNREADY_MILLIS_MAX
+          || !lease.renew(this::authenticatedCall)) {
         reset();
       }
     } catch (MusterException revoked) {
@@ -270,7 +277,7 @@ final class NacosConnection {
   }
 
   /** Closes the connection of a client that is gone, and removes its instances. */
-  void disconnected() {
+  void onClientGone() {
     if (!closed) {
       lease.end();
       reset();

@@ -114,7 +114,7 @@ record NacosFields(JsonNode json, String defaultNamespace) {
     if (!array.isArray()) {
       throw MusterException.invalidParameter(name, "must be an array");
     }
-    Limits.atMost("nacos." + name, array.size(), sizeMax, "entries");
+    Limits.requireAtMost("nacos." + name, array.size(), sizeMax, "entries");
     return array.valueStream().map(entry -> new NacosFields(entry, defaultNamespace)).toList();
   }
 

@@ -33,7 +33,7 @@ final class NacosInstances {
    * The key prefix under which the client's registered value is saved while an override replaces
    * it.
    */
-  private static final String REGISTERED = "nacos.registered.";
+  private static final String REGISTERED_PREFIX = "nacos.registered.";
 
   private static final Set<String> RESERVED = Set.of(CLUSTER, ID, IP, WEIGHT, ENABLED, HEALTHY);
 
@@ -68,7 +68,7 @@ final class NacosInstances {
     Instance registered = withMetadata(Instance.of(address, fields.integer("port")), metadata);
     return new Overridable() {
       @Override
-      public Instance with(Map<String, String> override) {
+      public Instance withOverride(Map<String, String> override) {
         return replaceOverride(registered, Map.of(), override);
       }
 
@@ -78,7 +78,7 @@ final class NacosInstances {
       }
 
       @Override
-      public Map<String, String> auditFacts() {
+      public Map<String, String> auditDetails() {
         return Map.of(
             "enabled", enabled(fields),
             "weight", weight(fields),
@@ -122,7 +122,7 @@ final class NacosInstances {
     for (String key : previous.keySet()) {
       if (!isReserved(key)) {
         metadata.remove(key);
-        Optional.ofNullable(metadata.remove(REGISTERED + key))
+        Optional.ofNullable(metadata.remove(REGISTERED_PREFIX + key))
             .ifPresent(registered -> metadata.put(key, registered));
       }
     }
@@ -130,7 +130,7 @@ final class NacosInstances {
         (key, value) -> {
           String registered = metadata.put(key, value);
           if (registered != null && !isReserved(key)) {
-            metadata.put(REGISTERED + key, registered);
+            metadata.put(REGISTERED_PREFIX + key, registered);
           }
         });
     return withMetadata(current, metadata);
@@ -149,7 +149,7 @@ final class NacosInstances {
             .flatMap(NacosInstances::parseWeight)
             .orElse((double) current.weight());
     int rounded =
-        metadata.containsKey(ENABLED) || metadata.containsKey(HEALTHY) ? 0 : round(weight);
+        metadata.containsKey(ENABLED) || metadata.containsKey(HEALTHY) ? 0 : roundUp(weight);
     putUnlessDefault(metadata, WEIGHT, weight, (double) rounded);
     return new Instance(
         current.address(),
@@ -176,7 +176,7 @@ final class NacosInstances {
   }
 
   private static boolean isReserved(String key) {
-    return RESERVED.contains(key) || key.startsWith(REGISTERED);
+    return RESERVED.contains(key) || key.startsWith(REGISTERED_PREFIX);
   }
 
   /** Encodes an instance, whichever protocol registered it. A drained one is disabled. */
@@ -191,7 +191,7 @@ final class NacosInstances {
     double weight =
         Optional.ofNullable(stored.get(WEIGHT))
             .flatMap(NacosInstances::parseWeight)
-            .filter(exact -> !enabled || !healthy || round(exact) == instance.weight())
+            .filter(exact -> !enabled || !healthy || roundUp(exact) == instance.weight())
             .orElse((double) instance.weight());
     ObjectNode json =
         JsonNodeFactory.instance
@@ -255,7 +255,7 @@ final class NacosInstances {
   }
 
   /** Keeps a small weight above 0, so that it still gets traffic. */
-  private static int round(double weight) {
+  private static int roundUp(double weight) {
     return (int) Math.ceil(weight);
   }
 

@@ -38,7 +38,7 @@ record NacosPayload(String type, String clientIp, String accessToken, JsonNode b
     try {
       ByteString payload = UnsafeByteOperations.unsafeWrap(message.getBytes());
       ByteString metadata = field(payload, METADATA);
-      Limits.atMost("nacos.headers", metadata.size(), METADATA_BYTES_MAX, "bytes");
+      Limits.requireAtMost("nacos.headers", metadata.size(), METADATA_BYTES_MAX, "bytes");
       String token = "";
       for (ByteString header : repeated(metadata, HEADERS)) {
         if (field(header, KEY).toStringUtf8().equalsIgnoreCase("accessToken")) {

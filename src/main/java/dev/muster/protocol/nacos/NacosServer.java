@@ -57,8 +57,8 @@ public class NacosServer {
   /** Closes sockets that never start HTTP/2. */
   private static final int IDLE_SECONDS = 60;
 
-  private static final String UNARY = "/Request/request";
-  private static final String STREAM = "/BiRequestStream/requestBiStream";
+  private static final String UNARY_PATH = "/Request/request";
+  private static final String STREAM_PATH = "/BiRequestStream/requestBiStream";
 
   private final Vertx vertx;
   private final NacosConnection.Dependencies dependencies;
@@ -174,7 +174,7 @@ public class NacosServer {
           closed -> {
             connections.remove(transport);
             connectionCount.decrementAndGet();
-            connection.disconnected();
+            connection.onClientGone();
             connection.releaseMemory();
           });
     }
@@ -187,7 +187,7 @@ public class NacosServer {
       } else if (encoding != null && !encoding.equals("identity")) {
         // The size limits would not apply to the decompressed message.
         http.response().setStatusCode(415).end("Compressed messages are not supported.\n");
-      } else if (http.path().equals(UNARY)) {
+      } else if (http.path().equals(UNARY_PATH)) {
         if (!connection.tryBeginRequest()) {
           http.response().reset(GrpcError.RESOURCE_EXHAUSTED.http2ResetCode);
           return;
@@ -213,7 +213,7 @@ public class NacosServer {
       call.handler(
           message -> {
             call.handler(null);
-            Workers.resumeHere(requests.handle(connection, http, message, ready))
+            Workers.resumeOnEventLoop(requests.handle(connection, http, message, ready))
                 .subscribe()
                 .with(
                     response -> {
@@ -233,7 +233,7 @@ public class NacosServer {
     return http.version() == HttpVersion.HTTP_2
         && http.method().equals(HttpMethod.POST)
         && !http.headers().contains("origin")
-        && (UNARY.equals(http.path()) || STREAM.equals(http.path()));
+        && (UNARY_PATH.equals(http.path()) || STREAM_PATH.equals(http.path()));
   }
 
   private static void stream(NacosConnection connection, GrpcServerRequest<Buffer, Buffer> call) {
@@ -241,8 +241,8 @@ public class NacosServer {
       connection.reset();
       return;
     }
-    call.endHandler(ended -> connection.disconnected());
-    call.errorHandler(error -> connection.disconnected());
+    call.endHandler(ended -> connection.onClientGone());
+    call.errorHandler(error -> connection.onClientGone());
     call.invalidMessageHandler(invalid -> connection.reset());
     call.handler(
         message -> {

@@ -15,22 +15,22 @@ import java.util.SortedMap;
 
 /** Converts between Nacos' service definitions and Muster's service settings. */
 final class NacosServices {
-  private static final String THRESHOLD = "nacos.protectThreshold";
+  private static final String THRESHOLD_KEY = "nacos.protectThreshold";
 
   private NacosServices() {}
 
   /** Returns the threshold of a service that was defined through the Nacos API. */
   static Optional<Float> protectThreshold(ServiceSettings settings) {
-    return Optional.ofNullable(settings.metadata().get(THRESHOLD))
+    return Optional.ofNullable(settings.metadata().get(THRESHOLD_KEY))
         .flatMap(NacosServices::parseThreshold);
   }
 
   /** Replaces the metadata and the threshold, and keeps the settings that Nacos lacks. */
-  static ServiceSettings define(ServiceSettings current, NacosFields request) {
+  static ServiceSettings applyDefinition(ServiceSettings current, NacosFields request) {
     requireNoSelector(request);
     SortedMap<String, String> metadata = request.object("metadata").toMap();
     metadata.put(
-        THRESHOLD,
+        THRESHOLD_KEY,
         parseThreshold(request.text("protectThreshold", "0"))
             .orElseThrow(
                 () ->
@@ -73,7 +73,7 @@ final class NacosServices {
             .put("protectThreshold", protectThreshold(service.settings()).orElse(0f));
     ObjectNode metadata = json.putObject("metadata");
     service.settings().metadata().forEach(metadata::put);
-    metadata.remove(THRESHOLD);
+    metadata.remove(THRESHOLD_KEY);
     json.putObject("selector").put("type", "none").put("contextType", "NONE");
     ContainerNode<?> clusters = v1 ? json.putArray("clusters") : json.putObject("clusterMap");
     for (String name : clusters(service)) {

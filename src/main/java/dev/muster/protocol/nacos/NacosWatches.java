@@ -42,7 +42,7 @@ final class NacosWatches {
    * Delays the first push. If it overtook the subscribe response, the response would overwrite it
    * in the client's cache.
    */
-  private static final long FIRST_PUSH_MILLIS = 500;
+  private static final long FIRST_PUSH_DELAY_MILLIS = 500;
 
   private static final long RETRY_MILLIS = 1_000;
 
@@ -84,8 +84,8 @@ final class NacosWatches {
             result -> {
               Set<ConfigId> all = new HashSet<>(revisions.keySet());
               all.addAll(result.revisions().keySet());
-              Limits.atMost("nacos.listeners", all.size(), Watchlist.ITEMS_MAX, "items");
-              reserve(bytes(all) - bytes(revisions.keySet()));
+              Limits.requireAtMost("nacos.listeners", all.size(), Watchlist.ITEMS_MAX, "items");
+              reserve(memoryBytes(all) - memoryBytes(revisions.keySet()));
               revisions.putAll(result.revisions());
               configWatch.restart(1);
               return result.changed();
@@ -94,13 +94,13 @@ final class NacosWatches {
 
   void unlisten(List<NacosFields> entries) {
     List<ConfigId> ids = entries.stream().map(ConfigId::of).toList();
-    long before = bytes(revisions.keySet());
+    long before = memoryBytes(revisions.keySet());
     ids.forEach(revisions::remove);
-    memory.release(before - bytes(revisions.keySet()));
+    memory.release(before - memoryBytes(revisions.keySet()));
     configWatch.restart(1);
   }
 
-  private static long bytes(Set<ConfigId> ids) {
+  private static long memoryBytes(Set<ConfigId> ids) {
     long poll = POLL_BYTES + Math.min(ids.size(), RequestLimits.POLL_PATHS_MAX) * ITEM_WATCH_BYTES;
     return (ids.isEmpty() ? 0 : poll)
         + ids.stream().mapToLong(id -> LISTENER_BYTES + 3L * id.key().name().length()).sum();
@@ -123,7 +123,7 @@ final class NacosWatches {
             hosts -> {
               Watch previous = services.get(query);
               if (previous == null) {
-                Limits.atMost(
+                Limits.requireAtMost(
                     "nacos.subscriptions", services.size() + 1L, SUBSCRIPTIONS_MAX, "services");
                 reserve(POLL_BYTES);
               } else {
@@ -131,7 +131,7 @@ final class NacosWatches {
               }
               services.put(query, watch);
               watch.version = hosts.version();
-              watch.restart(FIRST_PUSH_MILLIS);
+              watch.restart(FIRST_PUSH_DELAY_MILLIS);
             });
   }
 
@@ -174,7 +174,7 @@ final class NacosWatches {
         return;
       }
       running =
-          Workers.resumeHere(Uni.createFrom().<Boolean>deferred(this::deliverNext))
+          Workers.resumeOnEventLoop(Uni.createFrom().<Boolean>deferred(this::deliverNext))
               .subscribe()
               .with(accepted -> restart(accepted ? PAUSE_MILLIS : RETRY_MILLIS), this::onFailure);
     }
@@ -195,7 +195,7 @@ final class NacosWatches {
         return Uni.createFrom().nothing();
       }
       return configs
-          .awaitChange(connection.call(), revisions, POLL_TIMEOUT)
+          .awaitChange(connection.authenticatedCall(), revisions, POLL_TIMEOUT)
           .onItem()
           .transformToMulti(changed -> Multi.createFrom().iterable(changed.entrySet()))
           .onItem()
@@ -236,7 +236,7 @@ final class NacosWatches {
     Uni<Boolean> deliverNext() {
       return naming
           .hosts(
-              connection.call(),
+              connection.authenticatedCall(),
               query,
               ReadOptions.LOCAL.waitingFor(List.of(version), POLL_TIMEOUT),
               name())

@@ -42,7 +42,7 @@ class NamingOperations {
   record InstanceQuery(ServiceId service, String clusters, boolean healthyOnly) {
     static InstanceQuery of(NacosFields fields) {
       String clusters = fields.text("clusters", fields.text("cluster", fields.text("clusterName")));
-      Limits.atMost("nacos.clusters", clusters.length(), CLUSTERS_CHARS_MAX, "characters");
+      Limits.requireAtMost("nacos.clusters", clusters.length(), CLUSTERS_CHARS_MAX, "characters");
       return new InstanceQuery(ServiceId.of(fields), clusters, fields.flag("healthyOnly", false));
     }
 

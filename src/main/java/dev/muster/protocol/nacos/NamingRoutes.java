@@ -123,16 +123,18 @@ class NamingRoutes {
   /** Renews a lease. A heartbeat that describes its instance also registers it if it is unknown. */
   private Uni<HttpResult> beat(Exchange exchange, NacosFields fields) {
     ServiceId service = ServiceId.of(fields);
-    boolean light = fields.object("beat").json().isEmpty();
+    boolean isLightBeat = fields.object("beat").json().isEmpty();
     NacosFields beat =
-        light ? fields : fields.object("beat").withDefault("cluster", fields.text("clusterName"));
+        isLightBeat
+            ? fields
+            : fields.object("beat").withDefault("cluster", fields.text("clusterName"));
     return writes
         .renew(exchange.call(), service, beat)
         .map(renewed -> beatResponse(exchange, BEAT_OK, renewed.metadata()))
         .onFailure(NacosErrors.isAbsent(ErrorCode.UNKNOWN_INSTANCE))
         .recoverWithUni(
             () ->
-                light
+                isLightBeat
                     ? Uni.createFrom().item(beatResponse(exchange, BEAT_UNKNOWN, Map.of()))
                     : writes
                         .register(exchange.call(), service, beat, presence(beat))

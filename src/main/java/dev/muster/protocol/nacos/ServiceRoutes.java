@@ -67,7 +67,7 @@ class ServiceRoutes {
 
   private Uni<HttpResult> create(Exchange exchange, NacosFields fields) {
     ServiceKey key = ServiceId.of(fields).key();
-    ServiceSettings defined = NacosServices.define(ServiceSettings.DEFAULT, fields);
+    ServiceSettings defined = NacosServices.applyDefinition(ServiceSettings.DEFAULT, fields);
     return namespaces
         .ensureIfPermitted(exchange.call(), key.namespace())
         .chain(() -> settings.put(exchange.call(), key, defined, Versioned.ABSENT))
@@ -87,7 +87,7 @@ class ServiceRoutes {
                 settings.put(
                     exchange.call(),
                     key,
-                    NacosServices.define(current.get(), fields),
+                    NacosServices.applyDefinition(current.get(), fields),
                     current.version()))
         .replaceWith(NacosHttp.ok(exchange, "ok"));
   }

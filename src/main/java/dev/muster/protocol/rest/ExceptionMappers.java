@@ -20,7 +20,7 @@ public class ExceptionMappers {
   }
 
   @ServerExceptionMapper(priority = 1)
-  public Response framework(WebApplicationException failure, RoutingContext context) {
+  public Response mapFrameworkException(WebApplicationException failure, RoutingContext context) {
     Response response = failure.getResponse();
     MusterException error =
         switch (response.getStatus()) {
@@ -41,7 +41,7 @@ public class ExceptionMappers {
   }
 
   @ServerExceptionMapper(priority = 2)
-  public Response any(Throwable failure, RoutingContext context) {
+  public Response mapOtherFailure(Throwable failure, RoutingContext context) {
     return respond(Errors.of(failure), context);
   }
 

@@ -108,9 +108,10 @@ public class RestProtocol implements HttpProtocol {
   public HttpResult reject(RoutingContext context, MusterException error) {
     Call call = HttpCalls.find(context);
     if (call != null && call.operation() == null) {
-      String query = Query.ifReadable(context.request().query());
+      String query = Query.nullIfMalformed(context.request().query());
       call.attributedTo(Query.peek(query, "author", ""), Query.peek(query, "message", ""));
-      HttpResultWriter.holdUntil(context, call.reject(endpoints.action(context.request()), error));
+      HttpResultWriter.holdUntil(
+          context, call.reject(endpoints.auditAction(context.request()), error));
     }
     if (error.status() == 401) {
       authenticator.addChallenge(error);

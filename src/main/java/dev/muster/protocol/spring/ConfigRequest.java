@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 record ConfigRequest(String name, String profiles, @Nullable String label) {
   private static final int APPS_MAX = 8;
 
-  private static final String SLASH = "(_)";
+  private static final String ESCAPED_SLASH = "(_)";
 
   ConfigRequest {
-    name = name.replace(SLASH, "/");
-    label = label == null ? null : label.replace(SLASH, "/");
+    name = name.replace(ESCAPED_SLASH, "/");
+    label = label == null ? null : label.replace(ESCAPED_SLASH, "/");
   }
 
   static ConfigRequest of(Exchange exchange, @Nullable String label) {
@@ -33,7 +33,7 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
   }
 
   /** Parses a file name of the form {@code name-profiles}. Only the name may contain hyphens. */
-  static ConfigRequest ofView(Exchange exchange, @Nullable String label) {
+  static ConfigRequest ofFileName(Exchange exchange, @Nullable String label) {
     String view = exchange.path("view");
     int hyphen = view.lastIndexOf('-');
     if (hyphen < 0) {

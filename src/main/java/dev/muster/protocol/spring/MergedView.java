@@ -27,12 +27,12 @@ record MergedView(String extension, boolean resolves) {
       return (resolves ? environment.resolve(text) : text).getBytes(UTF_8);
     }
     SortedMap<String, Property> sorted = new TreeMap<>(merged);
-    sorted.replaceAll((key, property) -> typed(property, environment));
+    sorted.replaceAll((key, property) -> resolveValue(property, environment));
     return extension.equals("json") ? PropertyText.nestedJson(sorted) : PropertyText.yaml(sorted);
   }
 
   /** Resolves a value. As in Config Server, the result stays quoted in JSON but not in YAML. */
-  private Property typed(Property property, SpringEnvironment environment) {
+  private Property resolveValue(Property property, SpringEnvironment environment) {
     if (!resolves || !property.value().contains("${")) {
       return property.kind() == Property.ValueKind.EMPTY_SEQUENCE
           ? property.withText("")

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** Serves effective configurations and plain files to Spring Cloud Config clients. */
 @Singleton
 public class SpringAdapter extends HttpAdapter {
-  private static final String V2 = "application/vnd.spring-cloud.config-server.v2+json";
+  private static final String V2_MEDIA_TYPE = "application/vnd.spring-cloud.config-server.v2+json";
   static final String TEXT = "text/plain;charset=UTF-8";
 
   private final SpringConfig config;
@@ -97,12 +97,12 @@ public class SpringAdapter extends HttpAdapter {
   private Uni<HttpResult> environment(Exchange exchange, @Nullable String label) {
     ConfigRequest request = ConfigRequest.of(exchange, label);
     ClientSpec client = select(exchange, request);
-    boolean v2 = exchange.header("Accept").contains(V2);
+    boolean v2 = exchange.header("Accept").contains(V2_MEDIA_TYPE);
     var encoder = new EnvironmentEncoder(request, client.namespace(), v2);
     return resolve(
         exchange,
         client,
-        v2 ? V2 : HttpResult.JSON,
+        v2 ? V2_MEDIA_TYPE : HttpResult.JSON,
         new CachingRenderer<>(
             cache,
             encoder.toString(),
@@ -110,7 +110,7 @@ public class SpringAdapter extends HttpAdapter {
   }
 
   private Uni<HttpResult> view(Exchange exchange, @Nullable String label, String extension) {
-    ClientSpec client = select(exchange, ConfigRequest.ofView(exchange, label));
+    ClientSpec client = select(exchange, ConfigRequest.ofFileName(exchange, label));
     var view = new MergedView(extension, resolvesPlaceholders(exchange));
     return resolve(
         exchange,
@@ -131,7 +131,7 @@ public class SpringAdapter extends HttpAdapter {
       Renderer<EffectiveConfig, byte[]> renderer) {
     AppQuery query = new AppQuery(client, false, false);
     Tracking tracking = new Tracking("", !exchange.isHead());
-    return latest(
+    return readLatest(
             options ->
                 configurations.resolve(exchange.call(), query, true, options, tracking, renderer))
         .map(result -> ok(type, Bytes.wrap(result.get().configuration())));
@@ -142,7 +142,7 @@ public class SpringAdapter extends HttpAdapter {
     boolean binary = exchange.header("Accept").startsWith(Content.TYPE_DEFAULT);
     boolean resolve = resolvesPlaceholders(exchange);
     List<String> searchPaths = Objects.requireNonNull(client.configServer()).searchPaths();
-    return latest(
+    return readLatest(
             options ->
                 configurations.searchFolders(
                     exchange.call(), client.namespace(), searchPaths, options))
@@ -209,7 +209,7 @@ public class SpringAdapter extends HttpAdapter {
    * Reads linearizably, because these clients do not poll and would keep a stale result. Without a
    * quorum it reads locally, so that applications can still start.
    */
-  private static <T> Uni<T> latest(Function<ReadOptions, Uni<T>> read) {
+  private static <T> Uni<T> readLatest(Function<ReadOptions, Uni<T>> read) {
     return read.apply(ReadOptions.LINEARIZABLE)
         .onFailure(
             failure ->

@@ -68,7 +68,8 @@ final class AuthRequests {
   }
 
   void sasl(int xid, GetSASLRequest request) {
-    if (sasl == null || exchange == null) { // With SASL off, sends an empty challenge, as ZooKeeper does.
+    if (sasl == null
+        || exchange == null) { // With SASL off, sends an empty challenge, as ZooKeeper does.
       responder.respond(xid, KeeperCode.OK, new SetSASLResponse());
       return;
     }

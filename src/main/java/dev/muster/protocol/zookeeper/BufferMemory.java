@@ -11,26 +11,26 @@ final class BufferMemory implements AutoCloseable {
   /** Covers pings and a few small requests, which therefore never close a connection. */
   private static final long EXEMPT_BYTES = 8 << 10;
 
-  private static final long REQUEST_BYTES = 512;
+  private static final long REQUEST_OVERHEAD_BYTES = 512;
 
   private final MemoryAccount account = Heap.CLIENTS.account(ClientMemory.Use.ZOOKEEPER_BUFFERS);
 
   /** Of the outstanding requests, oldest first. */
-  private final Deque<Integer> frames = new ArrayDeque<>(1);
+  private final Deque<Integer> frameLengths = new ArrayDeque<>(1);
 
   private long frameBytes;
 
   void addRequest(int frameLength) {
-    frames.add(frameLength);
+    frameLengths.add(frameLength);
     frameBytes += frameLength;
   }
 
   /** Returns the memory of the {@code outstanding} newest requests, and forgets older ones. */
   long requestBytes(int outstanding) {
-    while (frames.size() > outstanding) {
-      frameBytes -= frames.remove();
+    while (frameLengths.size() > outstanding) {
+      frameBytes -= frameLengths.remove();
     }
-    return frameBytes + outstanding * REQUEST_BYTES;
+    return frameBytes + outstanding * REQUEST_OVERHEAD_BYTES;
   }
 
   /**

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts between ZooKeeper's wire records and the service's values. */
 final class Jute {
   private static final int NOTIFICATION_XID = -1;
-  private static final int CONNECTED = 3;
+  private static final int STATE_SYNC_CONNECTED = 3;
 
   private Jute() {}
 
@@ -76,6 +76,6 @@ final class Jute {
   static byte[] event(int type, String path, long zxid) {
     return OutputBuffer.encode(
         new ReplyHeader(NOTIFICATION_XID, zxid, KeeperCode.OK),
-        new WatcherEvent(type, CONNECTED, path));
+        new WatcherEvent(type, STATE_SYNC_CONNECTED, path));
   }
 }

@@ -204,7 +204,9 @@ final class RequestDispatcher {
    */
   private void read(int xid, ReadRequest query, ZnodeSnapshot arrivalSnapshot) {
     ZnodeSnapshot state =
-        pipeline.isOvertaken() ? newer(arrivalSnapshot, lastSnapshot) : server.view().snapshot();
+        pipeline.hasLaterWritesInFlight()
+            ? newer(arrivalSnapshot, lastSnapshot)
+            : server.view().snapshot();
     read(xid, query, new ZnodeReader(state, connection));
   }
 
@@ -300,7 +302,7 @@ final class RequestDispatcher {
   }
 
   private void onCommitted(Write write, ZnodeTransaction.Commit commit) {
-    if (commit.snapshot().revision() > commit.revision() && pipeline.isOvertaken()) {
+    if (commit.snapshot().revision() > commit.revision() && pipeline.hasLaterWritesInFlight()) {
       connection.close(); // Queued reads need the state right after this write, which is gone.
     } else {
       sendResults(write, commit.snapshot(), commit.results());

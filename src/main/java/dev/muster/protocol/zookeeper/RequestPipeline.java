@@ -21,9 +21,9 @@ final class RequestPipeline {
   /** Requests held back by a barrier. */
   private final Deque<Slot> blocked = new ArrayDeque<>();
 
-  private int barriers;
+  private int activeBarriers;
 
-  private int inFlight;
+  private int activeAsyncRequests;
 
   /**
    * Creates a pipeline.
@@ -62,7 +62,7 @@ final class RequestPipeline {
 
   /**
    * Queues a read that later writes may overtake, because it can use an earlier snapshot. See
-   * {@link #isOvertaken}.
+   * {@link #hasLaterWritesInFlight}.
    */
   void readWithoutBarrier(Runnable respond) {
     read(false, respond);
@@ -79,8 +79,8 @@ final class RequestPipeline {
   }
 
   /** Returns whether writes that follow the current request are already in flight. */
-  boolean isOvertaken() {
-    return inFlight > 0;
+  boolean hasLaterWritesInFlight() {
+    return activeAsyncRequests > 0;
   }
 
   /** Queues an asynchronous request, such as a write, which must call {@link Slot#complete}. */
@@ -103,14 +103,14 @@ final class RequestPipeline {
   }
 
   private boolean canActivate(Slot slot) {
-    return barriers == 0 || slot.isBarrier || slot.request == null;
+    return activeBarriers == 0 || slot.isBarrier || slot.request == null;
   }
 
   private void activate(Slot slot) {
     active.add(slot);
-    barriers += slot.isBarrier ? 1 : 0;
+    activeBarriers += slot.isBarrier ? 1 : 0;
     if (slot.request != null) {
-      inFlight++;
+      activeAsyncRequests++;
       slot.request.accept(slot);
     }
   }
@@ -125,12 +125,12 @@ final class RequestPipeline {
         return;
       }
       active.remove();
-      inFlight -= first.request == null ? 0 : 1;
+      activeAsyncRequests -= first.request == null ? 0 : 1;
       stats.outstanding.decrement();
       respond.run();
       boolean isWrite = first.request != null && !first.isBarrier;
       (isWrite ? stats.updates : stats.reads).record(System.nanoTime() - first.startNanos);
-      barriers -= first.isBarrier ? 1 : 0;
+      activeBarriers -= first.isBarrier ? 1 : 0;
       while (!blocked.isEmpty() && canActivate(blocked.peek())) {
         activate(blocked.remove());
       }

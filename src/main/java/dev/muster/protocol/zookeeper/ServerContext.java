@@ -16,7 +16,7 @@ final class ServerContext {
   private final @Nullable SaslAuthenticator sasl;
 
   private final ServerStats stats = new ServerStats();
-  private final FourLetterWords words;
+  private final FourLetterWords fourLetterWords;
   private final Set<ZooKeeperClientConnection> connections = ConcurrentHashMap.newKeySet();
 
   private volatile boolean isReadOnly;
@@ -33,7 +33,7 @@ final class ServerContext {
     this.znodes = znodes;
     this.settings = settings;
     this.sasl = sasl;
-    this.words = new FourLetterWords(this, fsync);
+    this.fourLetterWords = new FourLetterWords(this, fsync);
   }
 
   ZnodeService znodes() {
@@ -57,8 +57,8 @@ final class ServerContext {
     return stats;
   }
 
-  FourLetterWords words() {
-    return words;
+  FourLetterWords fourLetterWords() {
+    return fourLetterWords;
   }
 
   /** Returns whether this node has no quorum and serves only read-only clients. */
@@ -74,7 +74,7 @@ final class ServerContext {
     return connections;
   }
 
-  long nowMillis() {
+  long monotonicMillis() {
     return System.nanoTime() / 1_000_000;
   }
 

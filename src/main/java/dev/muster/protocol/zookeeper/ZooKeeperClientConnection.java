@@ -114,7 +114,7 @@ final class ZooKeeperClientConnection implements ZnodeClient {
     }
     frames.add(data);
     if (session != null) { // A partial handshake does not extend its deadline.
-      lastActivityMillis = server.nowMillis();
+      lastActivityMillis = server.monotonicMillis();
       var unused = renewSession();
     }
     processFrames();
@@ -127,7 +127,7 @@ final class ZooKeeperClientConnection implements ZnodeClient {
           return;
         }
         if (renewals != null
-            && renewals.isOverdue(server.nowMillis())
+            && renewals.isOverdue(server.monotonicMillis())
             && frames.peekFourBytes() != null) {
           waitFor(renewSession(), () -> {});
           break;
@@ -155,7 +155,7 @@ final class ZooKeeperClientConnection implements ZnodeClient {
   CompletableFuture<?> renewSession() {
     return renewals == null
         ? CompletableFuture.completedFuture(null)
-        : renewals.renew(server.nowMillis());
+        : renewals.renew(server.monotonicMillis());
   }
 
   /** Returns whether reading must pause until requests complete or responses drain. */
@@ -195,7 +195,7 @@ final class ZooKeeperClientConnection implements ZnodeClient {
     String response =
         firstBytes == null
             ? null
-            : server.words().execute(new String(firstBytes, StandardCharsets.US_ASCII));
+            : server.fourLetterWords().execute(new String(firstBytes, StandardCharsets.US_ASCII));
     if (response == null) {
       return false;
     }
@@ -234,7 +234,7 @@ final class ZooKeeperClientConnection implements ZnodeClient {
     if (!isReadOnly) {
       renewals = new SessionRenewals(server.znodes().sessions(), opened, lastActivityMillis);
     }
-    lastActivityMillis = server.nowMillis();
+    lastActivityMillis = server.monotonicMillis();
     server.bindSession(this, opened.id());
     processFrames();
   }

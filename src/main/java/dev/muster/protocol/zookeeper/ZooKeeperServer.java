@@ -44,7 +44,7 @@ public final class ZooKeeperServer implements AutoCloseable {
   private final Map<String, Integer> connectionsByAddress = new ConcurrentHashMap<>();
   private final List<String> deployments = new CopyOnWriteArrayList<>();
   private volatile @Nullable NetServer tlsServer;
-  private volatile @Nullable Long sweeper;
+  private volatile @Nullable Long sweepTimerId;
   private long lastLeaderSeenMillis;
 
   public ZooKeeperServer(
@@ -70,10 +70,10 @@ public final class ZooKeeperServer implements AutoCloseable {
    * @return the bound port, or a failure such as {@link java.net.BindException} if it is in use
    */
   public Future<Integer> listen(NetServerOptions options) {
-    if (sweeper == null) {
-      lastLeaderSeenMillis = serverContext.nowMillis();
+    if (sweepTimerId == null) {
+      lastLeaderSeenMillis = serverContext.monotonicMillis();
       serverContext.view().subscribe();
-      sweeper = vertx.setPeriodic(SWEEP_MILLIS, timerId -> sweep());
+      sweepTimerId = vertx.setPeriodic(SWEEP_MILLIS, timerId -> sweep());
     }
     DeploymentOptions deployment =
         new DeploymentOptions().setInstances(Runtime.getRuntime().availableProcessors());
@@ -142,7 +142,8 @@ public final class ZooKeeperServer implements AutoCloseable {
         return;
       }
       ZooKeeperClientConnection connection =
-          new ZooKeeperClientConnection(serverContext, socket, context, serverContext.nowMillis());
+          new ZooKeeperClientConnection(
+              serverContext, socket, context, serverContext.monotonicMillis());
       String address = connection.address();
       int addressConnections = connectionsByAddress.merge(address, 1, Integer::sum);
       serverContext.connections().add(connection);
@@ -168,7 +169,7 @@ public final class ZooKeeperServer implements AutoCloseable {
   private void sweep() {
     serverContext.view().subscribe();
     serverContext.view().advance();
-    long now = serverContext.nowMillis();
+    long now = serverContext.monotonicMillis();
     if (serverContext.znodes().clusterStatus().leader() != null) {
       lastLeaderSeenMillis = now;
     }
@@ -197,7 +198,7 @@ public final class ZooKeeperServer implements AutoCloseable {
    */
   @Override
   public void close() {
-    Long timer = sweeper;
+    Long timer = sweepTimerId;
     if (timer != null) {
       vertx.cancelTimer(timer);
     }

@@ -23,7 +23,7 @@ import java.util.function.Function;
 /** Manages roles. */
 @Singleton
 public class RoleService {
-  private static final String SUBJECT = "access/roles/";
+  private static final String AUDIT_SUBJECT_PREFIX = "access/roles/";
 
   /**
    * The maximum length of an audit detail. Any single grant fits, and two details fit into a node's
@@ -74,7 +74,8 @@ public class RoleService {
                 roles.put(
                     role,
                     precondition,
-                    call.recordAuditDetails(Action.ROLE_PUT, SUBJECT + role.name(), details)),
+                    call.recordAuditDetails(
+                        Action.ROLE_PUT, AUDIT_SUBJECT_PREFIX + role.name(), details)),
             written ->
                 Versioned.at(written.revision(), info(role, written.revision()))
                     .withVersion(written.revision())
@@ -88,7 +89,8 @@ public class RoleService {
                 roles.delete(
                     name,
                     precondition,
-                    call.recordAuditDetails(Action.ROLE_DELETE, SUBJECT + name, Map.of())),
+                    call.recordAuditDetails(
+                        Action.ROLE_DELETE, AUDIT_SUBJECT_PREFIX + name, Map.of())),
             revision -> Deleted.at(revision, name));
   }
 

@@ -105,7 +105,9 @@ public class SignInService {
               }
               AuditedOperation event =
                   call.recordAuditDetails(
-                      Action.USER_PASSWORD, UserService.SUBJECT + identity.name(), Map.of());
+                      Action.USER_PASSWORD,
+                      UserService.AUDIT_SUBJECT_PREFIX + identity.name(),
+                      Map.of());
               return signIns.changePassword(
                   attempt(call, identity.name(), oldPassword, device), newPassword, event);
             },

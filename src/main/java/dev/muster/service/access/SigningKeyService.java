@@ -46,9 +46,9 @@ public class SigningKeyService {
    * ErrorCode#INVALID_TOKEN}.
    *
    * @param keys a secret item with one key per line
-   * @param hasSigned checks the request's signature against a key
+   * @param matchesSignature checks the request's signature against a key
    */
-  public Uni<Supplier<Identity>> authenticate(ItemKey keys, Predicate<byte[]> hasSigned) {
+  public Uni<Supplier<Identity>> authenticate(ItemKey keys, Predicate<byte[]> matchesSignature) {
     return Workers.run(
         true,
         () -> {
@@ -59,7 +59,7 @@ public class SigningKeyService {
                   .filter(line -> !line.isEmpty())
                   .limit(KEYS_MAX)
                   .map(key -> key.getBytes(StandardCharsets.UTF_8))
-                  .filter(hasSigned)
+                  .filter(matchesSignature)
                   .findFirst()
                   .map(SigningKeyService::tokenName)
                   .orElseThrow(
@@ -67,7 +67,7 @@ public class SigningKeyService {
                           new MusterException(
                               ErrorCode.INVALID_TOKEN,
                               "The signature matches no key in the secret '" + keys.name() + "'."));
-          return () -> tokens.assume(token).identity();
+          return () -> tokens.authenticateByName(token).identity();
         });
   }
 

@@ -46,7 +46,7 @@ public class SsoSessionService {
   /** Outside /muster/access, where every refresh would make all open streams reauthorize. */
   private static final Path PATH = Path.of("/muster/sso-sessions");
 
-  private static final String PREFIX = "muster-sso_";
+  private static final String SECRET_PREFIX = "muster-sso_";
 
   private final OptimisticWriter writer;
   private final SecureRandom random = new SecureRandom();
@@ -60,7 +60,7 @@ public class SsoSessionService {
   /** Returns a new secret for the user who has this subject id at the identity provider. */
   public String newSecret(String subject) {
     String user = UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8)).toString();
-    return BearerSecret.create(PREFIX, user, random).text();
+    return BearerSecret.create(SECRET_PREFIX, user, random).text();
   }
 
   /**
@@ -70,7 +70,7 @@ public class SsoSessionService {
   public Uni<Long> put(String secret, String content, Duration ttl) {
     Path path = Objects.requireNonNull(path(secret));
     Path user = path.parent();
-    return await(
+    return toUni(
         writer.run(
             user,
             state -> {
@@ -125,7 +125,7 @@ public class SsoSessionService {
                 state.tree().find(path) == null
                     ? new WriteDecision.Return<>(false)
                     : new WriteDecision.Submit<>(delete, done -> true));
-    return await(deleted).replaceWithVoid();
+    return toUni(deleted).replaceWithVoid();
   }
 
   /** Returns a session's content, or null if the session has ended. */
@@ -143,12 +143,12 @@ public class SsoSessionService {
   }
 
   private static @Nullable Path path(String text) {
-    BearerSecret secret = BearerSecret.parse(PREFIX, text);
+    BearerSecret secret = BearerSecret.parse(SECRET_PREFIX, text);
     return secret == null ? null : PATH.child(secret.name()).child(secret.digest());
   }
 
-  private static <T> Uni<T> await(CompletionStage<T> write) {
-    return Workers.resumeHere(Uni.createFrom().completionStage(write))
+  private static <T> Uni<T> toUni(CompletionStage<T> write) {
+    return Workers.resumeOnEventLoop(Uni.createFrom().completionStage(write))
         .onFailure()
         .transform(Errors::of);
   }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Manages API tokens. */
 @Singleton
 public class TokenService {
-  private static final String SUBJECT = "access/tokens/";
+  private static final String AUDIT_SUBJECT_PREFIX = "access/tokens/";
 
   private final Tokens tokens;
   private final BlockingQueries queries;
@@ -56,7 +56,8 @@ public class TokenService {
             () ->
                 tokens.create(
                     spec,
-                    call.recordAuditDetails(Action.TOKEN_CREATE, SUBJECT + spec.name(), details)),
+                    call.recordAuditDetails(
+                        Action.TOKEN_CREATE, AUDIT_SUBJECT_PREFIX + spec.name(), details)),
             created -> {
               call.markSecretRevealed();
               var token = new NewToken(spec.name(), created.text(), created.revision());
@@ -69,7 +70,9 @@ public class TokenService {
         .submit(
             () ->
                 tokens.delete(
-                    name, call.recordAuditDetails(Action.TOKEN_DELETE, SUBJECT + name, Map.of())),
+                    name,
+                    call.recordAuditDetails(
+                        Action.TOKEN_DELETE, AUDIT_SUBJECT_PREFIX + name, Map.of())),
             revision -> Deleted.at(revision, name));
   }
 

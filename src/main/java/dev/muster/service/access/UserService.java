@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Manages the users who sign in with a password. */
 @Singleton
 public class UserService {
-  static final String SUBJECT = "access/users/";
+  static final String AUDIT_SUBJECT_PREFIX = "access/users/";
 
   private final Users users;
   private final BlockingQueries queries;
@@ -79,14 +79,15 @@ public class UserService {
                 users.delete(
                     name,
                     precondition,
-                    call.recordAuditDetails(Action.USER_DELETE, SUBJECT + name, Map.of())),
+                    call.recordAuditDetails(
+                        Action.USER_DELETE, AUDIT_SUBJECT_PREFIX + name, Map.of())),
             revision -> Deleted.at(revision, name));
   }
 
   private static AuditedOperation auditEvent(Call call, Users.Spec spec, boolean newPassword) {
     return call.recordAuditDetails(
         Action.USER_PUT,
-        SUBJECT + spec.name(),
+        AUDIT_SUBJECT_PREFIX + spec.name(),
         Map.of(
             "roles", String.join(",", spec.roles()),
             "disabled", Objects.toString(spec.disabled(), "same"),

@@ -60,7 +60,7 @@ public class AgentService {
   /**
    * Like {@link #browse}, but requires read permission on one service, whether or not it exists.
    */
-  public <T> Uni<Versioned<T>> browseFor(
+  public <T> Uni<Versioned<T>> browseService(
       Call call,
       String namespace,
       String service,
@@ -155,7 +155,7 @@ public class AgentService {
 
   /** Applies a node's standalone checks to its instances without waiting for the leader. */
   public Uni<Void> applyNodeChecks(String namespace, String node) {
-    return Workers.resumeHere(
+    return Workers.resumeOnEventLoop(
             Uni.createFrom()
                 .completionStage(() -> NodeCheckPropagation.update(store, namespace, node)))
         .replaceWithVoid();

@@ -49,10 +49,10 @@ public final class Extras {
     /** The reason for service maintenance. */
     MAINTENANCE;
 
-    private final String stored = PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    private final String metadataKey = PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     private String part(int number) {
-      return number == 1 ? stored : stored + "." + number;
+      return number == 1 ? metadataKey : metadataKey + "." + number;
     }
   }
 
@@ -63,7 +63,7 @@ public final class Extras {
   }
 
   public boolean has(Key key) {
-    return metadata.containsKey(key.stored);
+    return metadata.containsKey(key.metadataKey);
   }
 
   public String text(Key key, String defaultValue) {
@@ -88,8 +88,8 @@ public final class Extras {
 
   /** Sets a value. An empty one removes the key. */
   public void put(Key key, String value) {
-    metadata.remove(key.stored);
-    metadata.keySet().removeIf(name -> name.startsWith(key.stored + "."));
+    metadata.remove(key.metadataKey);
+    metadata.keySet().removeIf(name -> name.startsWith(key.metadataKey + "."));
     byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
     for (int start = 0, part = 1; start < utf8.length; part++) {
       int end = Math.min(utf8.length, start + PART_BYTES_MAX);

@@ -46,7 +46,7 @@ public final class NodeCheckPropagation implements LeaderTask {
 
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
   private LeaderTerm leaderTerm = new LeaderTerm(0);
-  private long sweptMillis;
+  private long lastSweepMillis;
 
   public NodeCheckPropagation(ReplicatedStore store) {
     this.store = store;
@@ -61,7 +61,7 @@ public final class NodeCheckPropagation implements LeaderTask {
   @Override
   public void begin(LeaderTerm term) {
     leaderTerm = term;
-    sweptMillis = 0;
+    lastSweepMillis = 0;
     upToDateAt.clear();
   }
 
@@ -75,8 +75,8 @@ public final class NodeCheckPropagation implements LeaderTask {
     if (all == null || !inFlight.isDone()) {
       return;
     }
-    boolean sweep = termMillis - sweptMillis >= SWEEP_INTERVAL_MILLIS;
-    sweptMillis = sweep ? termMillis : sweptMillis;
+    boolean sweep = termMillis - lastSweepMillis >= SWEEP_INTERVAL_MILLIS;
+    lastSweepMillis = sweep ? termMillis : lastSweepMillis;
     upToDateAt.keySet().retainAll(all.children().keySet());
     List<CompletableFuture<?>> writes = new ArrayList<>();
     all.children()
@@ -94,7 +94,9 @@ public final class NodeCheckPropagation implements LeaderTask {
                 upToDateAt.put(namespace, state.revision());
               }
               for (List<Change> batch :
-                  List.of(changes, sweep ? orphans(state, namespace) : List.<Change>of())) {
+                  List.of(
+                      changes,
+                      sweep ? deleteOrphanedChecks(state, namespace) : List.<Change>of())) {
                 writes.add(submit(store, state, List.of(leaderTerm.fence()), batch));
               }
             });
@@ -176,10 +178,11 @@ public final class NodeCheckPropagation implements LeaderTask {
             .toList()) {
       recovered.remove(NodeRecords.component(check.id()));
       status =
-          status.with(NodeRecords.component(check.id()), check.status(), check.output(), nowMillis);
+          status.withComponentHealth(
+              NodeRecords.component(check.id()), check.status(), check.output(), nowMillis);
     }
     for (String name : recovered) {
-      status = status.with(name, Health.PASSING, "", nowMillis);
+      status = status.withComponentHealth(name, Health.PASSING, "", nowMillis);
     }
     var components = new TreeMap<>(status.components());
     components.keySet().removeAll(recovered);
@@ -197,7 +200,7 @@ public final class NodeCheckPropagation implements LeaderTask {
   }
 
   /** Returns deletions for the checks of instances that were removed without their agent. */
-  private static List<Change> orphans(State state, String namespace) {
+  private static List<Change> deleteOrphanedChecks(State state, String namespace) {
     Node services = Objects.requireNonNull(state.tree().find(InstanceKey.namespacePath(namespace)));
     return ServiceEntry.all(ServiceView.at(state, namespace, AgentOptions.NODES_SERVICE))
         .filter(

@@ -34,7 +34,7 @@ public record NodeView(
                 record -> record.belongsToNode() || services.stream().anyMatch(record::belongsTo))
             .toList(),
         records.size(),
-        namespace.isExtended());
+        namespace.supportsExtendedCatalog());
   }
 
   public Optional<ServiceEntry> service(String id) {
@@ -43,7 +43,8 @@ public record NodeView(
 
   /** Returns the instances and records that store a check. There is normally at most one. */
   public Stream<ServiceEntry> holdersOf(String check) {
-    return Stream.concat(services.stream(), records.stream()).filter(entry -> entry.holds(check));
+    return Stream.concat(services.stream(), records.stream())
+        .filter(entry -> entry.storesCheck(check));
   }
 
   /** Returns the service that has a check, or the record of a node check. */

@@ -263,7 +263,7 @@ public final class ServiceEntry {
     return checks;
   }
 
-  public boolean holds(String checkId) {
+  public boolean storesCheck(String checkId) {
     return ownChecks().stream().anyMatch(check -> check.id().equals(checkId));
   }
 

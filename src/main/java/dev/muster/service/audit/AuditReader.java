@@ -50,7 +50,8 @@ public final class AuditReader {
     String node = nodes.element();
     return logs.searchNode(
             node, new AuditQuery(filter, false, position, RequestLimits.PAGE_ITEMS_MAX))
-        .exceptionally(failure -> new AuditSearchResult(List.of(silentMarker(node)), null))
+        .exceptionally(
+            failure -> new AuditSearchResult(List.of(unresponsiveNodeMarker(node)), null))
         .thenApply(
             result -> {
               position = result.resumeAfter();
@@ -61,7 +62,7 @@ public final class AuditReader {
             });
   }
 
-  private static String silentMarker(String node) {
+  private static String unresponsiveNodeMarker(String node) {
     return JsonNodeFactory.instance.objectNode().put("node", node).put("silent", true).toString();
   }
 }

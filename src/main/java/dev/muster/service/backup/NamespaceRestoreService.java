@@ -142,7 +142,7 @@ public class NamespaceRestoreService {
         ConfigPages.page(backup.state(), part.namespace(), part.prefix(), "", Integer.MAX_VALUE)
             .items()) {
       Bundle.Item item = decrypt(backup.state(), part.namespace(), saved.name(), saved.node());
-      items.put(item.name(), keepIfUnchanged(current, part.namespace(), item));
+      items.put(item.name(), reuseStoredIfUnchanged(current, part.namespace(), item));
     }
     List<Bundle.SkippedFile> retainedSecrets =
         Bundle.of(current, part.namespace(), part.prefix()).skipped().stream()
@@ -159,7 +159,7 @@ public class NamespaceRestoreService {
   /**
    * Returns an unchanged secret as it is stored now, so that the import does not publish it again.
    */
-  private Bundle.Item keepIfUnchanged(State current, String namespace, Bundle.Item item) {
+  private Bundle.Item reuseStoredIfUnchanged(State current, String namespace, Bundle.Item item) {
     Node node = Configs.find(current, namespace, item.name());
     try {
       return node != null && decrypt(current, namespace, item.name(), node).equals(item)

@@ -22,7 +22,7 @@ public class ReplicaStatus {
   @Inject
   ReplicaStatus(ReplicatedStore store, Vertx vertx) {
     this(store, System::nanoTime);
-    vertx.setPeriodic(SAMPLE_MILLIS, timer -> contact());
+    vertx.setPeriodic(SAMPLE_MILLIS, timer -> leaderContact());
   }
 
   public ReplicaStatus(ReplicatedStore store, LongSupplier clockNanos) {
@@ -34,11 +34,11 @@ public class ReplicaStatus {
   /**
    * This node's contact with a leader.
    *
-   * @param lost how long this node has been without a leader, or zero while it has one
+   * @param timeWithoutLeader how long this node has been without a leader, or zero while it has one
    */
-  public record LeaderContact(boolean known, Duration lost) {}
+  public record LeaderContact(boolean hasLeader, Duration timeWithoutLeader) {}
 
-  public final LeaderContact contact() {
+  public final LeaderContact leaderContact() {
     ClusterStatus status = store.status();
     boolean known =
         status.members().stream()

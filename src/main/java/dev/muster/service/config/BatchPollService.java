@@ -17,8 +17,8 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.Renderer.CacheKey;
 import dev.muster.service.watch.BlockingQueries;
-import dev.muster.service.watch.Handoff;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.ReleasingFlatten;
 import dev.muster.service.watch.Wait;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.service.watch.WatchPoint;
@@ -119,7 +119,7 @@ public class BatchPollService {
     private final Renderer<ChangedItem, R> renderer;
 
     /** The latest revision at which all items matched the caller's copies. */
-    private long checked;
+    private long checkedRevision;
 
     Poll(Call call, Watchlist list, boolean withContent, Renderer<ChangedItem, R> renderer) {
       super(queries, call);
@@ -130,12 +130,12 @@ public class BatchPollService {
     }
 
     Uni<Versioned<Batch<R>>> run(ReadOptions options) {
-      return Handoff.run(
+      return ReleasingFlatten.flatten(
           Workers.run(
                   list.size() > INLINE_ITEMS_MAX,
                   () -> {
                     list.items().forEach(this::requireRead);
-                    return options.atLeast(list.newest());
+                    return options.atLeast(list.newestRevision());
                   })
               .flatMap(readOptions -> queries.state(call, readOptions))
               .flatMap(
@@ -155,10 +155,10 @@ public class BatchPollService {
 
     private Uni<Versioned<Batch<R>>> respondOrWait(
         State state, List<Difference> found, Duration timeout) {
-      checked = state.revision();
+      checkedRevision = state.revision();
       Uni<Versioned<Batch<R>>> result =
           found.isEmpty() && !timeout.isZero() ? start(timeout) : respond(state, found);
-      if (timeout.isZero() && list.newest() == Watchlist.ABSENT) {
+      if (timeout.isZero() && list.newestRevision() == Watchlist.ABSENT) {
         return result; // A one-off read is not a subscription.
       }
       return Uni.createFrom()
@@ -183,7 +183,7 @@ public class BatchPollService {
 
     @Override
     protected void await() {
-      watchPoints(list).forEach(point -> watch(point, checked));
+      watchPoints(list).forEach(point -> watch(point, checkedRevision));
     }
 
     @Override
@@ -201,7 +201,7 @@ public class BatchPollService {
           compare(state),
           found -> {
             if (found.isEmpty()) {
-              checked = state.revision();
+              checkedRevision = state.revision();
               await();
             } else {
               call.reauthorize();
@@ -213,7 +213,7 @@ public class BatchPollService {
 
     @Override
     protected Versioned<Batch<R>> timedOut() {
-      return Versioned.at(checked, new Batch<>(List.of(), false));
+      return Versioned.at(checkedRevision, new Batch<>(List.of(), false));
     }
 
     private Uni<Versioned<Batch<R>>> respond(State state, List<Difference> found) {
@@ -296,7 +296,8 @@ public class BatchPollService {
       Payload payload = Payload.NONE;
       if (withContent) {
         content =
-            secrets.open(call, state, new ItemKey(change.namespace(), change.name()), content);
+            secrets.decryptIfSecret(
+                call, state, new ItemKey(change.namespace(), change.name()), content);
         payload = Payload.of(content.data());
       }
       return new ChangedItem(

@@ -104,7 +104,7 @@ public class ConfigService {
             return Observation.of(
                     version,
                     () -> {
-                      Content content = secrets.open(call, state, key, stored);
+                      Content content = secrets.decryptIfSecret(call, state, key, stored);
                       if (tracking.delivers()) {
                         long previous = options.known().stream().reduce(0L, Math::max);
                         tracker.delivered(call, key.namespace(), key.name(), previous, version);
@@ -181,7 +181,7 @@ public class ConfigService {
           Content content =
               options.known().contains(release.revision())
                   ? null
-                  : secrets.open(call, state, key, release.itemContent());
+                  : secrets.decryptIfSecret(call, state, key, release.itemContent());
           return Versioned.at(state.revision(), new ReleaseContent(release.number(), content))
               .withVersion(release.revision());
         });
@@ -279,7 +279,11 @@ public class ConfigService {
           }
           Property found =
               findProperty(
-                  state, key.name(), secrets.open(call, state, key, Content.of(item)), name, line);
+                  state,
+                  key.name(),
+                  secrets.decryptIfSecret(call, state, key, Content.of(item)),
+                  name,
+                  line);
           long version = item.stat().modifiedRevision();
           String kind = found.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
           return Versioned.at(

@@ -85,7 +85,7 @@ public class ConfigStreamService {
     Audience.Recipient recipient = call.caller().recipient();
     return new ChangeStream(
             queries, call, point, event -> describe(call, namespace, watched, event, options))
-        .through(
+        .wrapFeed(
             feed ->
                 recipient.isIdentified()
                     ? new CanaryFeed(store, feed, namespace, watched, recipient, options.after)

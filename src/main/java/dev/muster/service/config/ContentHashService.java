@@ -111,7 +111,7 @@ public class ContentHashService {
     return cache.get(
         selected,
         node -> {
-          String text = secrets.open(call, state, key, stored).text();
+          String text = secrets.decryptIfSecret(call, state, key, stored).text();
           return new ContentHash(node.stat().modifiedRevision(), text == null ? null : md5(text));
         });
   }

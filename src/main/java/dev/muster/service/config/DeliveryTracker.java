@@ -139,7 +139,7 @@ public class DeliveryTracker {
     }
 
     @Override
-    public int unsharedPaths() {
+    public int unsharedPathCount() {
       return list.isShared() ? 0 : list.size();
     }
   }

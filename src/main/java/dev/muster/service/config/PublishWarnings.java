@@ -44,7 +44,7 @@ public class PublishWarnings {
   private final EffectiveConfigs configs;
   private final ReplicatedStore store;
   private final TextCipher cipher;
-  private final Semaphore running = new Semaphore(Heap.PUBLISH_CHECKS, true);
+  private final Semaphore checkPermits = new Semaphore(Heap.PUBLISH_CHECKS, true);
 
   PublishWarnings(EffectiveConfigs configs, ReplicatedStore store, TextCipher cipher) {
     this.configs = configs;
@@ -174,7 +174,7 @@ public class PublishWarnings {
   }
 
   private PublishCheck check(Call call, State state, String namespace, Set<String> items) {
-    return configs.check(
+    return configs.publishCheck(
         state,
         namespace,
         items,
@@ -182,11 +182,11 @@ public class PublishWarnings {
   }
 
   private List<String> describe(Call call, PublishCheck check) {
-    running.acquireUninterruptibly();
+    checkPermits.acquireUninterruptibly();
     try {
       return check.failures().stream().map(failure -> describe(call, failure)).distinct().toList();
     } finally {
-      running.release();
+      checkPermits.release();
     }
   }
 

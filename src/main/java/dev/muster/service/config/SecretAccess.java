@@ -17,7 +17,7 @@ public class SecretAccess {
   }
 
   /** Returns the plaintext of stored content. Decryption may block, so call it on a worker. */
-  public Content open(Call call, State state, ItemKey key, Content stored) {
+  public Content decryptIfSecret(Call call, State state, ItemKey key, Content stored) {
     if (!stored.isEncrypted()) {
       return stored;
     }

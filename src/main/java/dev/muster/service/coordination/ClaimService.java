@@ -141,7 +141,8 @@ public class ClaimService {
   }
 
   private static ServiceOperation operation(Call call, Action action, List<SyncKey> keys) {
-    Limits.atMost("locks.together", keys.size(), CoordinationLimits.LOCKS_TOGETHER_MAX, "locks");
+    Limits.requireAtMost(
+        "locks.together", keys.size(), CoordinationLimits.LOCKS_PER_CLAIM_MAX, "locks");
     ServiceOperation operation = call.perform(action);
     keys.forEach(key -> operation.requiring(action.verb(), address(key.primitiveKey())));
     return operation;
@@ -168,7 +169,7 @@ public class ClaimService {
     private final ClaimOptions options;
 
     /** Stored with the claim, so that this call cannot withdraw one that a retry took over. */
-    private final long request;
+    private final long requestId;
 
     private long queuedRevision;
 
@@ -178,7 +179,7 @@ public class ClaimService {
       this.keys = keys;
       this.participant = participant;
       this.options = options;
-      this.request =
+      this.requestId =
           options.stay ? Claim.NO_REQUEST : ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     }
 
@@ -187,7 +188,7 @@ public class ClaimService {
 
       options.onDisconnect.accept(this::abandon);
       SortedMap<SyncKey, Claim> tagged = new TreeMap<>();
-      requested.forEach((key, claim) -> tagged.put(key, claim.withRequest(request)));
+      requested.forEach((key, claim) -> tagged.put(key, claim.withRequest(requestId)));
       Runnable release = waits ? reserve()::release : () -> {};
       return calls
           .withSession(
@@ -202,7 +203,10 @@ public class ClaimService {
 
     private Uni<ClaimStatus> waitInQueue(ClaimStatus queued) {
       queuedRevision = queued.revision();
-      return start(options.timeout).onFailure().invoke(this::abandon).flatMap(this::conclude);
+      return start(options.timeout)
+          .onFailure()
+          .invoke(this::abandon)
+          .flatMap(this::resultOrWithdraw);
     }
 
     @Override
@@ -225,11 +229,11 @@ public class ClaimService {
       return latest();
     }
 
-    private Uni<ClaimStatus> conclude(State state) {
+    private Uni<ClaimStatus> resultOrWithdraw(State state) {
       try {
         ClaimStatus status = Claims.status(state, keys, participant.session());
         if (status.isHeld()
-            ? Claims.isHeldFor(state, keys, participant.session(), request)
+            ? Claims.isHeldFor(state, keys, participant.session(), requestId)
             : options.stay) {
           return Uni.createFrom().item(status);
         }
@@ -245,13 +249,13 @@ public class ClaimService {
         // Ignored: the withdrawal below reports the cause from a linearizable read.
       }
       return Uni.createFrom()
-          .completionStage(claims.withdraw(keys, participant.session(), request));
+          .completionStage(claims.withdraw(keys, participant.session(), requestId));
     }
 
     /** Withdraws a claim whose response is lost. If this fails, it ends with the session. */
     private void abandon() {
       if (!options.stay) {
-        var unused = claims.abandon(keys, participant.session(), request);
+        var unused = claims.abandon(keys, participant.session(), requestId);
       }
     }
   }

@@ -100,14 +100,14 @@ class CoordinationCalls {
 
   /** Verifies and renews the session, then runs the work. The result arrives on the event loop. */
   <T> Uni<T> withSession(Participant participant, Supplier<CompletionStage<T>> work) {
-    return Workers.resumeHere(
+    return Workers.resumeOnEventLoop(
         Uni.createFrom()
             .completionStage(() -> sessions.keepAlive(participant.session(), participant.secret()))
             .chain(() -> Uni.createFrom().completionStage(work)));
   }
 
   Uni<State> linearizable() {
-    return Workers.resumeHere(Uni.createFrom().completionStage(store::linearizable));
+    return Workers.resumeOnEventLoop(Uni.createFrom().completionStage(store::linearizable));
   }
 
   /**

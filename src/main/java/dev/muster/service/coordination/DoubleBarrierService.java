@@ -66,7 +66,8 @@ public class DoubleBarrierService {
         namespace,
         DoubleBarriers.COLLECTION,
         options,
-        (state, all) -> cursor.page(all, DoubleBarrierService::ifUsed, DoubleBarrierPage::new));
+        (state, all) ->
+            cursor.page(all, DoubleBarrierService::summaryIfNotEmpty, DoubleBarrierPage::new));
   }
 
   public Uni<Versioned<DoubleBarrierDetail>> get(Call call, PrimitiveKey key, ReadOptions options) {
@@ -146,14 +147,17 @@ public class DoubleBarrierService {
     Function<State, Integer> remaining = state -> DoubleBarrier.of(state, key).remaining(round);
     return calls
         .awaitState(
-            call, timeout, state -> remaining.apply(state) == 0, state -> anyMember(state, key))
+            call,
+            timeout,
+            state -> remaining.apply(state) == 0,
+            state -> watchRandomMember(state, key))
         .map(
             state ->
                 new DoubleBarriers.LeaveResult(round, remaining.apply(state), state.revision()));
   }
 
   /** Watches one random member, so that a departure does not wake every waiter. */
-  private static List<WatchPoint> anyMember(State state, PrimitiveKey key) {
+  private static List<WatchPoint> watchRandomMember(State state, PrimitiveKey key) {
     List<DoubleBarrier.Member> inside = DoubleBarrier.of(state, key).inside();
     long session = inside.get(ThreadLocalRandom.current().nextInt(inside.size())).session();
     return List.of(WatchPoint.node(DoubleBarrier.memberPath(key, session)));
@@ -175,7 +179,7 @@ public class DoubleBarrierService {
         current.revision(), new BarrierLeft(participant.id(), true, current.remaining(), round));
   }
 
-  private static @Nullable DoubleBarrierSummary ifUsed(String name, Node node) {
+  private static @Nullable DoubleBarrierSummary summaryIfNotEmpty(String name, Node node) {
     DoubleBarrier barrier = new DoubleBarrier(node);
     return barrier.members() == 0
         ? null

@@ -75,7 +75,7 @@ public class GroupService {
         namespace,
         Groups.COLLECTION,
         options,
-        (state, all) -> cursor.page(all, GroupService::ifUsed, GroupPage::new));
+        (state, all) -> cursor.page(all, GroupService::summaryIfNotEmpty, GroupPage::new));
   }
 
   public Uni<Versioned<GroupDetail>> get(
@@ -150,7 +150,7 @@ public class GroupService {
         .createdIf(done.created());
   }
 
-  private static @Nullable GroupSummary ifUsed(String name, Node node) {
+  private static @Nullable GroupSummary summaryIfNotEmpty(String name, Node node) {
     return node.children().isEmpty() ? null : new GroupSummary(name, node.children().size());
   }
 

@@ -83,7 +83,7 @@ public class QueueService {
         namespace,
         Queues.COLLECTION,
         options,
-        (state, all) -> cursor.page(all, QueueService::ifUsed, QueuePage::new));
+        (state, all) -> cursor.page(all, QueueService::summaryIfNotEmpty, QueuePage::new));
   }
 
   public Uni<Versioned<QueueDetail>> get(
@@ -116,7 +116,7 @@ public class QueueService {
             () ->
                 calls
                     .withSession(participant, () -> queues.take(key, participant.session()))
-                    .onFailure(error -> isEmpty(error) && !timeout.isZero())
+                    .onFailure(error -> isQueueEmptyError(error) && !timeout.isZero())
                     .recoverWithUni(
                         () -> new ItemWait(call, key, participant.session()).take(timeout))
                     .invoke(() -> call.markWaited(timeout))
@@ -169,7 +169,7 @@ public class QueueService {
       if (Queues.canTake(state, key, session)) {
         var turn = Uni.createFrom().completionStage(consumers.run(key.path(), this::attempt));
         then(
-            Workers.resumeHere(turn),
+            Workers.resumeOnEventLoop(turn),
             item -> item.ifPresentOrElse(taken -> finish(item), this::await));
       } else {
         watch(WatchPoint.subtree(key.path()), state.revision());
@@ -182,7 +182,7 @@ public class QueueService {
       }
       return claim()
           .map(Optional::of)
-          .onFailure(QueueService::isEmpty)
+          .onFailure(QueueService::isQueueEmptyError)
           .recoverWithItem(Optional.empty())
           .subscribeAsCompletionStage();
     }
@@ -198,7 +198,7 @@ public class QueueService {
     }
   }
 
-  private static boolean isEmpty(Throwable error) {
+  private static boolean isQueueEmptyError(Throwable error) {
     return error instanceof MusterException rejected && rejected.code() == ErrorCode.QUEUE_EMPTY;
   }
 
@@ -215,7 +215,7 @@ public class QueueService {
     return Versioned.at(taken.revision(), new ItemTaken(view, taken.token()));
   }
 
-  private static @Nullable QueueSummary ifUsed(String name, Node node) {
+  private static @Nullable QueueSummary summaryIfNotEmpty(String name, Node node) {
     ItemQueue queue = new ItemQueue(node);
     return queue.length() == 0 ? null : new QueueSummary(name, queue.length(), queue.held());
   }

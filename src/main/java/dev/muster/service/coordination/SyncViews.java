@@ -158,7 +158,7 @@ public final class SyncViews {
 
   SemaphoreSummary semaphoreSummary() {
     SyncSummary summary = summary();
-    long free = Math.max(0, sync.free());
+    long free = Math.max(0, sync.freePermits());
     return new SemaphoreSummary(
         summary.name,
         summary.held,

@@ -63,7 +63,7 @@ public class ConnectionLeases {
     private CompletableFuture<?> lastWrite = CompletableFuture.completedFuture(null);
 
     private volatile @Nullable OpenSession session;
-    private volatile boolean renewed = true;
+    private volatile boolean lastRenewalSucceeded = true;
 
     private record OpenSession(Presence.Bound presence, KeepAlive keepAlive) {}
 
@@ -99,12 +99,12 @@ public class ConnectionLeases {
       if (open == null) {
         return true;
       }
-      if (!renewed
+      if (!lastRenewalSucceeded
           || open.keepAlive.hasEnded()
-          || (lastWrite.isDone() && !isIntact(client.get()))) {
+          || (lastWrite.isDone() && !isStillRegistered(client.get()))) {
         return false;
       }
-      var unused = open.keepAlive.renew().thenAccept(recorded -> renewed = recorded);
+      var unused = open.keepAlive.renew().thenAccept(recorded -> lastRenewalSucceeded = recorded);
       return true;
     }
 
@@ -120,7 +120,7 @@ public class ConnectionLeases {
               });
     }
 
-    private boolean isIntact(Call call) {
+    private boolean isStillRegistered(Call call) {
       State state = store.local();
       return registered.entrySet().stream()
           .allMatch(

@@ -94,7 +94,7 @@ public class DrainService {
             .flatMap(
                 drain ->
                     progress(drain, timeout, stopped::get)
-                        .flatMap(progress -> verified(drain, progress)));
+                        .flatMap(progress -> verifyStillDraining(drain, progress)));
     if (timeout.isZero()) {
       return result;
     }
@@ -129,7 +129,7 @@ public class DrainService {
   }
 
   /** Discards the progress if a linearizable read shows that the drain was cancelled meanwhile. */
-  private Uni<Versioned<DrainStatus>> verified(Drain drain, DrainProgress progress) {
+  private Uni<Versioned<DrainStatus>> verifyStillDraining(Drain drain, DrainProgress progress) {
     return Uni.createFrom()
         .completionStage(store::linearizable)
         .map(

@@ -83,7 +83,7 @@ public final class InstanceView {
 
   /** Returns {@link #instance} in its stored JSON form, without decoding it. */
   public Bytes json() {
-    Bytes stored = StoredInstance.asListed(node.data());
+    Bytes stored = StoredInstance.withoutChecksAndPayload(node.data());
     return selected != null && isReweighted(selected)
         ? StoredInstance.withWeight(stored, selected.weight())
         : stored;

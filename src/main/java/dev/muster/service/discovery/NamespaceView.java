@@ -20,19 +20,19 @@ public final class NamespaceView extends CatalogView {
   private final String namespace;
   private final Call call;
   private final Set<Verb> verbs;
-  private final boolean complete;
+  private final boolean fullyVisible;
 
   public NamespaceView(State state, String namespace, Call call, Set<Verb> verbs) {
     super(state, state.tree().find(InstanceKey.namespacePath(namespace)));
     this.namespace = namespace;
     this.call = call;
     this.verbs = verbs;
-    this.complete = isVisible(Addresses.services(namespace));
+    this.fullyVisible = isVisible(Addresses.services(namespace));
   }
 
   /** Returns whether nothing is hidden. Only then may callers share an encoding. */
-  public boolean isComplete() {
-    return complete;
+  public boolean isFullyVisible() {
+    return fullyVisible;
   }
 
   /** Returns the visible services that have instances, sorted by name. */
@@ -69,12 +69,12 @@ public final class NamespaceView extends CatalogView {
   }
 
   /** Returns whether every member supports {@link Feature#EXTENDED_CATALOG}. */
-  public boolean isExtended() {
+  public boolean supportsExtendedCatalog() {
     return state.settings().has(Feature.EXTENDED_CATALOG);
   }
 
   public boolean isVisible(ServiceView service) {
-    return complete || isVisible(Addresses.service(namespace, service.name()));
+    return fullyVisible || isVisible(Addresses.service(namespace, service.name()));
   }
 
   private boolean isVisible(Address address) {

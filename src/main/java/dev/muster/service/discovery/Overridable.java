@@ -7,10 +7,10 @@ import java.util.Map;
 /** A client's registration, to which an operator's override can be applied. */
 public interface Overridable {
   /** Returns the instance to store. The override is empty if there is none. */
-  Instance with(Map<String, String> override);
+  Instance withOverride(Map<String, String> override);
 
   Safeguards safeguards();
 
   /** Returns the details to audit if the registration disables or enables the instance. */
-  Map<String, String> auditFacts();
+  Map<String, String> auditDetails();
 }

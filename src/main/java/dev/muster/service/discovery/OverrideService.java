@@ -44,8 +44,8 @@ public class OverrideService {
       ServiceKey service,
       List<InstanceKey> keys,
       InstanceOverrides.Edit edit,
-      Map<String, String> auditFacts) {
-    describe(call, service, keys, auditFacts);
+      Map<String, String> auditDetails) {
+    recordAuditDetails(call, service, keys, auditDetails);
     return call.perform(Action.INSTANCE_UPDATE, service.address())
         .submit(
             () ->
@@ -75,11 +75,11 @@ public class OverrideService {
     if (switched.isEmpty()) {
       return call.perform(Action.INSTANCE_PUT, service.address());
     }
-    describe(
+    recordAuditDetails(
         call,
         service,
         switched.stream().map(Map.Entry::getKey).toList(),
-        switched.get(0).getValue().auditFacts());
+        switched.get(0).getValue().auditDetails());
     return call.perform(Action.INSTANCE_UPDATE, service.address());
   }
 
@@ -96,7 +96,8 @@ public class OverrideService {
           return registry
               .register(
                   key,
-                  new Registration(instance.with(override), presence).with(instance.safeguards()))
+                  new Registration(instance.withOverride(override), presence)
+                      .with(instance.safeguards()))
               .thenApply(
                   done ->
                       override.equals(InstanceOverrides.find(store.local(), key)) ? done : null);
@@ -105,13 +106,13 @@ public class OverrideService {
 
   private static boolean switchesTraffic(State state, InstanceKey key, Overridable instance) {
     Node stored = state.tree().find(key.path());
-    return instance.with(Map.of()).weight() == 0
+    return instance.withOverride(Map.of()).weight() == 0
         || (stored != null
             && StoredInstance.decode(stored.data()).weight() == 0
-            && instance.with(InstanceOverrides.find(state, key)).weight() > 0);
+            && instance.withOverride(InstanceOverrides.find(state, key)).weight() > 0);
   }
 
-  private static void describe(
+  private static void recordAuditDetails(
       Call call, ServiceKey service, List<InstanceKey> keys, Map<String, String> details) {
     Map<String, String> facts = new HashMap<>(details);
     facts.put("instances", keys.stream().map(InstanceKey::id).collect(Collectors.joining(",")));

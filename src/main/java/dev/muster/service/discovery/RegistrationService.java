@@ -130,7 +130,8 @@ public class RegistrationService {
   public Uni<Versioned<List<BulkOutcome>>> bulk(
       Call call, String namespace, List<? extends Supplier<BulkEntry>> entries) {
     InstanceKey.namespacePath(namespace); // An invalid name fails the whole request.
-    Limits.between("bulk.instances", entries.size(), 1, DiscoveryLimits.BULK_MAX, "instances");
+    Limits.requireBetween(
+        "bulk.instances", entries.size(), 1, DiscoveryLimits.BULK_MAX, "instances");
     return call.perform(Action.INSTANCE_PUT, Addresses.services(namespace))
         .submit(
             () -> {

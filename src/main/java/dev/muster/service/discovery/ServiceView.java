@@ -111,7 +111,7 @@ public final class ServiceView extends CatalogView {
     if (node == null) {
       return Stream.empty();
     }
-    if (selection.isPlain() && ServiceSettings.of(node).weights().isEmpty()) {
+    if (selection.filtersOnlyByHealth() && ServiceSettings.of(node).weights().isEmpty()) {
       // Nothing has to be decoded or sorted.
       return InstanceKey.instances(node, after).entrySet().stream()
           .filter(child -> selection.matches(child.getKey(), child.getValue()))

@@ -110,7 +110,7 @@ public class EventService {
     NamespaceChecks.requireExists(state, namespace);
     String texts =
         message.name() + message.nodeFilter() + message.serviceFilter() + message.tagFilter();
-    Limits.atMost(
+    Limits.requireAtMost(
         "event.bytes",
         Bytes.utf8(texts).length() + (long) message.payload().length(),
         KvLimits.EVENT_BYTES_MAX,

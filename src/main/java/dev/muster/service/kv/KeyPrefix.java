@@ -52,7 +52,9 @@ record KeyPrefix(String namespace, String text) {
   long index(State state, List<StoredKey> keys) {
     Node folder = state.tree().find(folder());
     long index =
-        folder == null ? Scope.NODE.lastTouched(state, folder()) : folder.stat().childrenRevision();
+        folder == null
+            ? Scope.NODE.lastChangeUpperBound(state, folder())
+            : folder.stat().childrenRevision();
     for (Node child : matches(state).values()) {
       index = Math.max(index, child.stat().subtreeRevision());
     }
@@ -103,7 +105,7 @@ record KeyPrefix(String namespace, String text) {
     String item = itemParent + name;
     if (Configs.isItem(node)) {
       keys.add(new StoredKey(state, key, new ItemKey(namespace, item), node));
-      Limits.atMost("kv.listed", keys.size(), KvLimits.LISTED_KEYS_MAX, "keys");
+      Limits.requireAtMost("kv.listed", keys.size(), KvLimits.LISTED_KEYS_MAX, "keys");
     }
     node.children()
         .forEach(

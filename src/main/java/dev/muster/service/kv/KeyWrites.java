@@ -78,7 +78,7 @@ final class KeyWrites {
     Node item = Objects.requireNonNull(stored.item());
     ItemWriter.addDeletion(state, stored.id().path(), item, publication, required, changes);
     require(required);
-    leaveSession(stored);
+    removeFromHolderSession(stored);
     if (stored.lockNode() != null) {
       changes.add(new Change.Delete(stored.lockPath()));
     }
@@ -92,7 +92,7 @@ final class KeyWrites {
     ItemMetadata metadata = metadata(stored, flags);
     Content content = content(stored, value);
     if (!content.isBlank() || !Schemas.covering(state, namespace, name).isEmpty()) {
-      reject(publisher.validate(state, namespace, name, content, metadata), name);
+      throwIfRejected(publisher.validate(state, namespace, name, content, metadata), name);
     }
     if (metadata.isSecret()) {
       content = publisher.encrypt(state, namespace, name, content, required, changes);
@@ -114,12 +114,12 @@ final class KeyWrites {
 
   /** Gives the lock to a session, or releases it if the session is empty. */
   void setLock(StoredKey stored, String session, long lockIndex) {
-    leaveSession(stored);
+    removeFromHolderSession(stored);
     changes.add(KvNodes.LOCKS.ensure(namespace));
     changes.add(stored.putLock(session, lockIndex));
     if (!session.isEmpty()) {
       // Fails the transaction if the session has ended, so that the write is planned again.
-      changes.add(new Change.Put(heldBy(session, stored), Bytes.EMPTY, TreePMap.empty()));
+      changes.add(new Change.Put(heldKeyPath(session, stored), Bytes.EMPTY, TreePMap.empty()));
     }
   }
 
@@ -139,25 +139,25 @@ final class KeyWrites {
 
   private List<Guard> beginPublication(StoredKey stored) {
     String name = stored.id().name();
-    reject(ChangeRule.rejection(state, namespace), name);
-    reject(Rollouts.findBlocker(state, namespace, name), name);
+    throwIfRejected(ChangeRule.rejection(state, namespace), name);
+    throwIfRejected(Rollouts.findBlocker(state, namespace, name), name);
     List<Guard> required = new ArrayList<>();
-    Rollouts.addEnd(state, namespace, name, required, changes);
+    Rollouts.addHaltedRolloutRemoval(state, namespace, name, required, changes);
     return required;
   }
 
-  private void leaveSession(StoredKey stored) {
+  private void removeFromHolderSession(StoredKey stored) {
     KvEntry entry = stored.entry();
     if (entry != null && !entry.session().isEmpty()) {
-      Path held = heldBy(entry.session(), stored);
+      Path held = heldKeyPath(entry.session(), stored);
       if (state.tree().find(held) != null) {
         changes.add(new Change.Delete(held));
       }
     }
   }
 
-  private Path heldBy(String session, StoredKey stored) {
-    return KvNodes.SESSIONS.path(namespace, session).child(Segments.of(stored.id().name()));
+  private Path heldKeyPath(String session, StoredKey stored) {
+    return KvNodes.SESSIONS.path(namespace, session).child(Segments.encode(stored.id().name()));
   }
 
   private ItemMetadata metadata(StoredKey stored, long flags) {
@@ -195,7 +195,7 @@ final class KeyWrites {
         .orElse(new Content(OPAQUE_TYPE, value));
   }
 
-  private static void reject(@Nullable Rejected rejection, String item) {
+  private static void throwIfRejected(@Nullable Rejected rejection, String item) {
     if (rejection != null) {
       throw WriteResults.error(rejection, item);
     }

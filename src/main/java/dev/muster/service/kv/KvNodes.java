@@ -35,7 +35,7 @@ enum KvNodes {
 
   /** Returns the path of a member. Its name may contain slashes. */
   Path path(String namespace, String name) {
-    return path(namespace).child(Segments.of(name));
+    return path(namespace).child(Segments.encode(name));
   }
 
   Address address(String namespace) {
@@ -48,7 +48,7 @@ enum KvNodes {
   }
 
   @Nullable Node find(State state, String namespace, String name) {
-    return members(state, namespace).get(Segments.of(name));
+    return members(state, namespace).get(Segments.encode(name));
   }
 
   Change ensure(String namespace) {

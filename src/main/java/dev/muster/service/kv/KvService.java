@@ -131,7 +131,7 @@ public class KvService {
    */
   public Uni<Versioned<List<KvEntry>>> transact(
       Call call, String namespace, List<KvOperation> operations) {
-    Limits.atMost("kv.operations", operations.size(), KvLimits.OPERATIONS_MAX, "operations");
+    Limits.requireAtMost("kv.operations", operations.size(), KvLimits.OPERATIONS_MAX, "operations");
     List<KvOperation> writes = operations.stream().filter(each -> each.verb().isWrite()).toList();
     ServiceOperation operation = call.perform(action(writes));
     // Writes come first, because the first permission becomes the subject of the audit event.

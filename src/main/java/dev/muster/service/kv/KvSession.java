@@ -118,7 +118,7 @@ public record KvSession(String id, Spec spec, long createIndex) {
         .isPresent();
   }
 
-  static boolean isOn(Node stored, String node) {
+  static boolean isOnNode(Node stored, String node) {
     return node.equals(stored.attributes().get(NODE));
   }
 

@@ -81,7 +81,9 @@ public class KvSessionService {
   public Uni<Versioned<KvSession>> renew(Call call, String namespace, String id) {
     return perform(call, Action.SESSION_PUT, namespace)
         .submit(
-            () -> stateWith(namespace, id).thenCompose(state -> renewLease(state, namespace, id)),
+            () ->
+                stateForLookup(namespace, id)
+                    .thenCompose(state -> renewLease(state, namespace, id)),
             state -> {
               Node stored = KvSession.findLive(state, namespace, id);
               if (stored == null) {
@@ -105,7 +107,7 @@ public class KvSessionService {
     return perform(call, Action.SESSION_DELETE, namespace)
         .submit(
             () ->
-                stateWith(namespace, id)
+                stateForLookup(namespace, id)
                     .thenCompose(
                         state ->
                             end(
@@ -132,7 +134,7 @@ public class KvSessionService {
                             endAll(
                                 state,
                                 namespace,
-                                stored -> KvSession.isOn(stored, node),
+                                stored -> KvSession.isOnNode(stored, node),
                                 stored -> {
                                   call.require(Verb.LOCK, KvNodes.SESSIONS.address(namespace));
                                   return SessionInvalidation.Cause.by(call, "node-deregistered");
@@ -146,7 +148,7 @@ public class KvSessionService {
    * miss a check that recovers before its next scan.
    */
   public Uni<Void> endFailedOn(String namespace, String node) {
-    return Workers.resumeHere(
+    return Workers.resumeOnEventLoop(
         Uni.createFrom()
             .completionStage(
                 () -> {
@@ -155,7 +157,7 @@ public class KvSessionService {
                       state,
                       namespace,
                       stored ->
-                          KvSession.isOn(stored, node)
+                          KvSession.isOnNode(stored, node)
                               && !KvSession.isLive(state, namespace, stored),
                       stored -> SessionInvalidation.Cause.of(state, stored));
                 }));
@@ -221,10 +223,10 @@ public class KvSessionService {
 
   private static void checkLimits(KvSession.Spec spec) {
     for (String name : List.of(spec.name(), spec.node())) {
-      Limits.atMost(
+      Limits.requireAtMost(
           "kv.session.name", Bytes.utf8(name).length(), KvLimits.SESSION_NAME_BYTES_MAX, "bytes");
     }
-    Limits.atMost(
+    Limits.requireAtMost(
         "kv.session.checks", spec.serviceChecks().size(), KvLimits.SESSION_CHECKS_MAX, "checks");
   }
 
@@ -233,7 +235,7 @@ public class KvSessionService {
       return CompletableFuture.completedFuture(0L);
     }
     long maxMillis = Limits.SESSION_TTL_MILLIS_MAX;
-    Limits.between(
+    Limits.requireBetween(
         "kv.session.ttl", ttl.toMillis(), KvLimits.SESSION_TTL_MILLIS_MIN, maxMillis, "ms");
     return leases
         .open(Math.min(2 * ttl.toMillis(), maxMillis), "Consul session " + id)
@@ -288,7 +290,7 @@ public class KvSessionService {
    * Returns a state in which to look up the session. A local miss needs a linearizable read,
    * because the session may have just been created on another node.
    */
-  private CompletableFuture<State> stateWith(String namespace, String id) {
+  private CompletableFuture<State> stateForLookup(String namespace, String id) {
     State local = writer.store().local();
     return KvSession.findLive(local, namespace, id) != null
         ? CompletableFuture.completedFuture(local)

@@ -192,7 +192,7 @@ final class KvTransaction {
 
   private Draft draft(String key) {
     Draft draft = drafts.computeIfAbsent(key, k -> new Draft(StoredKey.find(state, namespace, k)));
-    Limits.atMost("kv.transaction", drafts.size(), KvLimits.TRANSACTION_KEYS_MAX, "keys");
+    Limits.requireAtMost("kv.transaction", drafts.size(), KvLimits.TRANSACTION_KEYS_MAX, "keys");
     return draft;
   }
 
@@ -273,7 +273,7 @@ final class KvTransaction {
     Content content = Content.of(Objects.requireNonNull(stored.item()));
     try {
       return (!content.isEncrypted() || SecretAccess.tryReveal(call, stored.id()))
-          && secrets.open(call, state, stored.id(), content).data().equals(value);
+          && secrets.decryptIfSecret(call, state, stored.id(), content).data().equals(value);
     } catch (SecretException unreadable) {
       return false;
     }

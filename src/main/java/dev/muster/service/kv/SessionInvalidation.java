@@ -60,7 +60,8 @@ final class SessionInvalidation {
       OptimisticWriter writer, String namespace, String id, Cause cause, List<Guard> fence) {
     return writer
         .run(
-            KvNodes.SESSIONS.path(namespace, id), state -> next(state, namespace, id, cause, fence))
+            KvNodes.SESSIONS.path(namespace, id),
+            state -> planNextBatch(state, namespace, id, cause, fence))
         .thenCompose(
             revision ->
                 KvNodes.SESSIONS.find(writer.store().local(), namespace, id) == null
@@ -68,7 +69,7 @@ final class SessionInvalidation {
                     : run(writer, namespace, id, cause, fence));
   }
 
-  private static WriteDecision<Long> next(
+  private static WriteDecision<Long> planNextBatch(
       State state, String namespace, String id, Cause cause, List<Guard> fence) {
     Node stored = KvNodes.SESSIONS.find(state, namespace, id);
     if (stored == null) {
@@ -83,7 +84,7 @@ final class SessionInvalidation {
     // Descending order puts children before their parent.
     for (String child :
         stored.children().descendingKeySet().stream().limit(KEYS_PER_TRANSACTION_MAX).toList()) {
-      StoredKey key = StoredKey.ofItem(state, namespace, Segments.name(child));
+      StoredKey key = StoredKey.ofItem(state, namespace, Segments.decode(child));
       KvEntry entry = key.entry();
       writes.require(key.unchanged());
       if (entry == null || !entry.session().equals(id)) {

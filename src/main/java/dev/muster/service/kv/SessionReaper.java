@@ -105,7 +105,7 @@ public final class SessionReaper implements LeaderTask {
   private void removeOrphanedLocks(State state, String namespace) {
     List<StoredKey> orphans =
         KvNodes.LOCKS.members(state, namespace).keySet().stream()
-            .map(Segments::name)
+            .map(Segments::decode)
             .filter(item -> Configs.find(state, namespace, item) == null)
             .limit(IN_FLIGHT_MAX)
             .map(item -> StoredKey.ofItem(state, namespace, item))

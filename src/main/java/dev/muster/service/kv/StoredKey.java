@@ -71,7 +71,7 @@ record StoredKey(State state, String key, ItemKey id, @Nullable Node item) {
    */
   long index() {
     if (item == null) {
-      return Scope.NODE.lastTouched(state, id.path());
+      return Scope.NODE.lastChangeUpperBound(state, id.path());
     }
     Node lock = lockNode();
     return Math.max(

@@ -38,7 +38,7 @@ final class ValueReader {
             id.name(),
             Objects.requireNonNull(stored.item()),
             call.caller().recipient());
-    Bytes value = secrets.open(call, stored.state(), id, Content.of(selected)).data();
+    Bytes value = secrets.decryptIfSecret(call, stored.state(), id, Content.of(selected)).data();
     if (keys++ < TRACKED_KEYS_MAX) {
       tracker.delivered(call, id.namespace(), id.name(), 0, selected.stat().modifiedRevision());
     }
@@ -47,7 +47,7 @@ final class ValueReader {
 
   KvEntry countBytes(KvEntry entry) {
     bytes += entry.value().length();
-    Limits.atMost("kv.response", bytes, KvLimits.RESPONSE_BYTES_MAX, "bytes");
+    Limits.requireAtMost("kv.response", bytes, KvLimits.RESPONSE_BYTES_MAX, "bytes");
     return entry;
   }
 }

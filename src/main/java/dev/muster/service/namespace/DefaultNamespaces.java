@@ -57,7 +57,7 @@ public class DefaultNamespaces {
     var defaults =
         new Namespaces.NamespaceUpdate(
             null, Retention.Update.NONE, null, NamespaceQuota.Update.NONE);
-    return Workers.resumeHere(
+    return Workers.resumeOnEventLoop(
             Uni.createFrom()
                 .completionStage(() -> namespaces.put(name, defaults, new Precondition.None())))
         .map(WriteResults::written);

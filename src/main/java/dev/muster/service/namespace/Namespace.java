@@ -59,7 +59,7 @@ public record Namespace(
 
   static Namespace of(State state, String name, Node node, boolean usage) {
     NamespaceQuota quota = NamespaceQuota.of(node);
-    ChangeRule rule = ChangeRule.of(node);
+    ChangeRule reviewPolicy = ChangeRule.of(node);
     Retention retention = Retention.of(node);
     Node configs = state.tree().find(NamespaceNodes.configs(name));
     Node services = state.tree().find(NamespaceNodes.services(name));
@@ -76,8 +76,8 @@ public record Namespace(
         NamespaceNodes.instancesMax(node),
         quota.itemsMax(),
         quota.bytesMax(),
-        rule.approvals(),
-        rule.freezes().stream().map(Freeze::of).toList(),
+        reviewPolicy.approvals(),
+        reviewPolicy.freezes().stream().map(Freeze::of).toList(),
         Namespaces.hasAppNamedLayers(node),
         usage ? (configs == null ? 0 : Configs.count(configs)) : null,
         usage ? (services == null ? 0 : services.children().size()) : null,

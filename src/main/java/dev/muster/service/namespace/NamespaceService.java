@@ -89,7 +89,7 @@ public class NamespaceService {
         .submit(
             () -> {
               call.recordAuditDetails(
-                  Action.NAMESPACE_PUT, "namespaces/" + name, auditFacts(settings));
+                  Action.NAMESPACE_PUT, "namespaces/" + name, auditDetails(settings));
               return namespaces.put(name, settings, precondition);
             },
             result -> {
@@ -140,19 +140,19 @@ public class NamespaceService {
   }
 
   /** Returns the audit details, which must show who turned off a safeguard such as reviews. */
-  private static Map<String, String> auditFacts(Namespaces.NamespaceUpdate settings) {
-    var rule = settings.rule();
+  private static Map<String, String> auditDetails(Namespaces.NamespaceUpdate settings) {
+    var reviewPolicy = settings.rule();
     Map<String, String> facts = new TreeMap<>();
     if (settings.appNamedLayers() != null) {
       facts.put("appNamedLayers", settings.appNamedLayers().toString());
     }
-    if (rule.approvals() != null) {
-      facts.put("approvals", rule.approvals().toString());
+    if (reviewPolicy.approvals() != null) {
+      facts.put("approvals", reviewPolicy.approvals().toString());
     }
-    if (rule.freezes() != null) {
+    if (reviewPolicy.freezes() != null) {
       facts.put(
           "freezes",
-          rule.freezes().stream()
+          reviewPolicy.freezes().stream()
               .map(Namespace.Freeze::of)
               .map(freeze -> freeze.from() + "/" + freeze.until())
               .collect(Collectors.joining(" ")));

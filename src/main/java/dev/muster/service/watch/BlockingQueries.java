@@ -66,7 +66,7 @@ public class BlockingQueries {
     Uni<Uni<Versioned<T>>> next =
         state(call, options).flatMap(state -> LongPoll.prepare(this, request, state));
     Uni<Versioned<T>> result =
-        options.timeout().isZero() ? next.flatMap(step -> step) : Handoff.run(next);
+        options.timeout().isZero() ? next.flatMap(step -> step) : ReleasingFlatten.flatten(next);
     return subscription == Subscription.NONE
         ? result
         : result
@@ -88,7 +88,7 @@ public class BlockingQueries {
       // Deferred, or a wait that follows would retain this state through its upstream.
       return Uni.createFrom().deferred(() -> atLeast(call, store.local(), options.minRevision()));
     }
-    return Workers.resumeHere(Uni.createFrom().completionStage(store::linearizable))
+    return Workers.resumeOnEventLoop(Uni.createFrom().completionStage(store::linearizable))
         .onFailure(UnavailableException.class)
         .transform(failure -> noQuorum())
         .flatMap(state -> atLeast(call, state, options.minRevision()));
@@ -97,7 +97,8 @@ public class BlockingQueries {
   private Uni<State> atLeast(Call call, State state, long revision) {
     return state.revision() >= revision
         ? Uni.createFrom().item(state)
-        : Workers.resumeHere(Uni.createFrom().completionStage(() -> catchUp(call, revision)));
+        : Workers.resumeOnEventLoop(
+            Uni.createFrom().completionStage(() -> catchUp(call, revision)));
   }
 
   private CompletableFuture<State> catchUp(Call call, long revision) {

@@ -48,7 +48,7 @@ public final class ChangeStream {
   }
 
   /** Wraps the source of changes, for example to add canaries. */
-  public ChangeStream through(UnaryOperator<ChangeFeed> wrap) {
+  public ChangeStream wrapFeed(UnaryOperator<ChangeFeed> wrap) {
     feed = wrap.apply(feed);
     return this;
   }
@@ -68,7 +68,7 @@ public final class ChangeStream {
   public Uni<Versioned<ChangeStream>> open(ReadOptions options, long after, Consumer<State> check) {
     return queries
         .state(call, options.atLeast(after))
-        .call(state -> BlockingQueries.evaluate(state, at -> position(at, after, check)))
+        .call(state -> BlockingQueries.evaluate(state, at -> seek(at, after, check)))
         .map(state -> Versioned.at(state.revision(), this))
         .onFailure()
         .invoke(subscription::close)
@@ -76,7 +76,7 @@ public final class ChangeStream {
         .invoke(subscription::close);
   }
 
-  private Uni<?> position(State state, long after, Consumer<State> check) {
+  private Uni<?> seek(State state, long after, Consumer<State> check) {
     check.accept(state);
     queries.waiting().checkCapacity(call);
     boolean current = after < 0 || feed.isCurrent(state, after);

@@ -75,7 +75,7 @@ public abstract class Wait<T> {
               WaitingCalls.Ticket registration = reserve();
               call.markWaited(timeout);
               if (Vertx.currentContext() == loop) {
-                guarded(() -> park(registration, timeout));
+                runUnlessEnded(() -> park(registration, timeout));
               } else {
                 onLoop(() -> park(registration, timeout));
               }
@@ -135,7 +135,7 @@ public abstract class Wait<T> {
 
   /** Continues with a result that arrives on the event loop, unless the wait has ended by then. */
   protected final <V> void then(Uni<V> step, Consumer<V> next) {
-    step.subscribe().with(value -> guarded(() -> next.accept(value)), this::fail);
+    step.subscribe().with(value -> runUnlessEnded(() -> next.accept(value)), this::fail);
   }
 
   protected final void finish(T value) {
@@ -159,14 +159,14 @@ public abstract class Wait<T> {
   }
 
   private void timeOut() {
-    guarded(() -> finish(timedOut()));
+    runUnlessEnded(() -> finish(timedOut()));
   }
 
   private void onLoop(Runnable step) {
-    loop.runOnContext(ignored -> guarded(step));
+    loop.runOnContext(ignored -> runUnlessEnded(step));
   }
 
-  private void guarded(Runnable step) {
+  private void runUnlessEnded(Runnable step) {
     if (!ended) {
       try {
         step.run();

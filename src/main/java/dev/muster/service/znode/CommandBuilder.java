@@ -31,7 +31,7 @@ final class CommandBuilder {
   private static final Logger LOG = Logger.getLogger(CommandBuilder.class);
 
   /** Derives the error code from the state machine's reason. */
-  static final int DEFAULT_CODE = 0;
+  static final int CODE_FROM_REJECTION = 0;
 
   private final ZnodeSession session;
   private final List<Guard> guards = new ArrayList<>();
@@ -43,7 +43,7 @@ final class CommandBuilder {
   private final List<Origin> origins = new ArrayList<>();
 
   /** The guards added by {@link #requireOnce}, by the node they check. */
-  private final Map<Path, Set<Guard>> checked = new HashMap<>();
+  private final Map<Path, Set<Guard>> guardsByNode = new HashMap<>();
 
   private int operations;
   private boolean failed;
@@ -86,7 +86,7 @@ final class CommandBuilder {
   }
 
   void require(Guard guard) {
-    require(guard, DEFAULT_CODE);
+    require(guard, CODE_FROM_REJECTION);
   }
 
   /** Adds a condition that is evaluated after the changes added so far. */
@@ -104,7 +104,7 @@ final class CommandBuilder {
    * operation of a multi would exceed the transaction's limits.
    */
   void requireOnce(Path node, Guard guard, int errorCode) {
-    if (checked.computeIfAbsent(node, first -> new HashSet<>()).add(guard)) {
+    if (guardsByNode.computeIfAbsent(node, first -> new HashSet<>()).add(guard)) {
       require(guard, errorCode);
     }
   }
@@ -112,9 +112,9 @@ final class CommandBuilder {
   /** Adds the current operation's only change. */
   void add(Change change) {
     changes.add(change);
-    origins.add(new Origin(operations - 1, DEFAULT_CODE));
+    origins.add(new Origin(operations - 1, CODE_FROM_REJECTION));
     if (change instanceof Change.Delete) {
-      checked.remove(change.path());
+      guardsByNode.remove(change.path());
     }
   }
 
@@ -141,7 +141,9 @@ final class CommandBuilder {
     Origin origin = origins.get(reply.index());
     return errors(
         origin.operation(),
-        origin.errorCode() == DEFAULT_CODE ? KeeperCode.of(reply.reason()) : origin.errorCode());
+        origin.errorCode() == CODE_FROM_REJECTION
+            ? KeeperCode.of(reply.reason())
+            : origin.errorCode());
   }
 
   private List<Result> errors(int failedOperation, int code) {

@@ -58,7 +58,7 @@ final class CuratorInstances {
 
   /** Parses an instance, or throws {@link InvalidInstanceException}. */
   static Parsed read(byte @Nullable [] data) {
-    Limits.atMost(
+    Limits.requireAtMost(
         "instance.json", data == null ? 0 : data.length, ZnodeLimits.INSTANCE_BYTES_MAX, "bytes");
     String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
     Instance instance = instance(parse(text));
@@ -164,11 +164,12 @@ final class CuratorInstances {
     // Deleted settings leave no trace of their own, so any later change of children counts.
     return path != null
         && InstanceKey.isInstance(path)
-        && Scope.NODE.lastTouched(state, path.parent().child(ServiceSettings.NODE)) > revision;
+        && Scope.NODE.lastChangeUpperBound(state, path.parent().child(ServiceSettings.NODE))
+            > revision;
   }
 
   private static String write(Path path, Node node, Instance instance, boolean isEnabled) {
-    String original = StoredInstance.original(node.data());
+    String original = StoredInstance.originalPayload(node.data());
     if (original == null) {
       return translate(path, node, instance).put(ENABLED, isEnabled).toString();
     }

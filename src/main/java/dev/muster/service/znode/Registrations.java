@@ -45,7 +45,7 @@ final class Registrations {
   Change.Create create(
       Path path, byte @Nullable [] data, NodeLifetime lifetime, boolean sequential) {
     CuratorInstances.Parsed parsed = CuratorInstances.read(data);
-    String id = sequential ? path.name() + ZnodePaths.FIRST_NUMBER : path.name();
+    String id = sequential ? path.name() + ZnodePaths.SEQUENCE_PLACEHOLDER : path.name();
     return new Change.Create(
         path, parsed.stored(), admit(path, id, parsed.instance()), lifetime, sequential);
   }

@@ -186,8 +186,8 @@ public final class ZnodeCaller {
     return superUser ? new Guard.Exists(path) : new Guard.Permitted(path, permission, aclIds);
   }
 
-  boolean may(Verb verb, Path path) {
-    EffectivePermissions granted = access.rights();
+  boolean isAllowed(Verb verb, Path path) {
+    EffectivePermissions granted = access.permissions();
     return granted == EffectivePermissions.ALL
         || granted.allows(verb, address(path))
         || (verb == Verb.READ && isPublic(path));
@@ -195,7 +195,7 @@ public final class ZnodeCaller {
 
   /** Returns whether the caller may read the node or one of its descendants. */
   boolean canSee(Path path) {
-    EffectivePermissions granted = access.rights();
+    EffectivePermissions granted = access.permissions();
     return granted == EffectivePermissions.ALL
         || granted.allowsAtOrBelow(Verb.READ, address(path))
         || isPublic(path);
@@ -208,7 +208,7 @@ public final class ZnodeCaller {
   void require(Action action, Path path) {
     boolean inServices = path.depth() > 1 && path.isAtOrUnder(InstanceKey.SERVICES);
     Verb verb = action == Action.READ ? Verb.READ : inServices ? Verb.REGISTER : Verb.WRITE;
-    if (!may(verb, path)) {
+    if (!isAllowed(verb, path)) {
       throw deny(action, path, access.denial(new Permission(verb, address(path))));
     }
   }
@@ -216,7 +216,7 @@ public final class ZnodeCaller {
   /** Audits a denial, unless it is of an anonymous read, and returns the error for the client. */
   ZnodeException deny(Action action, Path path, MusterException reason) {
     if (action != Action.READ || !access.identity().name().isEmpty()) {
-      access.audit(action, TreeAddresses.plain(path.segments()), reason);
+      access.audit(action, TreeAddresses.outsideNamespaces(path.segments()), reason);
     }
     return new ZnodeException(KeeperCode.NO_AUTH);
   }
@@ -237,7 +237,7 @@ public final class ZnodeCaller {
   private static Address address(Path path) {
     Path client = ZnodePaths.toClient(path);
     return client.isAtOrUnder(ZnodePaths.HISTORY)
-        ? TreeAddresses.plain(client.segments())
+        ? TreeAddresses.outsideNamespaces(client.segments())
         : TreeAddresses.of(client.segments());
   }
 

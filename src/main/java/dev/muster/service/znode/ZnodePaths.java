@@ -26,7 +26,7 @@ final class ZnodePaths {
       Set.of("/", SYSTEM.toString(), QUOTA.toString(), CONFIG.toString());
 
   /** Stands in for the suffix of a sequential node until it is known. */
-  static final String FIRST_NUMBER = "0000000000";
+  static final String SEQUENCE_PLACEHOLDER = "0000000000";
 
   /** Starts with a dot, which no instance id does. Stored in the tree, so it cannot change. */
   private static final String ESCAPE = ".zk-";

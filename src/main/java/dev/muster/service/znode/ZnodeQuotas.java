@@ -92,7 +92,8 @@ final class ZnodeQuotas {
       quotaRoot = quotaRoot.child(path.segment(ZnodePaths.QUOTA.depth() + i));
     }
     quotaRoot = ZnodePaths.toTree(state, quotaRoot);
-    boolean isHidden = ZnodeVisibility.isHidden(quotaRoot) || !caller.may(Verb.READ, quotaRoot);
+    boolean isHidden =
+        ZnodeVisibility.isHidden(quotaRoot) || !caller.isAllowed(Verb.READ, quotaRoot);
     Node used = isHidden ? null : state.tree().find(quotaRoot);
     long count = used == null ? 0 : used.subtreeNodes();
     long bytes = used == null ? 0 : used.subtreeDataBytes();

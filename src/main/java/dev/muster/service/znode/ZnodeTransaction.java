@@ -39,7 +39,7 @@ public final class ZnodeTransaction {
   private final Registrations registrations;
 
   /** The lengths of the data written so far, for quotas. */
-  private final Map<Path, Integer> lengths = new HashMap<>();
+  private final Map<Path, Integer> dataLengths = new HashMap<>();
 
   /** The operations that passed the role check, by index. */
   private final Map<Integer, Target> authorized = new HashMap<>();
@@ -152,7 +152,7 @@ public final class ZnodeTransaction {
       throw new ZnodeException(KeeperCode.NO_NODE);
     }
     boolean sequential = mode.isSequential();
-    String suffix = sequential ? ZnodePaths.FIRST_NUMBER : "";
+    String suffix = sequential ? ZnodePaths.SEQUENCE_PLACEHOLDER : "";
     Path childPath = child(parent, text.substring(slash + 1) + suffix);
     authorize(Action.NODE_PUT, childPath);
     if (InstanceKey.isInstance(childPath)
@@ -232,7 +232,7 @@ public final class ZnodeTransaction {
 
   private int lengthBefore(Path path) {
     Node node = state.tree().find(path);
-    return lengths.getOrDefault(path, node == null ? 0 : node.data().length());
+    return dataLengths.getOrDefault(path, node == null ? 0 : node.data().length());
   }
 
   private void checkQuota(Path path, int addedBytes, int addedNodes) {
@@ -309,7 +309,8 @@ public final class ZnodeTransaction {
   }
 
   private void requireAcl(Path path, int permission) {
-    command.requireOnce(path, caller.aclGuard(path, permission), CommandBuilder.DEFAULT_CODE);
+    command.requireOnce(
+        path, caller.aclGuard(path, permission), CommandBuilder.CODE_FROM_REJECTION);
   }
 
   private void requireVersion(Path path, int version) {
@@ -331,7 +332,7 @@ public final class ZnodeTransaction {
     command.add(change);
     Bytes data = change.data();
     if (data != null) {
-      lengths.put(change.path(), data.length());
+      dataLengths.put(change.path(), data.length());
     }
   }
 }

@@ -49,7 +49,7 @@ final class ZnodeVisibility {
   /** Returns the client-side names of the children that the caller may see. */
   static List<String> children(Path path, Node node, ZnodeCaller caller) {
     List<String> names = new ArrayList<>(node.children().keySet());
-    if (!caller.may(Verb.READ, path)) {
+    if (!caller.isAllowed(Verb.READ, path)) {
       names.removeIf(name -> !caller.canSee(path.child(name)));
     }
     if (path.isRoot() || isService(path)) {

@@ -7,24 +7,24 @@ import dev.muster.store.core.Command;
  * encoding anything twice. Reusable, but not thread-safe.
  */
 public final class EntryEncoder {
-  private static final int CAPACITY = 16 << 10;
+  private static final int INITIAL_CAPACITY = 16 << 10;
 
   /** The initial buffer size for the header, which is enough unless the proposer's name is long. */
-  private static final int HEAD_BYTES = 128;
+  private static final int HEADER_BYTES = 128;
 
   /** A larger buffer is released once its entry is finished. */
   private static final int RETAINED_CAPACITY_MAX = 4 << 20;
 
-  private final String writer;
-  private Output commands = new Output(CAPACITY);
+  private final String writerVersion;
+  private Output commands = new Output(INITIAL_CAPACITY);
   private int count;
 
   public EntryEncoder() {
     this(Version.CURRENT);
   }
 
-  EntryEncoder(String writer) {
-    this.writer = writer;
+  EntryEncoder(String writerVersion) {
+    this.writerVersion = writerVersion;
   }
 
   /** Appends a command. If encoding fails, the encoder is left unchanged. */
@@ -39,7 +39,7 @@ public final class EntryEncoder {
     }
   }
 
-  public int bytes() {
+  public int encodedBytes() {
     return commands.size();
   }
 
@@ -49,17 +49,17 @@ public final class EntryEncoder {
 
   /** Returns the encoded entry and resets the encoder. */
   public byte[] finish(long timeMillis, String proposer, long incarnation, long sequence) {
-    Output head = new Output(HEAD_BYTES);
-    head.octet(EntryCodec.FORMAT);
-    head.text(writer);
-    head.zigzag(timeMillis);
-    head.text(proposer);
-    head.zigzag(incarnation);
-    head.zigzag(sequence);
-    head.varint(count);
-    byte[] entry = new byte[head.size() + commands.size()];
-    System.arraycopy(head.buffer(), 0, entry, 0, head.size());
-    System.arraycopy(commands.buffer(), 0, entry, head.size(), commands.size());
+    Output header = new Output(HEADER_BYTES);
+    header.octet(EntryCodec.FORMAT);
+    header.text(writerVersion);
+    header.zigzag(timeMillis);
+    header.text(proposer);
+    header.zigzag(incarnation);
+    header.zigzag(sequence);
+    header.varint(count);
+    byte[] entry = new byte[header.size() + commands.size()];
+    System.arraycopy(header.buffer(), 0, entry, 0, header.size());
+    System.arraycopy(commands.buffer(), 0, entry, header.size(), commands.size());
     clear();
     return entry;
   }
@@ -67,7 +67,7 @@ public final class EntryEncoder {
   private void clear() {
     count = 0;
     if (commands.buffer().length > RETAINED_CAPACITY_MAX) {
-      commands = new Output(CAPACITY);
+      commands = new Output(INITIAL_CAPACITY);
     } else {
       commands.clear();
     }

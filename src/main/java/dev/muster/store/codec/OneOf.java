@@ -63,7 +63,7 @@ final class OneOf<T> implements Wire<T> {
     return row != null && byType.get(row.type()) != row;
   }
 
-  Map<Integer, Class<?>> numbers() {
+  Map<Integer, Class<?>> typesByNumber() {
     Map<Integer, Class<?>> numbers = new HashMap<>();
     for (Row<?> row : byNumber) {
       if (row != null) {

@@ -21,17 +21,17 @@ final class SessionTable {
   private final List<Path> paths = new ArrayList<>();
 
   /** For each session, the index of its last path. */
-  private final int[] last;
+  private final int[] lastPathIndex;
 
   /** For each path, the index of the same session's previous one. */
-  private int[] previous = new int[16];
+  private int[] previousPathIndex = new int[16];
 
   /** Takes sessions that are sorted by id. */
   SessionTable(List<Session> sessions) {
     this.sessions = sessions;
     this.ids = sessions.stream().mapToLong(Session::id).toArray();
-    this.last = new int[ids.length];
-    Arrays.fill(last, NONE);
+    this.lastPathIndex = new int[ids.length];
+    Arrays.fill(lastPathIndex, NONE);
   }
 
   /** Adds a node to its session. Returns false if there is no such session. */
@@ -40,11 +40,11 @@ final class SessionTable {
     if (index < 0) {
       return false;
     }
-    if (paths.size() == previous.length) {
-      previous = Arrays.copyOf(previous, 2 * previous.length);
+    if (paths.size() == previousPathIndex.length) {
+      previousPathIndex = Arrays.copyOf(previousPathIndex, 2 * previousPathIndex.length);
     }
-    previous[paths.size()] = last[index];
-    last[index] = paths.size();
+    previousPathIndex[paths.size()] = lastPathIndex[index];
+    lastPathIndex[index] = paths.size();
     paths.add(path);
     return true;
   }
@@ -54,7 +54,7 @@ final class SessionTable {
     for (int index = 0; index < ids.length; index++) {
       Session session = sessions.get(index);
       PSortedSet<Path> owned = session.ephemerals();
-      for (int path = last[index]; path != NONE; path = previous[path]) {
+      for (int path = lastPathIndex[index]; path != NONE; path = previousPathIndex[path]) {
         owned = owned.plus(paths.get(path));
       }
       builder.add(ids[index], session.withEphemerals(owned));

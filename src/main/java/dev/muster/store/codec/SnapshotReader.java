@@ -35,7 +35,7 @@ final class SnapshotReader {
   private PSortedMap<String, String> attributes = TreePMap.empty();
 
   SnapshotReader(BlockInput blocks, int format, String writer) throws IOException {
-    this.session = format == 1 ? SnapshotWire.SESSION_1 : SnapshotWire.SESSION;
+    this.session = format == 1 ? SnapshotWire.SESSION_V1 : SnapshotWire.SESSION;
     this.blocks = blocks;
     this.writer = writer;
     this.in = blocks.next(writer);
@@ -84,29 +84,31 @@ final class SnapshotReader {
   }
 
   /** Reads a node's descendants and returns the node. The root has no parent. */
-  private Node node(@Nullable Path parent, SnapshotWire.NodeRecord leaf, SessionTable sessions)
+  private Node node(
+      @Nullable Path parent, SnapshotWire.NodeRecord nodeRecord, SessionTable sessions)
       throws IOException {
-    if (!leaf.attributes().equals(attributes)) {
-      attributes = leaf.attributes();
+    if (!nodeRecord.attributes().equals(attributes)) {
+      attributes = nodeRecord.attributes();
     }
     PSortedMap<String, String> shared = attributes;
-    Path path = parent == null ? Path.ROOT : parent.trustedChild(leaf.name());
-    NodeLifetime lifetime = leaf.stat().lifetime();
+    Path path = parent == null ? Path.ROOT : parent.trustedChild(nodeRecord.name());
+    NodeLifetime lifetime = nodeRecord.stat().lifetime();
     if (lifetime.isExpirable()) {
       expirable.add(path);
     } else if (lifetime instanceof NodeLifetime.Ephemeral owner
         && !sessions.addEphemeral(owner.session(), path)) {
       throw in.damaged(path + " belongs to a session that does not exist");
     }
-    SortedMapBuilder<String, Node> children = new SortedMapBuilder<>(capacity(leaf.children()));
+    SortedMapBuilder<String, Node> children =
+        new SortedMapBuilder<>(capacity(nodeRecord.children()));
     if (path.depth() >= DEPTH_MAX) {
       throw in.damaged("the tree is deeper than " + DEPTH_MAX);
     }
-    for (int i = 0; i < leaf.children(); i++) {
+    for (int i = 0; i < nodeRecord.children(); i++) {
       SnapshotWire.NodeRecord child = SnapshotWire.NODE.read(nextItem());
       add(children, child.name(), node(path, child, sessions));
     }
-    return Node.assemble(leaf.data(), shared, leaf.stat(), children.toMap());
+    return Node.assemble(nodeRecord.data(), shared, nodeRecord.stat(), children.toMap());
   }
 
   /** Returns the input at the next item. An item never crosses a block boundary. */

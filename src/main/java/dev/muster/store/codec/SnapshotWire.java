@@ -72,7 +72,7 @@ final class SnapshotWire {
           SETTINGS.from(Head::settings));
 
   /** A session in format 1, which has no holder. */
-  static final Wire<Session> SESSION_1 =
+  static final Wire<Session> SESSION_V1 =
       record(
           (id, ttlMillis, owner, secret, openedMillis) ->
               new Session(id, ttlMillis, owner, secret, openedMillis, 0, TreePSet.empty()),
@@ -86,10 +86,10 @@ final class SnapshotWire {
   static final Wire<Session> SESSION =
       Wire.of(
           (out, session) -> {
-            SESSION_1.write(out, session);
+            SESSION_V1.write(out, session);
             out.fixed(session.holder());
           },
-          in -> SESSION_1.read(in).withHolder(in.fixed()));
+          in -> SESSION_V1.read(in).withHolder(in.fixed()));
 
   static final Wire<Proposer.EntryReplies> ENTRY_REPLIES =
       record(

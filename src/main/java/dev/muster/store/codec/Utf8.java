@@ -20,7 +20,7 @@ final class Utf8 {
       if (c >= 0x80) {
         if (c < 0x800) {
           length += 1;
-        } else if (isPair(text, i)) {
+        } else if (isSurrogatePair(text, i)) {
           length += 2; // A pair of chars takes four bytes.
           i++;
         } else {
@@ -42,12 +42,12 @@ final class Utf8 {
       } else if (c < 0x800) {
         to[at++] = (byte) (0xC0 | (c >> 6));
         to[at++] = (byte) (0x80 | (c & 0x3F));
-      } else if (isPair(text, i)) {
-        int point = Character.toCodePoint(c, text.charAt(++i));
-        to[at++] = (byte) (0xF0 | (point >> 18));
-        to[at++] = (byte) (0x80 | ((point >> 12) & 0x3F));
-        to[at++] = (byte) (0x80 | ((point >> 6) & 0x3F));
-        to[at++] = (byte) (0x80 | (point & 0x3F));
+      } else if (isSurrogatePair(text, i)) {
+        int codePoint = Character.toCodePoint(c, text.charAt(++i));
+        to[at++] = (byte) (0xF0 | (codePoint >> 18));
+        to[at++] = (byte) (0x80 | ((codePoint >> 12) & 0x3F));
+        to[at++] = (byte) (0x80 | ((codePoint >> 6) & 0x3F));
+        to[at++] = (byte) (0x80 | (codePoint & 0x3F));
       } else {
         to[at++] = (byte) (0xE0 | (c >> 12));
         to[at++] = (byte) (0x80 | ((c >> 6) & 0x3F));
@@ -65,37 +65,39 @@ final class Utf8 {
     }
     return at == end
         ? new String(from, offset, length, StandardCharsets.ISO_8859_1) // ASCII needs only a copy.
-        : decodeWide(from, offset, end);
+        : decodeNonAscii(from, offset, end);
   }
 
-  private static @Nullable String decodeWide(byte[] from, int offset, int end) {
+  private static @Nullable String decodeNonAscii(byte[] from, int offset, int end) {
     StringBuilder text = new StringBuilder(end - offset);
     int at = offset;
     while (at < end) {
       int first = from[at] & 0xFF;
-      int more = first < 0x80 ? 0 : first < 0xE0 ? 1 : first < 0xF0 ? 2 : 3;
-      if ((first >= 0x80 && first < 0xC2) || first > 0xF4 || end - at <= more) {
+      int continuationBytes = first < 0x80 ? 0 : first < 0xE0 ? 1 : first < 0xF0 ? 2 : 3;
+      if ((first >= 0x80 && first < 0xC2) || first > 0xF4 || end - at <= continuationBytes) {
         return null;
       }
-      int point = more == 0 ? first : first & (0x3F >> more);
-      for (int i = 1; i <= more; i++) {
+      int codePoint = continuationBytes == 0 ? first : first & (0x3F >> continuationBytes);
+      for (int i = 1; i <= continuationBytes; i++) {
         int next = from[at + i];
         if ((next & 0xC0) != 0x80) {
           return null;
         }
-        point = (point << 6) | (next & 0x3F);
+        codePoint = (codePoint << 6) | (next & 0x3F);
       }
-      at += more + 1;
-      boolean overlong = (more == 2 && point < 0x800) || (more == 3 && point < 0x10000);
-      if (overlong || point > Character.MAX_CODE_POINT || completesPair(text, point)) {
+      at += continuationBytes + 1;
+      boolean overlong =
+          (continuationBytes == 2 && codePoint < 0x800)
+              || (continuationBytes == 3 && codePoint < 0x10000);
+      if (overlong || codePoint > Character.MAX_CODE_POINT || completesPair(text, codePoint)) {
         return null;
       }
-      text.appendCodePoint(point);
+      text.appendCodePoint(codePoint);
     }
     return text.toString();
   }
 
-  private static boolean isPair(String text, int i) {
+  private static boolean isSurrogatePair(String text, int i) {
     return Character.isHighSurrogate(text.charAt(i))
         && i + 1 < text.length()
         && Character.isLowSurrogate(text.charAt(i + 1));
@@ -104,9 +106,9 @@ final class Utf8 {
   /**
    * Returns whether this completes a surrogate pair, whose canonical form has four bytes, not six.
    */
-  private static boolean completesPair(StringBuilder text, int point) {
-    return point >= Character.MIN_LOW_SURROGATE
-        && point <= Character.MAX_LOW_SURROGATE
+  private static boolean completesPair(StringBuilder text, int codePoint) {
+    return codePoint >= Character.MIN_LOW_SURROGATE
+        && codePoint <= Character.MAX_LOW_SURROGATE
         && text.length() > 0
         && Character.isHighSurrogate(text.charAt(text.length() - 1));
   }

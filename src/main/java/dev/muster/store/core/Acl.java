@@ -44,7 +44,7 @@ public record Acl(List<Rule> rules) {
   private record Parsed(String text, Acl acl) {}
 
   /** Caches the last parse, because thousands of guards in a transaction may check the same ACL. */
-  private static volatile @Nullable Parsed last;
+  private static volatile @Nullable Parsed lastParsed;
 
   public Acl {
     rules = List.copyOf(rules);
@@ -61,12 +61,12 @@ public record Acl(List<Rule> rules) {
    * the attribute can be set like any other.
    */
   static Acl parse(String text) {
-    Parsed before = last;
-    if (before != null && before.text.equals(text)) {
-      return before.acl;
+    Parsed cached = lastParsed;
+    if (cached != null && cached.text.equals(text)) {
+      return cached.acl;
     }
     Acl acl = new Acl(rules(text));
-    last = new Parsed(text, acl);
+    lastParsed = new Parsed(text, acl);
     return acl;
   }
 
@@ -126,7 +126,8 @@ public record Acl(List<Rule> rules) {
   /** Returns the range's prefix length, or -1 if it is invalid. */
   private static int prefixLength(String range, byte[] network) {
     int slash = range.indexOf('/');
-    int bits = slash < 0 ? network.length * 8 : IpAddress.prefix(range.substring(slash + 1));
+    int bits =
+        slash < 0 ? network.length * 8 : IpAddress.parsePrefixLength(range.substring(slash + 1));
     return bits > network.length * 8 ? -1 : bits;
   }
 

@@ -132,10 +132,10 @@ public final class Draft {
     }
     Stat stat = node.stat();
     if (data != null) {
-      stat = stat.dataSet(revision, timeMillis);
+      stat = stat.withDataSet(revision, timeMillis);
     }
     if (attributes != null && (data == null || !attributes.equals(node.attributes()))) {
-      stat = stat.attributesSet(revision, timeMillis);
+      stat = stat.withAttributesSet(revision, timeMillis);
     }
     Node changed =
         node.withContent(
@@ -205,7 +205,7 @@ public final class Draft {
         acl.equals(Acl.OPEN)
             ? node.attributes().minus(Acl.ATTRIBUTE)
             : node.attributes().plus(Acl.ATTRIBUTE, acl.toString());
-    Node changed = node.withContent(node.data(), attributes, node.stat().aclSet(revision));
+    Node changed = node.withContent(node.data(), attributes, node.stat().withAclSet(revision));
     return update(path, node, changed, Event.Type.ATTRIBUTES_CHANGED);
   }
 
@@ -409,7 +409,7 @@ public final class Draft {
   }
 
   State toState() {
-    return isChanged() ? base.changed(revision, tree, sessions, settings) : base;
+    return isChanged() ? base.withChanges(revision, tree, sessions, settings) : base;
   }
 
   List<Event> events() {

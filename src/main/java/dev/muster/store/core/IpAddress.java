@@ -10,19 +10,19 @@ final class IpAddress {
 
   /** Returns the address's 4 or 16 bytes, or null if it is malformed. */
   static byte @Nullable [] parse(String text) {
-    return text.indexOf(':') < 0 ? v4(text) : v6(text);
+    return text.indexOf(':') < 0 ? parseV4(text) : parseV6(text);
   }
 
   /** Parses a CIDR prefix length, or returns -1 if it is malformed. */
-  static int prefix(String text) {
-    return number(text, 10, 3, 128);
+  static int parsePrefixLength(String text) {
+    return parseNumber(text, 10, 3, 128);
   }
 
-  private static byte @Nullable [] v4(String text) {
+  private static byte @Nullable [] parseV4(String text) {
     String[] parts = text.split("\\.", -1);
     byte[] address = new byte[4];
     for (int i = 0; i < parts.length; i++) {
-      int part = number(parts[i], 10, 3, 255);
+      int part = parseNumber(parts[i], 10, 3, 255);
       if (part < 0 || parts.length != address.length) {
         return null;
       }
@@ -31,7 +31,7 @@ final class IpAddress {
     return address;
   }
 
-  private static byte @Nullable [] v6(String text) {
+  private static byte @Nullable [] parseV6(String text) {
     int gap = text.indexOf("::");
     String[] first = groups(gap < 0 ? text : text.substring(0, gap));
     String[] last = groups(gap < 0 ? "" : text.substring(gap + 2));
@@ -40,16 +40,18 @@ final class IpAddress {
       return null;
     }
     byte[] address = new byte[2 * V6_GROUPS];
-    return put(first, address, 0) && put(last, address, V6_GROUPS - last.length) ? address : null;
+    return putGroups(first, address, 0) && putGroups(last, address, V6_GROUPS - last.length)
+        ? address
+        : null;
   }
 
   private static String[] groups(String text) {
     return text.isEmpty() ? new String[0] : text.split(":", -1);
   }
 
-  private static boolean put(String[] groups, byte[] address, int at) {
+  private static boolean putGroups(String[] groups, byte[] address, int at) {
     for (int i = 0; i < groups.length; i++) {
-      int group = number(groups[i], 16, 4, 0xFFFF);
+      int group = parseNumber(groups[i], 16, 4, 0xFFFF);
       if (group < 0) {
         return false;
       }
@@ -60,7 +62,7 @@ final class IpAddress {
   }
 
   /** Parses a number, or returns -1 if it is malformed, too long or above the maximum. */
-  private static int number(String text, int radix, int digitsMax, int max) {
+  private static int parseNumber(String text, int radix, int digitsMax, int max) {
     int value = 0;
     for (int i = 0; i < text.length(); i++) {
       int digit = text.charAt(i) < 0x80 ? Character.digit(text.charAt(i), radix) : -1;

@@ -75,12 +75,12 @@ public final class Limits {
       check(reserved.transaction());
     } else if (command instanceof Command.OpenSession open) {
       checkTimeToLive(open.ttlMillis());
-      atMost("session.owner", utf8Length(open.owner()), SESSION_OWNER_BYTES_MAX, "bytes");
-      atMost("session.secret", open.secret().length(), SESSION_SECRET_BYTES_MAX, "bytes");
-      between("session.id", open.id(), 1, Long.MAX_VALUE, "");
+      requireAtMost("session.owner", utf8Length(open.owner()), SESSION_OWNER_BYTES_MAX, "bytes");
+      requireAtMost("session.secret", open.secret().length(), SESSION_SECRET_BYTES_MAX, "bytes");
+      requireBetween("session.id", open.id(), 1, Long.MAX_VALUE, "");
     } else if (command instanceof Command.CloseSessions close) {
-      atMost("transaction.guards", close.guards().size(), TRANSACTION_GUARDS_MAX, "guards");
-      atMost("sessions.closed", close.ids().size(), SESSIONS_PER_CLOSE_MAX, "sessions");
+      requireAtMost("transaction.guards", close.guards().size(), TRANSACTION_GUARDS_MAX, "guards");
+      requireAtMost("sessions.closed", close.ids().size(), SESSIONS_PER_CLOSE_MAX, "sessions");
     } else if (command instanceof Command.SetTimeToLive set) {
       checkTimeToLive(set.ttlMillis());
     } else if (command instanceof Command.SetDataBudget budget) {
@@ -89,16 +89,17 @@ public final class Limits {
   }
 
   private static void checkTimeToLive(long millis) {
-    between("session.ttl", millis, SESSION_TTL_MILLIS_MIN, SESSION_TTL_MILLIS_MAX, "ms");
+    requireBetween("session.ttl", millis, SESSION_TTL_MILLIS_MIN, SESSION_TTL_MILLIS_MAX, "ms");
   }
 
   private static void checkDataBudget(long bytes) {
-    between("data.budget", bytes, DATA_BUDGET_BYTES_MIN, DATA_BUDGET_BYTES_MAX, "bytes");
+    requireBetween("data.budget", bytes, DATA_BUDGET_BYTES_MIN, DATA_BUDGET_BYTES_MAX, "bytes");
   }
 
   private static void check(Command.Transact transact) {
-    atMost("transaction.guards", transact.guards().size(), TRANSACTION_GUARDS_MAX, "guards");
-    atMost("transaction.changes", transact.changes().size(), TRANSACTION_CHANGES_MAX, "changes");
+    requireAtMost("transaction.guards", transact.guards().size(), TRANSACTION_GUARDS_MAX, "guards");
+    requireAtMost(
+        "transaction.changes", transact.changes().size(), TRANSACTION_CHANGES_MAX, "changes");
     long bytes = 0;
     for (Guard guard : transact.guards()) {
       bytes += bytes(guard);
@@ -107,7 +108,7 @@ public final class Limits {
       bytes += change instanceof Change.Require ? 0 : utf8Length(change.path().toString());
       Bytes data = change.data();
       if (data != null) {
-        atMost("node.data", data.length(), NODE_DATA_BYTES_MAX, "bytes");
+        requireAtMost("node.data", data.length(), NODE_DATA_BYTES_MAX, "bytes");
         bytes += data.length();
       }
       Map<String, String> attributes = change.attributes();
@@ -120,13 +121,13 @@ public final class Limits {
         bytes += bytes(require.guard());
       }
       if (change.lifetime() instanceof NodeLifetime.Ttl ttl) {
-        between("node.ttl", ttl.ttlMillis(), NODE_TTL_MILLIS_MIN, NODE_TTL_MILLIS_MAX, "ms");
+        requireBetween("node.ttl", ttl.ttlMillis(), NODE_TTL_MILLIS_MIN, NODE_TTL_MILLIS_MAX, "ms");
       }
       if (change instanceof Change.SetDataBudget budget) {
         checkDataBudget(budget.bytes());
       }
     }
-    atMost("transaction.bytes", bytes, TRANSACTION_BYTES_MAX, "bytes");
+    requireAtMost("transaction.bytes", bytes, TRANSACTION_BYTES_MAX, "bytes");
   }
 
   /** Returns a guard's approximate size in the log. */
@@ -146,22 +147,22 @@ public final class Limits {
   }
 
   private static long checkAttributes(Map<String, String> attributes) {
-    atMost("node.attributes", attributes.size(), NODE_ATTRIBUTES_MAX, "attributes");
+    requireAtMost("node.attributes", attributes.size(), NODE_ATTRIBUTES_MAX, "attributes");
     long bytes = 0;
     for (Map.Entry<String, String> attribute : attributes.entrySet()) {
       bytes += utf8Length(attribute.getKey()) + utf8Length(attribute.getValue());
     }
-    atMost("node.attributes.bytes", bytes, NODE_ATTRIBUTES_BYTES_MAX, "bytes");
+    requireAtMost("node.attributes.bytes", bytes, NODE_ATTRIBUTES_BYTES_MAX, "bytes");
     return bytes;
   }
 
-  public static void atMost(String limit, long value, long max, String unit) {
+  public static void requireAtMost(String limit, long value, long max, String unit) {
     if (value > max) {
       throw new LimitExceededException(limit, value, 0, max, unit);
     }
   }
 
-  public static void between(String limit, long value, long min, long max, String unit) {
+  public static void requireBetween(String limit, long value, long min, long max, String unit) {
     if (value < min || value > max) {
       throw new LimitExceededException(limit, value, min, max, unit);
     }

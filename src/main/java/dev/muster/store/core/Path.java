@@ -100,12 +100,12 @@ public final class Path implements Comparable<Path> {
   }
 
   private static Path checkDepth(Path path) {
-    Limits.atMost("path.depth", path.depth(), Limits.PATH_DEPTH_MAX, "segments");
+    Limits.requireAtMost("path.depth", path.depth(), Limits.PATH_DEPTH_MAX, "segments");
     return path;
   }
 
   private static void checkLength(String text) {
-    Limits.atMost("path.bytes", Limits.utf8Length(text), Limits.PATH_BYTES_MAX, "bytes");
+    Limits.requireAtMost("path.bytes", Limits.utf8Length(text), Limits.PATH_BYTES_MAX, "bytes");
   }
 
   /** Returns a single segment, or throws {@link InvalidPathException} if it is invalid. */

@@ -44,24 +44,24 @@ public record Proposer(long incarnation, long sequence, PVector<EntryReplies> re
     }
   }
 
-  static Verdict classify(@Nullable Proposer known, Entry entry) {
-    if (known == null || entry.incarnation() > known.incarnation) {
+  static Verdict classify(@Nullable Proposer previous, Entry entry) {
+    if (previous == null || entry.incarnation() > previous.incarnation) {
       return entry.sequence() == 1 ? Verdict.APPLIED : Verdict.OUT_OF_ORDER;
     }
-    if (entry.incarnation() < known.incarnation) {
+    if (entry.incarnation() < previous.incarnation) {
       return Verdict.STALE;
     }
-    if (entry.sequence() <= known.sequence) {
+    if (entry.sequence() <= previous.sequence) {
       return Verdict.REPEATED;
     }
-    return entry.sequence() == known.sequence + 1 ? Verdict.APPLIED : Verdict.OUT_OF_ORDER;
+    return entry.sequence() == previous.sequence + 1 ? Verdict.APPLIED : Verdict.OUT_OF_ORDER;
   }
 
-  static Proposer after(@Nullable Proposer known, Entry entry, List<Reply> replies) {
+  static Proposer afterApplying(@Nullable Proposer previous, Entry entry, List<Reply> replies) {
     PVector<EntryReplies> recentReplies =
-        known == null || known.incarnation != entry.incarnation()
+        previous == null || previous.incarnation != entry.incarnation()
             ? TreePVector.empty()
-            : known.recentReplies;
+            : previous.recentReplies;
     recentReplies = recentReplies.plus(new EntryReplies(entry.sequence(), replies));
     if (recentReplies.size() > Limits.ENTRIES_IN_FLIGHT_MAX) {
       recentReplies = recentReplies.minus(0);

@@ -57,17 +57,17 @@ public record Stat(
         lifetime);
   }
 
-  Stat dataSet(long revision, long timeMillis) {
+  Stat withDataSet(long revision, long timeMillis) {
     return modified(revision, timeMillis, version + 1, attributesVersion);
   }
 
-  Stat attributesSet(long revision, long timeMillis) {
+  Stat withAttributesSet(long revision, long timeMillis) {
     return modified(revision, timeMillis, version, attributesVersion + 1);
   }
 
   /** Counts an ACL change, which leaves the modified revision alone, as in ZooKeeper. */
-  Stat aclSet(long revision) {
-    return touched(revision, attributesVersion + 1);
+  Stat withAclSet(long revision) {
+    return withSubtreeRevision(revision, attributesVersion + 1);
   }
 
   private Stat modified(long revision, long timeMillis, int newVersion, int newAttributesVersion) {
@@ -109,10 +109,10 @@ public record Stat(
   }
 
   Stat descendantChanged(long revision) {
-    return touched(revision, attributesVersion);
+    return withSubtreeRevision(revision, attributesVersion);
   }
 
-  private Stat touched(long revision, int newAttributesVersion) {
+  private Stat withSubtreeRevision(long revision, int newAttributesVersion) {
     return new Stat(
         createdRevision,
         createdMillis,

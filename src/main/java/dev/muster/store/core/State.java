@@ -78,7 +78,7 @@ public record State(
     return new ApplyResult(
         next.withProposers(
             Proposer.putAndEvict(
-                proposers, entry.proposer(), Proposer.after(known, entry, replies)),
+                proposers, entry.proposer(), Proposer.afterApplying(known, entry, replies)),
             ChainHash.mixEffects(chain, position, entry, next, replies, events)),
         verdict,
         replies,
@@ -94,7 +94,7 @@ public record State(
    * @param firstRevision higher than any revision issued so far
    */
   public State restoredAt(long position, long firstRevision) {
-    Draft draft = new Draft(changed(firstRevision - 1, tree, sessions, settings));
+    Draft draft = new Draft(withChanges(firstRevision - 1, tree, sessions, settings));
     sessions.keySet().forEach(draft::closeSession);
     Node root = draft.tree().root();
     Node marked =
@@ -115,7 +115,7 @@ public record State(
     return tree.root().stat().createdRevision();
   }
 
-  State changed(
+  State withChanges(
       long newRevision, Tree newTree, PSortedMap<Long, Session> newSessions, Settings newSettings) {
     return new State(
         applied, newRevision, timeMillis, newTree, newSessions, proposers, newSettings, chain);

@@ -38,28 +38,29 @@ public record Tree(Node root, PSortedSet<Path> expirable) {
   }
 
   /** Returns a copy with a node created, replaced or, if null, deleted. Its parent must exist. */
-  Tree with(Path path, @Nullable Node leaf, long revision, long timeMillis) {
+  Tree with(Path path, @Nullable Node replacement, long revision, long timeMillis) {
     Node newRoot =
         path.isRoot()
-            ? Objects.requireNonNull(leaf)
-            : rebuild(root, path, 0, leaf, revision, timeMillis);
+            ? Objects.requireNonNull(replacement)
+            : rebuild(root, path, 0, replacement, revision, timeMillis);
     PSortedSet<Path> newExpirable = expirable;
-    if (leaf == null) {
+    if (replacement == null) {
       newExpirable = expirable.minus(path);
-    } else if (leaf.stat().lifetime().isExpirable()) {
+    } else if (replacement.stat().lifetime().isExpirable()) {
       newExpirable = expirable.plus(path);
     }
     return new Tree(newRoot, newExpirable);
   }
 
   private static Node rebuild(
-      Node node, Path path, int depth, @Nullable Node leaf, long revision, long timeMillis) {
+      Node node, Path path, int depth, @Nullable Node replacement, long revision, long timeMillis) {
     String name = path.segment(depth);
     Node before = node.child(name);
     Node after =
         depth == path.depth() - 1
-            ? leaf
-            : rebuild(Objects.requireNonNull(before), path, depth + 1, leaf, revision, timeMillis);
+            ? replacement
+            : rebuild(
+                Objects.requireNonNull(before), path, depth + 1, replacement, revision, timeMillis);
     return node.withChild(name, before, after, revision, timeMillis);
   }
 }

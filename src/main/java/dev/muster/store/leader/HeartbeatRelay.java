@@ -56,7 +56,7 @@ public final class HeartbeatRelay implements Heartbeats {
 
   private record Renewal(long session, long deadlineMillis, CompletableFuture<Void> result) {}
 
-  private record Confirmation(LeaderTerm term, long untilMillis) {
+  private record LeadershipConfirmation(LeaderTerm term, long untilMillis) {
     boolean covers(@Nullable LeaderTerm current, long nowMillis) {
       return term.equals(current) && nowMillis < untilMillis;
     }
@@ -73,7 +73,7 @@ public final class HeartbeatRelay implements Heartbeats {
 
   private boolean sending;
   private volatile long leaderlessSinceMillis = Long.MAX_VALUE;
-  private volatile @Nullable Confirmation confirmation;
+  private volatile @Nullable LeadershipConfirmation confirmation;
 
   public HeartbeatRelay(ReplicatedStore store, Peers peers, SessionExpiry expiry) {
     this(
@@ -99,7 +99,7 @@ public final class HeartbeatRelay implements Heartbeats {
 
   /** Starts recording the renewals that members send to this node. */
   public void start() {
-    peers.onRequest(Peers.Topic.HEARTBEATS, this::respond);
+    peers.onRequest(Peers.Topic.HEARTBEATS, this::handleBatch);
     // Older members send the same request as a message, and expect no response.
     peers.onMessage(
         Peers.Topic.HEARTBEATS, message -> decode(message).forEach(expiry::recordHeartbeat));
@@ -127,7 +127,7 @@ public final class HeartbeatRelay implements Heartbeats {
 
   /** Renews without a batch or a thread switch if this node is the recently confirmed leader. */
   private boolean renewLocally(long session) {
-    Confirmation last = confirmation;
+    LeadershipConfirmation last = confirmation;
     return last != null
         && expiry.recordHeartbeat(session)
         && last.covers(expiry.leaderTerm(), clockMillis.getAsLong())
@@ -219,7 +219,7 @@ public final class HeartbeatRelay implements Heartbeats {
   private void completeOrRetry(List<Renewal> batch, @Nullable Set<Long> unrecorded) {
     long now = clockMillis.getAsLong();
     boolean partitioned = leaderlessSinceMillis <= now - LEADERLESS_MILLIS_MAX;
-    List<Renewal> again = new ArrayList<>();
+    List<Renewal> toRetry = new ArrayList<>();
     for (Renewal renewal : batch) {
       // A session that exists but was not recorded is being closed. A retry finds it gone.
       if (unrecorded != null
@@ -229,15 +229,15 @@ public final class HeartbeatRelay implements Heartbeats {
       } else if (partitioned || now >= renewal.deadlineMillis) {
         renewal.result.completeExceptionally(unconfirmed());
       } else {
-        again.add(renewal);
+        toRetry.add(renewal);
       }
     }
-    if (!again.isEmpty()) {
-      retries.execute(() -> enqueue(again));
+    if (!toRetry.isEmpty()) {
+      retries.execute(() -> enqueue(toRetry));
     }
   }
 
-  private CompletableFuture<byte[]> respond(byte[] request) {
+  private CompletableFuture<byte[]> handleBatch(byte[] request) {
     LeaderTerm term = expiry.leaderTerm();
     if (term == null) {
       return CompletableFuture.completedFuture(encode(List.of(NOT_LEADER)));
@@ -260,12 +260,13 @@ public final class HeartbeatRelay implements Heartbeats {
    */
   private CompletableFuture<?> confirm(LeaderTerm term) {
     long now = clockMillis.getAsLong();
-    Confirmation last = confirmation;
+    LeadershipConfirmation last = confirmation;
     return last != null && last.covers(term, now)
         ? CompletableFuture.completedFuture(null)
         : store
             .confirmed()
-            .thenRun(() -> confirmation = new Confirmation(term, now + CONFIRMATION_MILLIS));
+            .thenRun(
+                () -> confirmation = new LeadershipConfirmation(term, now + CONFIRMATION_MILLIS));
   }
 
   private static byte[] encode(List<Long> values) {

@@ -43,13 +43,13 @@ final class SessionCloseQueue<S> {
     return waitingWeight >= QUEUED_WEIGHT_MAX;
   }
 
-  void add(S session, int owned) {
-    waiting.add(new Waiting<>(session, owned));
-    waitingWeight += weight(owned);
+  void add(S session, int ephemeralCount) {
+    waiting.add(new Waiting<>(session, ephemeralCount));
+    waitingWeight += weight(ephemeralCount);
   }
 
-  private static int weight(int owned) {
-    return Math.max(1, owned);
+  private static int weight(int ephemeralCount) {
+    return Math.max(1, ephemeralCount);
   }
 
   /** Removes and returns the next command's sessions. Empty if too many commands are in flight. */

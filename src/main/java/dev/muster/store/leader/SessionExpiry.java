@@ -74,7 +74,7 @@ public final class SessionExpiry implements LeaderTask {
   private boolean leading;
   private long nowMillis;
   private final SessionCloseQueue<TrackedSession> closeQueue = new SessionCloseQueue<>();
-  private boolean closing;
+  private boolean proposingCloses;
 
   /** The sessions when the last scan began, or null before the first scan. */
   private @Nullable PSortedMap<Long, Session> scannedSessions;
@@ -214,9 +214,9 @@ public final class SessionExpiry implements LeaderTask {
       if (entry != null) {
         entry.discarded = true; // The old entry is queued for the end of its extension.
       }
-      entry = track(session, latestNow());
+      entry = track(session, nowUpperBoundMillis());
     }
-    entry.lastHeartbeatMillis = latestNow();
+    entry.lastHeartbeatMillis = nowUpperBoundMillis();
     if (entry.notifyPolicy) {
       entry.notifyPolicy = false;
       policy.onHeartbeat(id);
@@ -225,7 +225,7 @@ public final class SessionExpiry implements LeaderTask {
   }
 
   /** Returns an upper bound on the clock at the next tick, so that no TTL is cut short. */
-  private long latestNow() {
+  private long nowUpperBoundMillis() {
     return nowMillis + LeaderTasks.TICK_ADVANCE_MILLIS_MAX;
   }
 
@@ -348,10 +348,10 @@ public final class SessionExpiry implements LeaderTask {
   }
 
   private void proposeQueued() {
-    if (closing) {
+    if (proposingCloses) {
       return; // A command completed synchronously, inside the loop below.
     }
-    closing = true;
+    proposingCloses = true;
     try {
       for (List<TrackedSession> batch = closeQueue.nextBatch();
           !batch.isEmpty();
@@ -359,7 +359,7 @@ public final class SessionExpiry implements LeaderTask {
         closeIfOverdue(batch);
       }
     } finally {
-      closing = false;
+      proposingCloses = false;
     }
   }
 
@@ -432,7 +432,7 @@ public final class SessionExpiry implements LeaderTask {
     if (elapsedMillis > QUORUM_CHECK_MILLIS_MAX) {
       for (TrackedSession entry : tracked.values()) {
         entry.lastHeartbeatMillis =
-            Math.min(entry.lastHeartbeatMillis + elapsedMillis, latestNow());
+            Math.min(entry.lastHeartbeatMillis + elapsedMillis, nowUpperBoundMillis());
         entry.extendedUntilMillis =
             entry.extendedUntilMillis == 0 ? 0 : entry.extendedUntilMillis + elapsedMillis;
       }

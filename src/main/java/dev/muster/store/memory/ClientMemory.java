@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public final class ClientMemory {
   private static final int POOL_FACTOR = 8;
-  private static final int PARTS = 64;
+  private static final int BUDGET_PARTS = 64;
 
   /** What the memory is used for. The names appear in metrics. */
   public enum Use {
@@ -51,14 +51,14 @@ public final class ClientMemory {
   private final long budgetBytes;
   private final Map<Use, Long> usedBytes = new EnumMap<>(Use.class);
   private final Map<Use, Long> rejections = new EnumMap<>(Use.class);
-  private final IdentityHashMap<Object, Shared> shared = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, SharedReservation> shared = new IdentityHashMap<>();
   private long poolFreeBytes;
 
-  private static final class Shared {
+  private static final class SharedReservation {
     final long bytes;
     int holders;
 
-    Shared(long bytes) {
+    SharedReservation(long bytes) {
       this.bytes = bytes;
     }
   }
@@ -124,12 +124,12 @@ public final class ClientMemory {
     if (!shared.containsKey(data) && !tryReserve(Use.POLL_DATA, bytes)) {
       return false;
     }
-    shared.computeIfAbsent(data, first -> new Shared(bytes)).holders++;
+    shared.computeIfAbsent(data, first -> new SharedReservation(bytes)).holders++;
     return true;
   }
 
   public synchronized void unshare(Object data) {
-    Shared entry = shared.get(data);
+    SharedReservation entry = shared.get(data);
     if (entry != null && --entry.holders == 0) {
       shared.remove(data);
       adjust(Use.POLL_DATA, -entry.bytes);
@@ -153,7 +153,7 @@ public final class ClientMemory {
   }
 
   private long guaranteedBytes(Use use) {
-    return budgetBytes / PARTS * use.guaranteedParts;
+    return budgetBytes / BUDGET_PARTS * use.guaranteedParts;
   }
 
   /** Returns how much of the pool the use would hold after growing by the given bytes. */

@@ -4,11 +4,11 @@ package dev.muster.store.namespace;
 public final class Segments {
   private Segments() {}
 
-  public static String of(String name) {
+  public static String encode(String name) {
     return name.replace("%", "%25").replace("/", "%2F");
   }
 
-  public static String name(String segment) {
+  public static String decode(String segment) {
     return segment.replace("%2F", "/").replace("%25", "%");
   }
 }

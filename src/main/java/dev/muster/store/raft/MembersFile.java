@@ -42,7 +42,7 @@ final class MembersFile {
     }
     String text = Files.readString(file).trim();
     if (!text.contains("=")) {
-      return founding(config, List.of(text.split(",", -1)));
+      return initialConfiguration(config, List.of(text.split(",", -1)));
     }
     Configuration stored;
     try {
@@ -65,7 +65,7 @@ final class MembersFile {
     return stored;
   }
 
-  private static Configuration founding(RaftConfig config, List<String> founders) {
+  private static Configuration initialConfiguration(RaftConfig config, List<String> founders) {
     boolean matches =
         config.join()
             ? founders.contains(config.raftId()) && config.members().containsAll(founders)

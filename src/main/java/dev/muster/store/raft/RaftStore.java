@@ -143,7 +143,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
       throws Exception {
     this.config = config;
     this.lock = lock;
-    DivergedDirectory.moveAside(config.directory());
+    DivergedDirectory.moveAsideIfMarked(config.directory());
     Files.createDirectories(config.directory());
 
     Halt markingHalt = DivergedDirectory.markOnDivergence(config.directory(), halt);

@@ -62,16 +62,16 @@ final class ReadIndex {
   /** Returns a linearizable state, or fails if the members do not confirm one quickly. */
   CompletableFuture<State> read() {
     CompletableFuture<State> shared;
-    boolean starts;
+    boolean startsRound;
     synchronized (this) {
       if (next == null) {
         next = new CompletableFuture<>();
       }
       shared = next;
-      starts = !running;
+      startsRound = !running;
       running = true;
     }
-    if (starts) {
+    if (startsRound) {
       runNext();
     }
     return shared.copy();

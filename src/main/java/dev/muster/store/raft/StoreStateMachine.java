@@ -53,10 +53,10 @@ final class StoreStateMachine implements IndexedStateMachine {
       halt.halt(Halt.Reason.UNREADABLE, "The log cannot be read: " + e.getMessage(), e);
       throw e;
     }
-    ApplyResult step = live.local().apply(index, entry);
-    live.publish(step);
-    divergence.onApplied(index, step.state().chain());
-    proposals.onApplied(entry, step);
+    ApplyResult result = live.local().apply(index, entry);
+    live.publish(result);
+    divergence.onApplied(index, result.state().chain());
+    proposals.onApplied(entry, result);
     return null;
   }
 

@@ -24,12 +24,12 @@ public final class CapacityReserve {
     if (priority == WritePriority.DATA) {
       return limitBytes;
     }
-    long start = start(limitBytes, sizeBytes);
+    long start = reserveStartBytes(limitBytes, sizeBytes);
     long reserve = Math.max(BYTES_MIN, start / 2);
     return start + (priority == WritePriority.RECOVERY ? reserve : reserve / 2);
   }
 
-  private synchronized long start(long limitBytes, long sizeBytes) {
+  private synchronized long reserveStartBytes(long limitBytes, long sizeBytes) {
     if (sizeBytes <= limitBytes) {
       exceededLimitBytes = NONE;
       return limitBytes;

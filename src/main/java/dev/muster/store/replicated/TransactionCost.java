@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TransactionCost(long payloadBytes, long growthBytes, WritePriority priority) {
   public static TransactionCost of(Command.Transact transaction, Tree tree) {
-    WritePriority.Rule rule = WritePriority.Rule.of(transaction);
+    WritePriority.Classifier rule = WritePriority.Classifier.of(transaction);
     long payload = 0;
     long growth = 0;
     WritePriority lowest = null;

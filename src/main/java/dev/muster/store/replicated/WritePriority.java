@@ -52,8 +52,8 @@ public enum WritePriority {
    * @param leaderTask whether it claims the leader tasks or is fenced by that claim
    * @param releasesLock whether it gives up a lock or another coordination object
    */
-  record Rule(boolean leaderTask, boolean releasesLock) {
-    static Rule of(Command.Transact transaction) {
+  record Classifier(boolean leaderTask, boolean releasesLock) {
+    static Classifier of(Command.Transact transaction) {
       Set<Path> released = new HashSet<>();
       for (Change change : transaction.changes()) {
         if (change.path().isAtOrUnder(COORDINATION)) {
@@ -64,7 +64,7 @@ public enum WritePriority {
           }
         }
       }
-      return new Rule(
+      return new Classifier(
           transaction.guards().stream().anyMatch(guard -> Objects.equals(guard.path(), LEADER)),
           !released.isEmpty());
     }
@@ -84,7 +84,7 @@ public enum WritePriority {
       boolean small = growthBytes <= STATUS_BYTES_MAX;
       // Delivery records have their own quota, and the failures among them halt rollouts.
       return path.isAtOrUnder(DELIVERIES)
-              || (small && (updates || releasesLock || takesQueueItem(change)))
+              || (small && (updates || releasesLock || claimsQueueItem(change)))
           ? STATUS
           : DATA;
     }
@@ -97,7 +97,7 @@ public enum WritePriority {
     }
 
     /** Returns whether a consumer is claiming a queue item, which precedes deleting it. */
-    private static boolean takesQueueItem(Change change) {
+    private static boolean claimsQueueItem(Change change) {
       return change instanceof Change.Create claim
           && claim.lifetime().isEphemeral()
           && claim.path().isAtOrUnder(COORDINATION)

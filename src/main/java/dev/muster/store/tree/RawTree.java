@@ -62,11 +62,11 @@ public final class RawTree {
 
   private CompletableFuture<PutAttempt> attempt(NodePutRequest request) {
     Node node = store.local().tree().find(request.path());
-    Command.Transact transact = transact(request, node);
+    Command.Transact transact = toTransaction(request, node);
     return store.submit(transact).thenApply(reply -> new PutAttempt(node, transact, reply));
   }
 
-  private static Command.Transact transact(NodePutRequest request, @Nullable Node node) {
+  private static Command.Transact toTransaction(NodePutRequest request, @Nullable Node node) {
     Path path = request.path();
     Precondition precondition = request.precondition();
     if (request.sequential()) {

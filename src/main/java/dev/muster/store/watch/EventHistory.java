@@ -136,7 +136,7 @@ final class EventHistory {
    *
    * @param batchMax the batch ends with the revision that reaches this number of events
    */
-  @Nullable Changes after(Scope scope, Path path, long after, int batchMax) {
+  @Nullable Changes changesAfter(Scope scope, Path path, long after, int batchMax) {
     Window current = window;
     if (after >= current.last) {
       return null;

@@ -191,7 +191,7 @@ public final class EventLog implements AutoCloseable {
       return CompletableFuture.failedFuture(reason);
     }
     boolean isLongSearch = history.slotsAfter(after) > INLINE_SEARCH_REVISIONS_MAX;
-    Changes known = isLongSearch ? null : history.after(scope, path, after, batchMax);
+    Changes known = isLongSearch ? null : history.changesAfter(scope, path, after, batchMax);
     if (known != null) {
       return CompletableFuture.completedFuture(known);
     }
@@ -216,7 +216,7 @@ public final class EventLog implements AutoCloseable {
         waiter.completeExceptionally(reason);
         return;
       }
-      Changes found = history.after(waiter.scope, waiter.path, waiter.after, batchMax);
+      Changes found = history.changesAfter(waiter.scope, waiter.path, waiter.after, batchMax);
       if (found != null) {
         waiter.complete(found);
         return;
@@ -269,7 +269,7 @@ public final class EventLog implements AutoCloseable {
 
   /** Returns the number of watched paths, counted once per scope. */
   public int watchedPaths() {
-    return waiters.paths();
+    return waiters.watchedPathCount();
   }
 
   public long events() {

@@ -28,7 +28,7 @@ public enum Scope {
    * may have seen changes that the restore undid, of which the tree has no trace.
    */
   public boolean isCurrent(State state, Path path, long revision) {
-    long touched = lastTouched(state, path);
+    long touched = lastChangeUpperBound(state, path);
     return revision < state.restoredRevision() ? touched == revision : touched <= revision;
   }
 
@@ -36,7 +36,7 @@ public enum Scope {
    * Returns an upper bound for the revision of the last change in this scope. It may be too high,
    * because for some changes the tree records only that something nearby changed.
    */
-  public long lastTouched(State state, Path path) {
+  public long lastChangeUpperBound(State state, Path path) {
     Node node = state.tree().root();
     for (int depth = 0; depth < path.depth(); depth++) {
       Node child = node.child(path.segment(depth));

@@ -75,7 +75,7 @@ final class Waiters {
     return size.get();
   }
 
-  int paths() {
+  int watchedPathCount() {
     return groups.values().stream().mapToInt(scopeGroups -> scopeGroups.byPath.size()).sum();
   }
 

@@ -30,15 +30,15 @@ final class BackgroundExecutors {
     this.synchronous = synchronous;
   }
 
-  void snapshot(Runnable task) {
+  void runSnapshotTask(Runnable task) {
     run(snapshots, task);
   }
 
-  void transfer(Runnable task) {
+  void runTransferTask(Runnable task) {
     run(transfers, task);
   }
 
-  void event(Runnable task) {
+  void runListenerTask(Runnable task) {
     run(events, task);
   }
 

@@ -10,9 +10,9 @@ import org.jspecify.annotations.NullMarked;
  * Tracks the committed configuration and the one pending in the log, and keeps the library's voter
  * list and majority in step. Confined to the Raft thread.
  *
- * <p>A configuration takes effect when it is appended (Raft dissertation, section 4.1; fault 13 in docs/raft.md). A
- * committed one may also be adopted ahead of the log. That is safe because a majority of its voters
- * holds its entry, so a member without the entry cannot be elected by them.
+ * <p>A configuration takes effect when it is appended (Raft dissertation, section 4.1; fault 13 in
+ * docs/raft.md). A committed one may also be adopted ahead of the log. That is safe because a
+ * majority of its voters holds its entry, so a member without the entry cannot be elected by them.
  */
 @NullMarked
 final class Configurations {
@@ -62,7 +62,7 @@ final class Configurations {
         .getMostSignificantBits();
   }
 
-  void appended(long index, LogEntry entry) {
+  void onAppended(long index, LogEntry entry) {
     Configuration next = ConfigurationCommand.read(entry);
     if (next != null && next.version() > committed.version()) {
       adopt(latest); // A leader appends a change only after the previous one has committed.
@@ -70,14 +70,14 @@ final class Configurations {
     }
   }
 
-  void committedTo(long index) {
+  void onCommitted(long index) {
     if (index >= pendingIndex) {
       adopt(latest);
     }
   }
 
   /** Reverts a pending configuration whose entry was truncated or replaced by a snapshot. */
-  void logReplaced() {
+  void onLogReplaced() {
     if (pendingIndex > raft.lastAppended() || pendingIndex <= raft.commitIndex()) {
       activate(committed, 0);
     }

@@ -89,7 +89,7 @@ final class Election {
     this.raft = raft;
   }
 
-  void joining(boolean joining) {
+  void setJoining(boolean joining) {
     this.joining = joining;
   }
 
@@ -97,7 +97,7 @@ final class Election {
    * Returns whether this node stays out of elections, even unanimous ones. An empty joining node
    * may have a removed voter's name, and must not elect a member that missed the removal.
    */
-  private boolean isExcluded() {
+  private boolean isExcludedFromElections() {
     return joining && raft.last_appended == 0 && raft.configurations.latest().version() > 0;
   }
 
@@ -121,10 +121,10 @@ final class Election {
       return "waiting to be added to a cluster with 'muster cluster add'. A restored cluster has"
           + " only the members in the restored node's muster.cluster.members";
     }
-    if (mayBelongToACluster()) {
+    if (mayBelongToExistingCluster()) {
       return "first start: listening for members of an existing cluster before founding a new one";
     }
-    if (isExcluded()) {
+    if (isExcludedFromElections()) {
       return "waiting for a leader to send the log. If a majority of disks is lost, restart with"
           + " muster.cluster.join=false and all voters in muster.cluster.members";
     }
@@ -161,7 +161,7 @@ final class Election {
     }
     if (leader != null) {
       hadLeader = true;
-      end();
+      abandonRound();
       return;
     }
     if (hadLeader) {
@@ -169,8 +169,8 @@ final class Election {
       notBeforeNanos = Math.max(notBeforeNanos, now);
     }
     int rank = live.indexOf(raft.getAddress());
-    if (rank < 0 || isExcluded() || live.size() < raft.majority()) {
-      end();
+    if (rank < 0 || isExcludedFromElections() || live.size() < raft.majority()) {
+      abandonRound();
     } else if (roundTerm != 0) {
       decide(live, now);
     } else if (preVoting) {
@@ -200,7 +200,7 @@ final class Election {
 
   /** Delays the next election, because a leader may exist that this member does not know yet. */
   void awaitExistingLeader(long now) {
-    long soleMemberDelayNanos = mayBelongToACluster() ? DISCOVERY_NANOS : 0;
+    long soleMemberDelayNanos = mayBelongToExistingCluster() ? DISCOVERY_NANOS : 0;
     notBeforeNanos = now + (raft.members().size() > 1 ? LEADER_WAIT_NANOS : soleMemberDelayNanos);
     lastLogNanos = now;
   }
@@ -208,7 +208,7 @@ final class Election {
   /**
    * Returns whether this empty single node may be the founder of a cluster that has since grown.
    */
-  private boolean mayBelongToACluster() {
+  private boolean mayBelongToExistingCluster() {
     return raft.last_appended == 0
         && raft.configurations.isSoleFounder()
         && raft.configurations.latest().members().values().stream()
@@ -222,7 +222,7 @@ final class Election {
   /** Sends and counts pre-votes, which change no member's term or vote. */
   private void runPreVote(List<Address> live, long now) {
     if (now - preVoteDeadlineNanos >= 0) {
-      end();
+      abandonRound();
       backOff(now, backoffMillis());
       return;
     }
@@ -262,7 +262,7 @@ final class Election {
         raft.isLeader()
             || (raft.leader() != null
                 && raft.nanoTime() - raft.lastLeaderMessageNanos < LEADER_STICKINESS_NANOS);
-    if (!hasLiveLeader && !isExcluded()) {
+    if (!hasLiveLeader && !isExcludedFromElections()) {
       raft.send(from, null, ownVote(RaftSignal.SignalType.PRE_VOTE));
     }
   }
@@ -276,7 +276,7 @@ final class Election {
 
   private void startRound(Set<Address> voters, @Nullable Address successor, long now) {
     List<Address> live = liveVoters();
-    end();
+    abandonRound();
     preferred = successor;
     expectedVoters = voters;
     long term = raft.createNewTerm();
@@ -301,7 +301,7 @@ final class Election {
 
   /** Handles a vote request of the current term, which the caller has adopted if it was newer. */
   void onVoteRequest(Address from, RaftSignal request) {
-    if (isExcluded()) {
+    if (isExcludedFromElections()) {
       return;
     }
     Address voted = raft.votedFor();
@@ -324,7 +324,7 @@ final class Election {
 
   private void decide(List<Address> live, long now) {
     if (roundTerm != raft.currentTerm()) {
-      end();
+      abandonRound();
       backOff(now, backoffMillis());
       return;
     }
@@ -339,12 +339,12 @@ final class Election {
     long term = roundTerm;
     if (elected == null) {
       if (timedOut) {
-        end();
+        abandonRound();
         backOff(now, backoffMillis());
       }
       return;
     }
-    end();
+    abandonRound();
     for (Address member : live) {
       if (!member.equals(raft.getAddress())) {
         raft.announce(
@@ -394,7 +394,7 @@ final class Election {
     return new Random(Objects.hash(raft.raftId(), raft.currentTerm())).nextInt(BACKOFF_MILLIS_MAX);
   }
 
-  void end() {
+  void abandonRound() {
     preferred = null;
     preVoting = false;
     preVotes.clear();

@@ -24,7 +24,7 @@ final class EntryPipeline {
           "The log ends at %d after an append up to %d".formatted(raft.last_appended, expected));
     }
     for (LogEntry entry : entries) {
-      raft.configurations.appended(index++, entry);
+      raft.configurations.onAppended(index++, entry);
     }
   }
 
@@ -45,7 +45,7 @@ final class EntryPipeline {
       raft.commit_index++;
       raft.recordProgress();
     }
-    raft.configurations.committedTo(raft.commit_index);
+    raft.configurations.onCommitted(raft.commit_index);
   }
 
   LogEntry get(long index) {

@@ -88,7 +88,7 @@ final class Generations {
     }
     if (!next.equals(newest)) {
       store(next);
-      raft.election.end(); // Its votes may include one that is now fenced.
+      raft.election.abandonRound(); // Its votes may include one that is now fenced.
       raft.liveMembers.live(name -> !name.equals(self)).forEach(raft::ping);
     }
   }

@@ -29,8 +29,9 @@ final class GuardedFollower extends RaftImpl {
   }
 
   /**
-   * Commits only entries that matched this term's leader, even on a heartbeat (fault 2 in docs/raft.md). Compares
-   * the term of every entry, deletes only conflicting ones and never deletes a committed one.
+   * Commits only entries that matched this term's leader, even on a heartbeat (fault 2 in
+   * docs/raft.md). Compares the term of every entry, deletes only conflicting ones and never
+   * deletes a committed one.
    */
   @Override
   public AppendResult handleAppendEntriesRequest(
@@ -104,7 +105,7 @@ final class GuardedFollower extends RaftImpl {
       }
       if (index <= guarded.last_appended) {
         guarded.deleteAllLogEntriesStartingFrom(index);
-        guarded.configurations.logReplaced();
+        guarded.configurations.onLogReplaced();
       }
       guarded.entries.append(received.subList(i, received.size()));
       guarded.num_successful_append_requests++;

@@ -108,7 +108,7 @@ public class GuardedRaft extends SingleThreadedRaft {
   }
 
   public GuardedRaft joining(boolean joining) {
-    election.joining(joining);
+    election.setJoining(joining);
     return this;
   }
 

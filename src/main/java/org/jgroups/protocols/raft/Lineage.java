@@ -51,11 +51,11 @@ public final class Lineage {
       return true;
     }
     // An abstaining member that is behind may be about to join this lineage.
-    boolean settled =
+    boolean shouldReport =
         header instanceof RaftSignal signal
             && signal.type == RaftSignal.SignalType.PING
             && (ahead > 0 || !signal.flag);
-    if (settled && !from.equals(reported.put(member, from))) {
+    if (shouldReport && !from.equals(reported.put(member, from))) {
       raft.getLog()
           .error(
               "%s: ignoring %s, because the data of %s predates a restore from backup. Stop the members"

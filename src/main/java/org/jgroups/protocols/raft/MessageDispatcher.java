@@ -73,15 +73,17 @@ final class MessageDispatcher {
   private boolean accept(
       Address from, String member, RaftHeader header, @Nullable Announcement announcement) {
     Configurations configurations = raft.configurations;
-    Configuration theirs = announcement == null ? Configuration.NONE : announcement.committed();
-    if (theirs.contains(raft.raftId())
-        && theirs.members().size() > 1
+    Configuration announcedConfiguration =
+        announcement == null ? Configuration.NONE : announcement.committed();
+    if (announcedConfiguration.contains(raft.raftId())
+        && announcedConfiguration.members().size() > 1
         && raft.configurations.isSoleFounder()
         && !lineage.isOlder(header)) {
-      abandonOwnCluster(member, theirs);
+      abandonOwnCluster(member, announcedConfiguration);
     }
-    long ahead = theirs.version() - configurations.committed().version();
-    if (!configurations.isMember(member) && !(ahead > 0 && theirs.contains(raft.raftId()))) {
+    long ahead = announcedConfiguration.version() - configurations.committed().version();
+    if (!configurations.isMember(member)
+        && !(ahead > 0 && announcedConfiguration.contains(raft.raftId()))) {
       if (announcement != null && ahead < 0 && configurations.committed().excludes(member)) {
         raft.ping(from); // Tells a removed member about its removal.
       }
@@ -91,7 +93,7 @@ final class MessageDispatcher {
       return false;
     }
     if (raft.leader() == null || from.equals(raft.leader())) {
-      configurations.adopt(theirs);
+      configurations.adopt(announcedConfiguration);
     }
     return configurations.isMember(member)
         && (announcement != null || isCompatible(from, member, header))
@@ -99,11 +101,11 @@ final class MessageDispatcher {
   }
 
   /** Gives up a cluster of this node alone, because its name belongs to a larger one. */
-  private void abandonOwnCluster(String member, Configuration theirs) {
+  private void abandonOwnCluster(String member, Configuration announcedConfiguration) {
     if (raft.lastAppended() > 0) {
       throw new DivergedException(
           "This node leads a cluster of its own, but %s reports that it belongs to the cluster of %s"
-              .formatted(member, String.join(", ", theirs.members().keySet())));
+              .formatted(member, String.join(", ", announcedConfiguration.members().keySet())));
     }
     raft.configurations.reset();
   }

@@ -67,7 +67,7 @@ final class Recovery {
     for (long i = raft.commit_index + 1; i <= raft.last_appended; i++) {
       LogEntry entry = raft.entries.get(i);
       raft.snapshots().onAppended(i, entry.length());
-      raft.configurations.appended(i, entry);
+      raft.configurations.onAppended(i, entry);
     }
     raft.entries.commitTo(stored);
     recovered = true;
@@ -80,7 +80,7 @@ final class Recovery {
     raft.durableLog().installSnapshot(received);
     raft.last_appended = raft.durableLog().lastAppended();
     restore();
-    raft.configurations.logReplaced();
+    raft.configurations.onLogReplaced();
     raft.durableLog().commitIndex(raft.commit_index);
     raft.num_snapshot_received++;
     raft.snapshots().onInstalled();

@@ -83,7 +83,7 @@ final class SnapshotReceiver {
       }
       current.busy = true;
       Transfer writing = current;
-      raft.background().transfer(() -> write(writing, message));
+      raft.background().runTransferTask(() -> write(writing, message));
     } catch (NoSpaceException e) {
       logDiskFull(e);
     }

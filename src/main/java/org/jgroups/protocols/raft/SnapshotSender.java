@@ -61,7 +61,7 @@ final class SnapshotSender {
   private void sendChunk() {
     sentNanos = raft.nanoTime();
     long from = offset;
-    raft.background().transfer(() -> readAndSend(from));
+    raft.background().runTransferTask(() -> readAndSend(from));
   }
 
   private void readAndSend(long from) {

@@ -102,7 +102,7 @@ final class Snapshotter {
     Configuration configuration = raft.configurations.committed();
     IndexedStateMachine.Snapshot state = raft.machine().snapshot();
     raft.background()
-        .snapshot(
+        .runSnapshotTask(
             () -> {
               try (SnapshotSink sink = log.beginSnapshot(index, term)) {
                 SnapshotPrefix.write(configuration, sink);

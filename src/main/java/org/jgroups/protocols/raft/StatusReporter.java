@@ -52,7 +52,7 @@ final class StatusReporter {
     String leaderId = leader == null ? null : raft.liveMembers.memberName(leader);
     RaftListener.Leader current =
         leader == null || leaderId == null ? null : new RaftListener.Leader(leaderId, leader);
-    raft.background().event(() -> listener.leaderChanged(current, term));
+    raft.background().runListenerTask(() -> listener.leaderChanged(current, term));
   }
 
   void publish() {

@@ -23,7 +23,7 @@ final class VoteTally {
       Comparator.<RaftSignal>comparingLong(vote -> vote.logTerm)
           .thenComparingLong(vote -> vote.index);
 
-  private static final Comparator<RaftSignal> BY_LOG_AND_FREE_SPACE =
+  private static final Comparator<RaftSignal> BY_LOG_THEN_FREE_SPACE =
       BY_LOG.thenComparingLong(vote -> vote.size);
 
   private VoteTally() {}
@@ -47,7 +47,7 @@ final class VoteTally {
       Map<Address, RaftSignal> votes, int required, Configurations configurations) {
     return votes.entrySet().stream()
         .filter(vote -> isEligible(vote.getValue(), configurations))
-        .reduce(BinaryOperator.maxBy(Map.Entry.comparingByValue(BY_LOG_AND_FREE_SPACE)))
+        .reduce(BinaryOperator.maxBy(Map.Entry.comparingByValue(BY_LOG_THEN_FREE_SPACE)))
         .filter(best -> supporters(best.getValue(), votes.values()) >= required)
         .map(Map.Entry::getKey)
         .orElse(null);

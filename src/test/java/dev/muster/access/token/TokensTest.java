@@ -45,10 +45,10 @@ class TokensTest {
   private static final long DAY = 24L * 60 * 60 * 1_000;
 
   private final LocalStore store = new LocalStore();
-  private final OptimisticWriter steps = new OptimisticWriter(store, new WriteQueues());
+  private final OptimisticWriter writer = new OptimisticWriter(store, new WriteQueues());
   private long now = 1_000_000;
-  private final Tokens tokens = new Tokens(store, steps, () -> now);
-  private final Roles roles = new Roles(steps);
+  private final Tokens tokens = new Tokens(store, writer, () -> now);
+  private final Roles roles = new Roles(writer);
   private final Authorizer authorizer = new Authorizer();
 
   @AfterEach

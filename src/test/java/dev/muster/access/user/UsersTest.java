@@ -46,11 +46,11 @@ class UsersTest {
   private static final String ADDRESS = "10.0.0.1";
 
   private final LocalStore store = new LocalStore();
-  private final OptimisticWriter steps = new OptimisticWriter(store, new WriteQueues());
+  private final OptimisticWriter writer = new OptimisticWriter(store, new WriteQueues());
   private long now = 1_000_000;
-  private final Users users = new Users(store, steps);
-  private final SignIns signIns = new SignIns(users, store, steps, () -> now);
-  private final Roles roles = new Roles(steps);
+  private final Users users = new Users(store, writer);
+  private final SignIns signIns = new SignIns(users, store, writer, () -> now);
+  private final Roles roles = new Roles(writer);
 
   @AfterEach
   void close() {
@@ -148,7 +148,7 @@ class UsersTest {
     messages.add(assertWrongPassword("nobody", PASSWORD));
     messages.add(assertWrongPassword("../users/jane", PASSWORD));
     assertEquals(1, messages.stream().distinct().count(), messages.toString());
-    for (int i = 1; i < AccessLimits.FREE_FAILURES_PER_USER; i++) {
+    for (int i = 1; i < AccessLimits.UNTHROTTLED_FAILURES_PER_USER; i++) {
       assertWrongPassword("joe", PASSWORD);
     }
     assertThrows(TooManySignInsException.class, () -> signIn("joe", PASSWORD));
@@ -322,7 +322,7 @@ class UsersTest {
     put("jane", PASSWORD);
     SignIns.SignedIn before = signIn("jane", PASSWORD);
     for (String name : List.of("jane", "nobody")) {
-      for (int i = 0; i < AccessLimits.FREE_FAILURES_PER_USER; i++) {
+      for (int i = 0; i < AccessLimits.UNTHROTTLED_FAILURES_PER_USER; i++) {
         assertWrongPassword(name, "a wrong password");
       }
       assertThrows(TooManySignInsException.class, () -> signIn(name, PASSWORD));

@@ -45,7 +45,8 @@ public final class Linearizability {
   /**
    * The operations ordered so far and the resulting state. Equal configurations are searched once.
    */
-  private record Configuration(int firstOpen, BitSet laterDone, BitSet taken, Register register) {}
+  private record Configuration(
+      int firstPending, BitSet laterDone, BitSet unknownApplied, Register register) {}
 
   /** One level of the search: the candidate operations and the next one to try. */
   private static final class Frame {
@@ -74,10 +75,10 @@ public final class Linearizability {
     private final List<Operation> completed;
     private final List<Operation> unknown;
     private final BitSet done = new BitSet();
-    private final BitSet taken = new BitSet();
+    private final BitSet unknownApplied = new BitSet();
     private final Set<Configuration> seen = new HashSet<>();
     private int furthest = -1;
-    private String stuck = "";
+    private String furthestDescription = "";
 
     Search(List<Operation> operations) {
       Comparator<Operation> byCall = Comparator.comparingLong(Operation::invokedNanos);
@@ -92,7 +93,8 @@ public final class Linearizability {
       while (done.cardinality() < completed.size()) {
         Frame frame = path.peek();
         if (frame == null) {
-          return "no order of the operations explains the responses; got as far as " + stuck;
+          return "no order of the operations explains the responses; got as far as "
+              + furthestDescription;
         }
         if (frame.current != null) {
           frame.current.marks.clear(frame.current.index);
@@ -104,7 +106,10 @@ public final class Linearizability {
           continue;
         }
         if (seen.size() > CONFIGURATIONS_MAX) {
-          return "undecided after " + CONFIGURATIONS_MAX + " configurations; last at " + stuck;
+          return "undecided after "
+              + CONFIGURATIONS_MAX
+              + " configurations; last at "
+              + furthestDescription;
         }
         path.push(frame(after));
       }
@@ -130,9 +135,9 @@ public final class Linearizability {
     }
 
     private Configuration configuration(Register register) {
-      int firstOpen = done.nextClearBit(0);
-      BitSet later = done.get(firstOpen, Math.max(firstOpen, done.length()));
-      return new Configuration(firstOpen, later, (BitSet) taken.clone(), register);
+      int firstPending = done.nextClearBit(0);
+      BitSet later = done.get(firstPending, Math.max(firstPending, done.length()));
+      return new Configuration(firstPending, later, (BitSet) unknownApplied.clone(), register);
     }
 
     /** Collects the candidates: the operations called before the earliest pending one returned. */
@@ -150,23 +155,23 @@ public final class Linearizability {
         firstReturn = Math.min(firstReturn, operation.returnedNanos());
       }
       steps.sort(LIKELY_FIRST);
-      explain(register, steps);
+      recordFurthestProgress(register, steps);
       // Try unknown outcomes last, because most of them are not needed to explain the history.
-      for (int index = taken.nextClearBit(0);
+      for (int index = unknownApplied.nextClearBit(0);
           index < unknown.size();
-          index = taken.nextClearBit(index + 1)) {
+          index = unknownApplied.nextClearBit(index + 1)) {
         if (unknown.get(index).invokedNanos() > firstReturn) {
           break;
         }
-        steps.add(new Step(unknown.get(index), taken, index));
+        steps.add(new Step(unknown.get(index), unknownApplied, index));
       }
       return new Frame(register, steps);
     }
 
-    private void explain(Register register, List<Step> steps) {
+    private void recordFurthestProgress(Register register, List<Step> steps) {
       if (done.cardinality() > furthest) {
         furthest = done.cardinality();
-        stuck =
+        furthestDescription =
             String.format(
                 "%d of %d, where the key held %s and next would be one of:%s",
                 furthest,

@@ -45,7 +45,7 @@ record Register(String value, long revision, boolean exact) {
 
   private Register read(OperationResult outcome) {
     if (outcome instanceof Found found) {
-      return found.value().equals(value) ? at(found.revision()) : null;
+      return found.value().equals(value) ? withReportedRevision(found.revision()) : null;
     }
     return outcome instanceof Missing && value == null ? this : null;
   }
@@ -54,7 +54,9 @@ record Register(String value, long revision, boolean exact) {
     boolean unchanged = newValue.equals(value);
     if (outcome instanceof Done done) {
       // Writing the current value changes nothing and returns the existing revision.
-      return unchanged ? at(done.revision()) : replacedBy(newValue, done.revision());
+      return unchanged
+          ? withReportedRevision(done.revision())
+          : replacedBy(newValue, done.revision());
     }
     if (outcome instanceof OperationResult.Unknown) {
       return unchanged ? null : new Register(newValue, revision, false);
@@ -75,9 +77,9 @@ record Register(String value, long revision, boolean exact) {
       }
       return conflict.actualRevision() == swap.expectedRevision()
           ? null
-          : at(conflict.actualRevision());
+          : withReportedRevision(conflict.actualRevision());
     }
-    Register matched = value == null ? null : at(swap.expectedRevision());
+    Register matched = value == null ? null : withReportedRevision(swap.expectedRevision());
     return matched == null ? null : matched.written(swap.value(), outcome);
   }
 
@@ -88,7 +90,7 @@ record Register(String value, long revision, boolean exact) {
       }
       return conflict.actualRevision() == OperationResult.NO_REVISION
           ? this
-          : at(conflict.actualRevision());
+          : withReportedRevision(conflict.actualRevision());
     }
     return value == null ? written(newValue, outcome) : null;
   }
@@ -111,7 +113,7 @@ record Register(String value, long revision, boolean exact) {
     return newRevision > revision ? new Register(newValue, newRevision, true) : null;
   }
 
-  private Register at(long reportedRevision) {
+  private Register withReportedRevision(long reportedRevision) {
     if (exact) {
       return reportedRevision == revision ? this : null;
     }

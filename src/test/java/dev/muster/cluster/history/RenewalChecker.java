@@ -18,17 +18,17 @@ public final class RenewalChecker {
     this.ttl = ttl;
   }
 
-  public void acknowledged(String lease, long sentAtNanos) {
+  public void recordRenewal(String lease, long sentAtNanos) {
     renewedAtNanos.merge(lease, sentAtNanos, Math::max);
   }
 
   /** Records the time at which a client first finds the lease expired. */
-  public void gone(String lease) {
+  public void recordExpired(String lease) {
     goneAtNanos.putIfAbsent(lease, System.nanoTime());
   }
 
   /** Returns the number of leases that were renewed and later seen to end. */
-  public long checked() {
+  public long checkedLeaseCount() {
     return goneAtNanos.keySet().stream().filter(renewedAtNanos::containsKey).count();
   }
 

@@ -35,18 +35,18 @@ final class SimulatedClients {
 
   List<Operation> run(int count) {
     List<Operation> history = new ArrayList<>();
-    long[] free = new long[CLIENTS];
+    long[] lastReturnNanos = new long[CLIENTS];
     // Operations take effect in loop order, each between its call and its return.
     for (int i = 0; i < count; i++) {
       int client = i % CLIENTS;
       long effect = 1_000L * (i + 1);
-      long invoked = Math.max(free[client] + 1, effect - random.nextInt(4_000));
+      long invoked = Math.max(lastReturnNanos[client] + 1, effect - random.nextInt(4_000));
       long returned = effect + random.nextInt(4_000);
-      free[client] = returned;
+      lastReturnNanos[client] = returned;
       String key = "k" + random.nextInt(KEYS);
       Request request = request(key, "v" + i);
       boolean lost = request.isWrite() && random.nextInt(1000) < UNKNOWN_PER_MILLE;
-      OperationResult outcome = lost && random.nextBoolean() ? new Unknown() : effect(key, request);
+      OperationResult outcome = lost && random.nextBoolean() ? new Unknown() : apply(key, request);
       history.add(
           new Operation(
               "c" + client,
@@ -71,7 +71,7 @@ final class SimulatedClients {
     };
   }
 
-  private OperationResult effect(String key, Request request) {
+  private OperationResult apply(String key, Request request) {
     ObservedValue held = store.get(key);
     if (request instanceof Read) {
       return held == null ? new Missing() : new Found(held.revision(), held.value());

@@ -51,8 +51,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * without the guard that it covers.
  */
 class ConcurrentWritesTest {
-  private static final Precondition NONE = new Precondition.None();
-  private static final String PORT =
+  private static final Precondition NO_PRECONDITION = new Precondition.None();
+  private static final String PORT_SCHEMA =
       "{\"properties\":{\"port\":{\"type\":\"integer\",\"maximum\":65535}}}";
 
   private final LocalStore store = new LocalStore();
@@ -66,17 +66,17 @@ class ConcurrentWritesTest {
 
   @BeforeEach
   void createNamespace() {
-    namespaces.put("n", "", NONE).join();
+    namespaces.put("n", "", NO_PRECONDITION).join();
   }
 
   /** Kafka, for example, stores its topic settings under {@code /config/topics}. */
   @ParameterizedTest
   @ValueSource(strings = {"/config/topics", "/services/topics"})
   void rejectsNamespaceWhosePathBelongsToZooKeeperClient(String path) {
-    Change taken = new Change.Ensure(Path.of(path), NodeLifetime.persistent());
+    Change createForeignNode = new Change.Ensure(Path.of(path), NodeLifetime.persistent());
     concurrentWrites.add(
-        () -> store.submit(new Command.Transact(List.of(), List.of(taken))).join());
-    WriteResult rejected = new Namespaces(interleaving).put("topics", "", NONE).join();
+        () -> store.submit(new Command.Transact(List.of(), List.of(createForeignNode))).join());
+    WriteResult rejected = new Namespaces(interleaving).put("topics", "", NO_PRECONDITION).join();
     assertTrue(
         rejected.toString().contains(path + " belongs to a ZooKeeper client"), rejected::toString);
   }
@@ -88,7 +88,7 @@ class ConcurrentWritesTest {
     Change container = new Change.Ensure(services, NodeLifetime.container());
     concurrentWrites.add(
         () -> store.submit(new Command.Transact(List.of(), List.of(container))).join());
-    WriteResult created = new Namespaces(interleaving).put("prod", "", NONE).join();
+    WriteResult created = new Namespaces(interleaving).put("prod", "", NO_PRECONDITION).join();
     Node node = store.local().tree().find(services);
     assertEquals(
         NodeLifetime.persistent(), node == null ? null : node.stat().lifetime(), created::toString);
@@ -99,7 +99,9 @@ class ConcurrentWritesTest {
     Content first = new Content("text/plain", Bytes.utf8(content));
     RolloutPlan plan = RolloutPlan.of(audience, RolloutSteps.NONE, 0);
     WriteResult started =
-        new RolloutWriter(store).put("n", "x", first, plan, 0, Publication.ANONYMOUS, NONE).join();
+        new RolloutWriter(store)
+            .put("n", "x", first, plan, 0, Publication.ANONYMOUS, NO_PRECONDITION)
+            .join();
     assertInstanceOf(WriteResult.Written.class, started);
   }
 
@@ -111,11 +113,11 @@ class ConcurrentWritesTest {
       WriteResult rejected =
           i == 0
               ? put(racingConfigs, "x", "3")
-              : racingConfigs.delete("n", "x", Publication.ANONYMOUS, NONE).join();
+              : racingConfigs.delete("n", "x", Publication.ANONYMOUS, NO_PRECONDITION).join();
       assertEquals(
           ErrorCode.ROLLOUT_UNDER_WAY,
           assertInstanceOf(WriteResult.Rejected.class, rejected).code());
-      new RolloutWriter(store).abort("n", "x", NONE).join();
+      new RolloutWriter(store).abort("n", "x", NO_PRECONDITION).join();
     }
   }
 
@@ -126,10 +128,14 @@ class ConcurrentWritesTest {
     startRollout("2");
     concurrentWrites.add(() -> startRollout("3"));
     WriteResult rejected =
-        new RolloutWriter(interleaving).promote("n", "x", Publication.ANONYMOUS, NONE).join();
+        new RolloutWriter(interleaving)
+            .promote("n", "x", Publication.ANONYMOUS, NO_PRECONDITION)
+            .join();
     assertEquals(ErrorCode.REVISION_CONFLICT, errorCode(rejected));
     assertEquals(Bytes.utf8("1"), item("x").data());
-    new RolloutWriter(interleaving).promote("n", "x", Publication.ANONYMOUS, NONE).join();
+    new RolloutWriter(interleaving)
+        .promote("n", "x", Publication.ANONYMOUS, NO_PRECONDITION)
+        .join();
     assertEquals(Bytes.utf8("3"), item("x").data());
     assertNull(Rollouts.find(store.local(), "n", "x"));
   }
@@ -149,7 +155,7 @@ class ConcurrentWritesTest {
             Content.of(Content.TYPE_DEFAULT, item, Bytes.utf8(content)),
             metadata,
             Publication.ANONYMOUS,
-            NONE)
+            NO_PRECONDITION)
         .join();
   }
 
@@ -159,18 +165,18 @@ class ConcurrentWritesTest {
 
   private static WriteResult patch(ItemWriter writer, String item, String patch) {
     byte[] json = patch.getBytes(StandardCharsets.UTF_8);
-    return writer.patch("n", item, json, NO_LINE, Publication.ANONYMOUS, NONE).join();
+    return writer.patch("n", item, json, NO_LINE, Publication.ANONYMOUS, NO_PRECONDITION).join();
   }
 
   private static void setLabel(ItemWriter writer, String item, String label) {
     ItemMetadata metadata = new ItemMetadata("", "", new TreeMap<>(Map.of("l", label)));
     WriteResult result =
-        writer.setMetadata("n", item, metadata, Publication.ANONYMOUS, NONE).join();
+        writer.setMetadata("n", item, metadata, Publication.ANONYMOUS, NO_PRECONDITION).join();
     assertInstanceOf(WriteResult.Written.class, result);
   }
 
   private static WriteResult putSchema(SchemaWriter writer, String target, Schemas.Scope scope) {
-    return writer.put("n", target, scope, Bytes.utf8(PORT), false, NONE).join();
+    return writer.put("n", target, scope, Bytes.utf8(PORT_SCHEMA), false, NO_PRECONDITION).join();
   }
 
   private static ErrorCode errorCode(WriteResult result) {
@@ -200,7 +206,8 @@ class ConcurrentWritesTest {
   private static void setProperty(ItemWriter writer, String key, String value) {
     WriteResult result =
         writer
-            .setProperty("n", "x.properties", key, value, NO_LINE, Publication.ANONYMOUS, NONE)
+            .setProperty(
+                "n", "x.properties", key, value, NO_LINE, Publication.ANONYMOUS, NO_PRECONDITION)
             .join();
     assertInstanceOf(WriteResult.Written.class, result);
   }
@@ -218,10 +225,10 @@ class ConcurrentWritesTest {
 
   @Test
   void putDoesNotRestoreMetadataOfRecreatedItem() {
-    put(configs, "x", "1", MetadataChange.to(new ItemMetadata("ann", "", new TreeMap<>())));
+    put(configs, "x", "1", MetadataChange.replaceAll(new ItemMetadata("ann", "", new TreeMap<>())));
     concurrentWrites.add(
         () -> {
-          configs.delete("n", "x", Publication.ANONYMOUS, NONE).join();
+          configs.delete("n", "x", Publication.ANONYMOUS, NO_PRECONDITION).join();
           put(configs, "x", "2");
         });
     put(racingConfigs, "x", "3");
@@ -289,7 +296,7 @@ class ConcurrentWritesTest {
   void namespaceDeletionRemovesConcurrentWrites() {
     concurrentWrites.add(() -> put(configs, "x", "1"));
     concurrentWrites.add(() -> putSchema(schemas, "y", Schemas.Scope.ITEM));
-    WriteResult result = new Namespaces(interleaving).delete("n", true, NONE).join();
+    WriteResult result = new Namespaces(interleaving).delete("n", true, NO_PRECONDITION).join();
     assertInstanceOf(WriteResult.Deleted.class, result);
     assertNull(store.local().tree().find(Releases.path("n")));
     assertNull(store.local().tree().find(Schemas.path("n")));
@@ -299,7 +306,7 @@ class ConcurrentWritesTest {
   void acceptsRejectedContentAfterSchemaIsDeleted() {
     putSchema(schemas, "x.yaml", Schemas.Scope.ITEM);
     assertEquals(ErrorCode.SCHEMA_VIOLATION, errorCode(put(configs, "x.yaml", "port: 70000\n")));
-    schemas.delete("n", "x.yaml", NONE).join();
+    schemas.delete("n", "x.yaml", NO_PRECONDITION).join();
     put(configs, "x.yaml", "port: 70000\n");
     assertNotNull(item("x.yaml"));
   }

@@ -56,8 +56,8 @@ class HealthGateTest {
         .put("n", "x", "text/plain", Bytes.utf8("1"), Publication.ANONYMOUS, NONE)
         .join();
     progress.begin(new LeaderTerm(put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty())));
-    instance(1, Health.PASSING);
-    instance(2, Health.PASSING);
+    putInstance(1, Health.PASSING);
+    putInstance(2, Health.PASSING);
   }
 
   @AfterEach
@@ -68,65 +68,66 @@ class HealthGateTest {
   @ParameterizedTest
   @ValueSource(strings = {"cart-1", "10.0.0.1", "cart@10.0.0.1"})
   void haltsWhenACanaryStaysCritical(String client) {
-    start(0, client);
-    instance(1, Health.CRITICAL);
-    assertEquals(RolloutStatus.RUNNING, after(HealthGate.SETTLE_MILLIS - 1_000).status());
-    RolloutPlan plan = after(1_000);
+    startRollout(0, client);
+    putInstance(1, Health.CRITICAL);
+    assertEquals(RolloutStatus.RUNNING, planAfter(HealthGate.SETTLE_MILLIS - 1_000).status());
+    RolloutPlan plan = planAfter(1_000);
     assertEquals(RolloutStatus.HALTED, plan.status());
     assertEquals("1 canary instance(s) of 'cart' turned unhealthy: cart-1", plan.reason());
   }
 
   @Test
   void ignoresInstancesThatDoNotRunTheCanary() {
-    start(0, "cart-1");
-    instance(2, Health.CRITICAL);
-    assertEquals(50, after(STEP_MILLIS).audience().percent());
+    startRollout(0, "cart-1");
+    putInstance(2, Health.CRITICAL);
+    assertEquals(50, planAfter(STEP_MILLIS).audience().percent());
   }
 
   @Test
   void ignoresInstancesThatWereAlreadyCritical() {
-    instance(2, Health.CRITICAL);
+    putInstance(2, Health.CRITICAL);
     now++;
-    start(0, "cart-1", "cart-2");
-    assertEquals(50, after(STEP_MILLIS).audience().percent());
+    startRollout(0, "cart-1", "cart-2");
+    assertEquals(50, planAfter(STEP_MILLIS).audience().percent());
   }
 
   @Test
   void toleratesTheConfiguredFailures() {
-    start(1, "cart-1", "cart-2");
-    instance(2, Health.CRITICAL);
-    assertEquals(50, after(STEP_MILLIS).audience().percent());
+    startRollout(1, "cart-1", "cart-2");
+    putInstance(2, Health.CRITICAL);
+    assertEquals(50, planAfter(STEP_MILLIS).audience().percent());
   }
 
   @Test
   void holdsTheStepUntilACanaryRecovers() {
-    start(0, "cart-1");
+    startRollout(0, "cart-1");
     now += STEP_MILLIS;
-    instance(1, Health.CRITICAL);
-    assertEquals(5, after(1_000).audience().percent());
-    instance(1, Health.PASSING);
-    assertEquals(50, after(1_000).audience().percent());
+    putInstance(1, Health.CRITICAL);
+    assertEquals(5, planAfter(1_000).audience().percent());
+    putInstance(1, Health.PASSING);
+    assertEquals(50, planAfter(1_000).audience().percent());
   }
 
   @Test
   void haltsAtTheNextStepIfNoCanaryRegistered() {
-    start(0, "cart-3");
-    assertEquals(RolloutStatus.RUNNING, after(STEP_MILLIS - 1).status());
-    assertEquals(RolloutStatus.HALTED, after(1).status());
+    startRollout(0, "cart-3");
+    assertEquals(RolloutStatus.RUNNING, planAfter(STEP_MILLIS - 1).status());
+    assertEquals(RolloutStatus.HALTED, planAfter(1).status());
   }
 
   @Test
   void removingTheGateNeedsNewApprovals() {
-    start(0);
-    RolloutPlan approved = after(0).approvedBy(2);
-    assertEquals(0, approved.gatedBy("").replacing(approved).approvals());
-    assertFalse(approved.gatedBy("").withStatus(RolloutStatus.PAUSED, "").isPauseOf(approved));
+    startRollout(0);
+    RolloutPlan approved = planAfter(0).withApprovals(2);
+    assertEquals(0, approved.withHealthGate("").inheritApprovals(approved).approvals());
+    assertFalse(
+        approved.withHealthGate("").withStatus(RolloutStatus.PAUSED, "").isPauseOf(approved));
   }
 
-  private void start(int failuresMax, String... canaries) {
+  private void startRollout(int failuresMax, String... canaries) {
     var plan =
         RolloutPlan.of(RolloutSteps.parse("5:1m,50:1h,100"), Selector.all(), failuresMax)
-            .gatedBy("cart");
+            .withHealthGate("cart");
     new RolloutWriter(store)
         .put(
             "n",
@@ -144,18 +145,18 @@ class HealthGateTest {
     }
   }
 
-  private RolloutPlan after(long millis) {
+  private RolloutPlan planAfter(long millis) {
     now += millis;
     progress.tick(0);
     return Rollouts.find(store.local(), "n", "x").plan();
   }
 
-  private void instance(int number, Health health) {
+  private void putInstance(int number, Health health) {
     put(
         new InstanceKey("n", "cart", "cart-" + number).path(),
         Registration.of("10.0.0." + number, 80).encode(),
         InstanceStatus.none()
-            .with(InstanceStatus.HEARTBEAT, health, "", now)
+            .withComponentHealth(InstanceStatus.HEARTBEAT, health, "", now)
             .writeTo(TreePMap.empty()));
   }
 

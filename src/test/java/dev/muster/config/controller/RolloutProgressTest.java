@@ -113,7 +113,8 @@ class RolloutProgressTest {
   private void startRollout(String steps, int failuresMax) {
     RolloutSteps parsed = RolloutSteps.parse(steps);
     Audience first =
-        new Audience(parsed.after(0), Selector.all(), Collections.emptySortedSet(), List.of());
+        new Audience(
+            parsed.nextPercentAfter(0), Selector.all(), Collections.emptySortedSet(), List.of());
     Content content = new Content("application/yaml", Bytes.utf8("2"));
     Publication publication = new Publication("ann", "more of it");
     RolloutPlan plan = RolloutPlan.of(first, parsed, failuresMax);
@@ -187,7 +188,7 @@ class RolloutProgressTest {
   }
 
   private void setStatus(RolloutStatus status) {
-    rollouts.change("n", "x", plan -> plan.withStatus(status, "by hand"), NONE).join();
+    rollouts.updatePlan("n", "x", plan -> plan.withStatus(status, "by hand"), NONE).join();
   }
 
   /** An operator who sets the percentage to 0 wants the rollout to stop. */
@@ -195,7 +196,7 @@ class RolloutProgressTest {
   void doesNotAdvanceFromZeroPercent() {
     startRollout("5:10m,25:1h,100", 0);
     rollouts
-        .change("n", "x", plan -> plan.withAudience(plan.audience().withPercent(0)), NONE)
+        .updatePlan("n", "x", plan -> plan.withAudience(plan.audience().withPercent(0)), NONE)
         .join();
     advanceTime(100 * MINUTE);
     assertEquals(0, percent());

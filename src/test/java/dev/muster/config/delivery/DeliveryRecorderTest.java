@@ -162,7 +162,8 @@ class DeliveryRecorderTest {
     reportApplied(one, "web", 9);
     clockMillis++;
     reportApplied(
-        two, "web", 7); // // The client is back on 7, but the node that sent it crashed before recording that.
+        two, "web",
+        7); // // The client is back on 7, but the node that sent it crashed before recording that.
     runScheduled();
     assertEquals(List.of("web: 7 applied, 9 applied"), statusLines());
   }
@@ -261,7 +262,7 @@ class DeliveryRecorderTest {
   }
 
   @Test
-  void aFleetBeyondTheLimitLosesItsOldestRecords() {
+  void dropsOldestRecordsWhenClientsExceedSizeLimit() {
     String prefix = "c".repeat(100);
     for (int client = 0; client < 25_000; client++) {
       one.recordSent("n", "a/x", prefix + client, 0, 7);
@@ -495,7 +496,7 @@ class DeliveryRecorderTest {
     }
     CompletableFuture<WriteResult> report = one.recordReport("n", "y", "web", revision, null);
     store.stall();
-    CompletableFuture<Void> finished = one.finish();
+    CompletableFuture<Void> finished = one.flushAndStop();
     one.recordSent("n", "a/x", "late", 0, 7);
     store.resume();
     assertInstanceOf(WriteResult.Written.class, report.join());
@@ -503,7 +504,7 @@ class DeliveryRecorderTest {
     runScheduled();
     assertTrue(finished.isDone());
     assertEquals(ConfigLimits.DELIVERY_BATCH_MAX + 1, statusLines().size());
-    assertTrue(two.finish().isDone(), "there is nothing to write");
+    assertTrue(two.flushAndStop().isDone(), "there is nothing to write");
   }
 
   @Test

@@ -147,7 +147,7 @@ class WatchlistTest {
     known.put(Configs.path("b", "x"), 0L);
     Watchlist list = Watchlist.of(known);
     assertEquals(3, list.size());
-    assertEquals(9, list.newest());
+    assertEquals(9, list.newestRevision());
     assertEquals(
         List.of(NamespaceNodes.configs("a"), NamespaceNodes.configs("b")), list.namespaces());
     assertEquals(List.copyOf(known.keySet()), list.items());

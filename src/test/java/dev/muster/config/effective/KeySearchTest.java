@@ -19,7 +19,7 @@ class KeySearchTest {
   }
 
   private KeySearch.Uses uses(String key) {
-    return shop.configs.keys(shop.state(), ShopNamespace.NAMESPACE).uses(key);
+    return shop.configs.keySearch(shop.state(), ShopNamespace.NAMESPACE).uses(key);
   }
 
   private static String line(AffectedApplication affected) {
@@ -125,7 +125,7 @@ class KeySearchTest {
   void keysAreListedByPrefixInPages() {
     shop.put("a.yaml", "db: {url: 1, user: 2}\nx: 1")
         .put("b.properties", "db.url=1\ndb.zone=1\ne=1");
-    KeySearch search = shop.configs.keys(shop.state(), ShopNamespace.NAMESPACE);
+    KeySearch search = shop.configs.keySearch(shop.state(), ShopNamespace.NAMESPACE);
     KeySearch.Page page = search.page("db.", "", 2);
     assertEquals(
         List.of(

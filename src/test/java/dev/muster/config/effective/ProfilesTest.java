@@ -26,7 +26,7 @@ class ProfilesTest {
   }
 
   @Test
-  void aNamespaceWithoutTheSettingGainsNoLayers() {
+  void appNamedItemsAreLayersOnlyAfterOptIn() {
     shop.put("application.yml", "spring.profiles.group.prod: eu")
         .put("application-default.yml", "k: 1")
         .put("application-eu.yml", "k: 2")
@@ -40,7 +40,7 @@ class ProfilesTest {
             .toList(),
         shop.layers("cart", "prod").ignored());
     long before = shop.revision("cart");
-    shop.optIn();
+    shop.enableAppNamedLayers();
     assertTrue(shop.revision("cart") > before);
     assertEquals(
         "application.yml cart.yml application-default.yml",
@@ -67,7 +67,9 @@ class ProfilesTest {
 
   @Test
   void aTypedItemWithoutAnExtensionIsALayer() {
-    shop.optIn().put("pay", "application/yaml", "a: 1\nb: 1", Map.of()).put("pay.yml", "b: 2");
+    shop.enableAppNamedLayers()
+        .put("pay", "application/yaml", "a: 1\nb: 1", Map.of())
+        .put("pay.yml", "b: 2");
     assertEquals("a=1\nb=2", ShopNamespace.text(shop.effective("pay")));
   }
 
@@ -124,8 +126,10 @@ class ProfilesTest {
 
   @Test
   void keySearchCoversEveryDocument() {
-    shop.optIn().put("cart.yml", "pool: 1\n---\nspring.config.activate.on-profile: prod\npool: 30");
-    KeySearch.Uses uses = shop.configs.keys(shop.state(), ShopNamespace.NAMESPACE).uses("pool");
+    shop.enableAppNamedLayers()
+        .put("cart.yml", "pool: 1\n---\nspring.config.activate.on-profile: prod\npool: 30");
+    KeySearch.Uses uses =
+        shop.configs.keySearch(shop.state(), ShopNamespace.NAMESPACE).uses("pool");
     assertEquals(List.of(1, 4), uses.definitions().stream().map(KeySearch.Place::line).toList());
     assertEquals(
         List.of("1", "30"),

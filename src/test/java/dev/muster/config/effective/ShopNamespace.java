@@ -38,7 +38,7 @@ public final class ShopNamespace implements AutoCloseable {
   }
 
   /** Turns appNamedLayers on, as it is in a new namespace. */
-  ShopNamespace optIn() {
+  ShopNamespace enableAppNamedLayers() {
     submit(
         new Change.Ensure(NamespaceNodes.ALL, NodeLifetime.persistent()),
         new Change.Put(

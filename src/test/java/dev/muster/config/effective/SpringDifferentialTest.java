@@ -47,7 +47,7 @@ class SpringDifferentialTest {
       RandomFiles random = new RandomFiles(seed);
       Map<String, String> files = repository(random);
       List<String> profiles = random.sample(PROFILES, 0, 2);
-      try (ShopNamespace shop = new ShopNamespace().optIn()) {
+      try (ShopNamespace shop = new ShopNamespace().enableAppNamedLayers()) {
         files.forEach(shop::put);
         Map<String, Object> merged = new HashMap<>();
         shop.effective("cart", profiles.toArray(String[]::new))

@@ -91,7 +91,7 @@ class HistoryReaperTest {
 
   /** Advances the time so that the reaper scans again. */
   private void runScan() {
-    termMillis += HistoryReaper.PAUSE_MILLIS;
+    termMillis += HistoryReaper.PASS_INTERVAL_MILLIS;
     reaper.tick(termMillis);
   }
 
@@ -223,7 +223,7 @@ class HistoryReaperTest {
     clockMillis += 31 * DAY;
     reaper.tick(3);
     assertEquals(1, countDeletedItems(), "the reaper pauses between scans");
-    reaper.tick(2 + HistoryReaper.PAUSE_MILLIS);
+    reaper.tick(2 + HistoryReaper.PASS_INTERVAL_MILLIS);
     assertEquals(0, countDeletedItems());
   }
 

@@ -117,7 +117,7 @@ class RecentChangesTest {
         continue;
       }
       for (String segment : namespace.getValue().children().keySet()) {
-        String item = Segments.name(segment);
+        String item = Segments.decode(segment);
         Filter filter = selection.filter();
         for (Releases.Release release :
             Releases.page(state, name, item, Long.MAX_VALUE, Integer.MAX_VALUE).entries()) {

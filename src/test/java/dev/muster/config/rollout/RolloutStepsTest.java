@@ -15,18 +15,18 @@ class RolloutStepsTest {
     RolloutSteps steps = RolloutSteps.parse("5:90s,25:60m,100");
     assertEquals("5:90s,25:1h,100", steps.toString());
     assertEquals(steps, RolloutSteps.parse(steps.toString()));
-    assertEquals(5, steps.after(0));
-    assertEquals(25, steps.after(5));
-    assertEquals(25, steps.after(7), "the percentage was raised manually");
+    assertEquals(5, steps.nextPercentAfter(0));
+    assertEquals(25, steps.nextPercentAfter(5));
+    assertEquals(25, steps.nextPercentAfter(7), "the percentage was raised manually");
     assertEquals(90_000, steps.waitMillis(7));
-    assertEquals(100, steps.after(25));
-    assertNull(steps.after(100));
+    assertEquals(100, steps.nextPercentAfter(25));
+    assertNull(steps.nextPercentAfter(100));
   }
 
   @Test
   void emptyTextMeansNoSteps() {
     assertEquals(RolloutSteps.NONE, RolloutSteps.parse(""));
-    assertNull(RolloutSteps.NONE.after(5));
+    assertNull(RolloutSteps.NONE.nextPercentAfter(5));
   }
 
   @ParameterizedTest

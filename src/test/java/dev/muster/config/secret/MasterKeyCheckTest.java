@@ -18,7 +18,7 @@ class MasterKeyCheckTest {
     try (LocalStore store = new LocalStore()) {
       var file = new AtomicReference<>("");
       var check = new MasterKeyCheck(new KeyRing(file::get, null), Runnable::run);
-      assertEquals(List.of(), check.missing(store.local()).join());
+      assertEquals(List.of(), check.findUnusableKeys(store.local()).join());
 
       List<Guard> guards = new ArrayList<>();
       List<Change> changes = new ArrayList<>();
@@ -26,11 +26,11 @@ class MasterKeyCheckTest {
           .encrypt(store.local(), "n", "item", Bytes.EMPTY, guards, changes);
       store.submit(new Command.Transact(guards, changes)).join();
       file.set(TestMasterKeys.text("b", "a"));
-      assertEquals(List.of(), check.missing(store.local()).join());
+      assertEquals(List.of(), check.findUnusableKeys(store.local()).join());
       for (String keys :
           List.of("", TestMasterKeys.text("b"), TestMasterKeys.text("b").replace("b:", "a:"))) {
         file.set(keys);
-        assertEquals(List.of("a"), check.missing(store.local()).join());
+        assertEquals(List.of("a"), check.findUnusableKeys(store.local()).join());
       }
     }
   }

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CountersTest extends RecipeFixture {
   private static final Precondition ANY = new Precondition.None();
-  private final Counters counters = new Counters(steps);
+  private final Counters counters = new Counters(writer);
   private final PrimitiveKey orders = Counters.key(NAMESPACE, "orders");
 
   private long value() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DoubleBarriersTest extends RecipeFixture {
-  private final DoubleBarriers barriers = new DoubleBarriers(steps);
+  private final DoubleBarriers barriers = new DoubleBarriers(writer);
   private final PrimitiveKey start = DoubleBarriers.key(NAMESPACE, "start");
 
   private DoubleBarriers.MemberStatus enter(long session, int needed) {

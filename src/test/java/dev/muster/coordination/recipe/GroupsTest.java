@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class GroupsTest extends RecipeFixture {
   private static final Bytes DATA = Bytes.utf8("{\"a\":1}");
-  private final Groups groups = new Groups(steps);
+  private final Groups groups = new Groups(writer);
   private final PrimitiveKey workers = Groups.key(NAMESPACE, "workers");
 
   @Test

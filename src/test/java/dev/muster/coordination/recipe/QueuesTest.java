@@ -29,7 +29,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 
 class QueuesTest extends RecipeFixture {
-  private final Queues queues = new Queues(steps);
+  private final Queues queues = new Queues(writer);
   private final PrimitiveKey mails = Queues.key(NAMESPACE, "mails");
 
   private long add(String content) {

@@ -29,8 +29,8 @@ abstract class RecipeFixture {
   static final String NAMESPACE = "shop";
 
   final LocalStore store = new LocalStore();
-  final OptimisticWriter steps = new OptimisticWriter(store, new WriteQueues());
-  private long sessions;
+  final OptimisticWriter writer = new OptimisticWriter(store, new WriteQueues());
+  private long lastSessionId;
 
   @BeforeEach
   void createNamespace() {
@@ -53,7 +53,7 @@ abstract class RecipeFixture {
   }
 
   long openSession() {
-    long id = ++sessions;
+    long id = ++lastSessionId;
     assertInstanceOf(
         Reply.Done.class,
         store.submitFromOtherNode(

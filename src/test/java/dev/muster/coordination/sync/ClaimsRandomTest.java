@@ -158,7 +158,7 @@ class ClaimsRandomTest {
           Contender first = sync.waiters().get(0);
           boolean isNext =
               first.equals(queued) || waitsFor(state, first.session(), queued.session());
-          if (queued.permits() > sync.free() || !isNext) {
+          if (queued.permits() > sync.freePermits() || !isNext) {
             return true;
           }
         }
@@ -179,7 +179,7 @@ class ClaimsRandomTest {
               sync.waiters().stream()
                   .takeWhile(ahead -> !ahead.equals(waiter))
                   .forEach(ahead -> found.add(ahead.session()));
-              if (waiter.permits() > sync.free()) {
+              if (waiter.permits() > sync.freePermits()) {
                 sync.holders().forEach(each -> found.add(each.session()));
                 holds |= sync.holder(holder) != null;
               }
@@ -319,7 +319,7 @@ class ClaimsRandomTest {
     }
 
     private void check(SyncKey key, Synchronizer previous, Synchronizer current) {
-      assertTrue(current.free() >= 0, key + " is within its capacity");
+      assertTrue(current.freePermits() >= 0, key + " is within its capacity");
       long newest = newestToken.getOrDefault(key, 0L);
       Set<Long> tokens = new HashSet<>();
       for (Contender holder : current.holders()) {

@@ -223,8 +223,8 @@ class ClaimsTest {
     long one = fixture.openSession();
     long two = fixture.openSession();
     long writer = fixture.openSession();
-    assertTrue(fixture.read(A, one).isHeld());
-    assertTrue(fixture.read(A, two).isHeld());
+    assertTrue(fixture.readLock(A, one).isHeld());
+    assertTrue(fixture.readLock(A, two).isHeld());
     assertTrue(fixture.token(A, two) > fixture.token(A, one), "each reader has its own token");
 
     assertEquals(1, fixture.lock(A, writer).position());
@@ -239,10 +239,10 @@ class ClaimsTest {
     long reader = fixture.openSession();
     long writer = fixture.openSession();
     long late = fixture.openSession();
-    fixture.read(A, reader);
+    fixture.readLock(A, reader);
     fixture.lock(A, writer);
 
-    assertFalse(fixture.read(A, late).isHeld());
+    assertFalse(fixture.readLock(A, late).isHeld());
     get(claims.release(List.of(A), reader, null));
     assertEquals(List.of(writer), fixture.holders(A));
     get(claims.release(List.of(A), writer, null));
@@ -256,7 +256,7 @@ class ClaimsTest {
     List<Long> readers = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       readers.add(fixture.openSession());
-      fixture.read(A, readers.get(i));
+      fixture.readLock(A, readers.get(i));
     }
 
     get(claims.release(List.of(A), writer, null));
@@ -270,10 +270,10 @@ class ClaimsTest {
   void writeLockCoversReadButReadLockCannotUpgrade() {
     long one = fixture.openSession();
     fixture.lock(A, one);
-    assertEquals(fixture.token(A, one), fixture.read(A, one).tokens().get(A));
+    assertEquals(fixture.token(A, one), fixture.readLock(A, one).tokens().get(A));
     get(claims.release(List.of(A), one, null));
 
-    fixture.read(A, one);
+    fixture.readLock(A, one);
     assertRejected(
         ErrorCode.CLAIM_DIFFERS, claims.claim(single(A, Claim.of(Claim.ALL)), one, true));
   }

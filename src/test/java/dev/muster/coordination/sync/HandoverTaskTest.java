@@ -175,7 +175,7 @@ class HandoverTaskTest {
     List<Long> readers = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
       readers.add(fixture.openSession());
-      fixture.read(A, readers.get(i));
+      fixture.readLock(A, readers.get(i));
     }
     long writer = fixture.openSession();
     fixture.lock(A, writer);

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class RepeatedClaimsTest {
   private static final SyncKey A = lock("a");
   private static final List<SyncKey> ONLY_A = List.of(A);
-  private static final long FIRST = 7;
-  private static final long SECOND = 8;
+  private static final long FIRST_REQUEST = 7;
+  private static final long SECOND_REQUEST = 8;
 
   private final SyncFixture fixture = new SyncFixture();
   private final Claims claims = fixture.claims;
@@ -49,87 +49,87 @@ class RepeatedClaimsTest {
   @Test
   void handsOverLockOfDisconnectedClient() {
     long next = fixture.openSession();
-    claim(claims, FIRST);
+    claim(claims, FIRST_REQUEST);
     fixture.lock(A, next);
     handOver();
 
-    assertTrue(get(claims.abandon(ONLY_A, waiter, FIRST)));
+    assertTrue(get(claims.abandon(ONLY_A, waiter, FIRST_REQUEST)));
 
     assertEquals(List.of(next), fixture.holders(A));
   }
 
   @Test
   void dequeuesDisconnectedClient() {
-    claim(claims, FIRST);
-    get(claims.abandon(ONLY_A, waiter, FIRST));
+    claim(claims, FIRST_REQUEST);
+    get(claims.abandon(ONLY_A, waiter, FIRST_REQUEST));
     assertEquals(List.of(), fixture.waiters(A));
   }
 
   @Test
   void retryKeepsPositionWhenFirstRequestEnds() {
     long next = fixture.openSession();
-    claim(claims, FIRST);
+    claim(claims, FIRST_REQUEST);
     fixture.lock(A, next);
 
-    assertEquals(1, claim(otherNode, SECOND).position());
+    assertEquals(1, claim(otherNode, SECOND_REQUEST).position());
 
-    assertEquals(1, get(claims.withdraw(ONLY_A, waiter, FIRST)).position());
-    assertFalse(get(claims.abandon(ONLY_A, waiter, FIRST)));
+    assertEquals(1, get(claims.withdraw(ONLY_A, waiter, FIRST_REQUEST)).position());
+    assertFalse(get(claims.abandon(ONLY_A, waiter, FIRST_REQUEST)));
     assertEquals(List.of(waiter, next), fixture.waiters(A));
-    assertRejected(ErrorCode.NOT_ACQUIRED, otherNode.withdraw(ONLY_A, waiter, SECOND));
+    assertRejected(ErrorCode.NOT_ACQUIRED, otherNode.withdraw(ONLY_A, waiter, SECOND_REQUEST));
     assertEquals(List.of(next), fixture.waiters(A));
   }
 
   @Test
-  void stayingClaimOutlivesRequests() {
-    claim(claims, FIRST);
+  void claimWithoutRequestIdSurvivesCancellation() {
+    claim(claims, FIRST_REQUEST);
     claim(claims, Claim.NO_REQUEST);
 
-    get(claims.abandon(ONLY_A, waiter, FIRST));
+    get(claims.abandon(ONLY_A, waiter, FIRST_REQUEST));
     assertEquals(1, get(claims.withdraw(ONLY_A, waiter, Claim.NO_REQUEST)).position());
   }
 
   @Test
   void tryLockDoesNotTakeOverQueuedClaim() {
-    claim(claims, FIRST);
-    var tried = SyncFixture.single(A, Claim.of(Claim.ALL).withRequest(SECOND));
+    claim(claims, FIRST_REQUEST);
+    var tried = SyncFixture.single(A, Claim.of(Claim.ALL).withRequest(SECOND_REQUEST));
     assertEquals(1, get(claims.claim(tried, waiter, false)).position());
 
-    get(claims.abandon(ONLY_A, waiter, SECOND));
+    get(claims.abandon(ONLY_A, waiter, SECOND_REQUEST));
     assertEquals(List.of(waiter), fixture.waiters(A));
-    assertRejected(ErrorCode.NOT_ACQUIRED, claims.withdraw(ONLY_A, waiter, FIRST));
+    assertRejected(ErrorCode.NOT_ACQUIRED, claims.withdraw(ONLY_A, waiter, FIRST_REQUEST));
   }
 
   @Test
   void keepsLockThatAnotherRequestReportedAsHeld() {
-    claim(claims, FIRST);
+    claim(claims, FIRST_REQUEST);
     handOver();
     long token = fixture.token(A, waiter);
 
-    assertEquals(token, claim(otherNode, SECOND).tokens().get(A));
+    assertEquals(token, claim(otherNode, SECOND_REQUEST).tokens().get(A));
 
-    get(claims.abandon(ONLY_A, waiter, FIRST));
-    get(claims.abandon(ONLY_A, waiter, SECOND));
+    get(claims.abandon(ONLY_A, waiter, FIRST_REQUEST));
+    get(claims.abandon(ONLY_A, waiter, SECOND_REQUEST));
     assertEquals(token, fixture.token(A, waiter));
   }
 
   @Test
   void keepsReportedLockIfBothRequestsWaited() {
-    claim(claims, FIRST);
-    claim(otherNode, SECOND);
+    claim(claims, FIRST_REQUEST);
+    claim(otherNode, SECOND_REQUEST);
     handOver();
-    assertTrue(Claims.isHeldFor(fixture.store.local(), ONLY_A, waiter, SECOND));
-    assertFalse(Claims.isHeldFor(fixture.store.local(), ONLY_A, waiter, FIRST));
+    assertTrue(Claims.isHeldFor(fixture.store.local(), ONLY_A, waiter, SECOND_REQUEST));
+    assertFalse(Claims.isHeldFor(fixture.store.local(), ONLY_A, waiter, FIRST_REQUEST));
 
-    assertTrue(get(claims.withdraw(ONLY_A, waiter, FIRST)).isHeld());
+    assertTrue(get(claims.withdraw(ONLY_A, waiter, FIRST_REQUEST)).isHeld());
 
-    get(otherNode.abandon(ONLY_A, waiter, SECOND));
+    get(otherNode.abandon(ONLY_A, waiter, SECOND_REQUEST));
     assertEquals(List.of(waiter), fixture.holders(A));
   }
 
   @Test
   void retrySucceedsWithExhaustedDataBudget() {
-    claim(claims, FIRST);
+    claim(claims, FIRST_REQUEST);
     fixture.exhaustDataBudget();
     assertEquals(1, claim(claims, Long.MAX_VALUE).position());
   }

@@ -45,12 +45,12 @@ class SemaphoreClaimsTest {
     assertFalse(fixture.claim(pool, two, Claim.of(2)).isHeld());
     assertFalse(
         fixture.claim(pool, three, Claim.of(1)).isHeld(), "a smaller claim does not overtake");
-    assertEquals(1, fixture.snapshot(pool).free());
+    assertEquals(1, fixture.snapshot(pool).freePermits());
     assertRejected(ErrorCode.INVALID_PERMITS, claims.claim(single(pool, Claim.of(4)), three, true));
 
     get(claims.release(List.of(pool), one, null));
     assertEquals(List.of(two, three), fixture.holders(pool));
-    assertEquals(0, fixture.snapshot(pool).free());
+    assertEquals(0, fixture.snapshot(pool).freePermits());
   }
 
   @Test
@@ -66,7 +66,7 @@ class SemaphoreClaimsTest {
     get(claims.configure(pool, new SyncSettings(3, 0)));
     assertEquals(sessions.subList(0, 3), fixture.holders(pool));
     get(claims.configure(pool, new SyncSettings(1, 0)));
-    assertEquals(-2, fixture.snapshot(pool).free());
+    assertEquals(-2, fixture.snapshot(pool).freePermits());
     get(claims.release(List.of(pool), sessions.get(0), null));
     get(claims.release(List.of(pool), sessions.get(1), null));
     assertEquals(sessions.subList(2, 3), fixture.holders(pool));
@@ -111,7 +111,7 @@ class SemaphoreClaimsTest {
     long three = fixture.openSession();
     fixture.lock(A, one);
     fixture.lock(A, two);
-    fixture.read(A, three);
+    fixture.readLock(A, three);
     fixture.exhaustDataBudget();
 
     get(claims.release(List.of(A), one, null));

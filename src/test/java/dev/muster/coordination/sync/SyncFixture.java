@@ -38,7 +38,7 @@ final class SyncFixture implements AutoCloseable {
   final LocalStore store;
   final Claims claims;
   private final ReplicatedStore decorated;
-  private long sessions = 100;
+  private long lastSessionId = 100;
 
   SyncFixture() {
     this(new LocalStore(), UnaryOperator.identity());
@@ -67,7 +67,7 @@ final class SyncFixture implements AutoCloseable {
   }
 
   long openSession() {
-    long id = ++sessions;
+    long id = ++lastSessionId;
     submit(new Command.OpenSession(id, 10_000, "session " + id, Bytes.utf8("secret")));
     return id;
   }
@@ -106,7 +106,7 @@ final class SyncFixture implements AutoCloseable {
     return claim(key, session, Claim.of(Claim.ALL));
   }
 
-  ClaimStatus read(SyncKey key, long session) {
+  ClaimStatus readLock(SyncKey key, long session) {
     return claim(key, session, Claim.of(Claim.SHARED));
   }
 

@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Test;
 class HealthReportsTest extends LeaseFixture {
   private final InterleavedStore lagging = new InterleavedStore(store);
   private final HealthReports laggingNode =
-      new HealthReports(lagging, new InstanceStatusWriter(lagging, () -> clock), () -> clock);
-  private final HealthReports currentNode = new HealthReports(store, statusWriter, () -> clock);
+      new HealthReports(
+          lagging, new InstanceStatusWriter(lagging, () -> wallClockMillis), () -> wallClockMillis);
+  private final HealthReports currentNode =
+      new HealthReports(store, statusWriter, () -> wallClockMillis);
   private final InstanceKey key = new InstanceKey("default", SERVICE, "i1");
 
   @Test
@@ -39,10 +41,10 @@ class HealthReportsTest extends LeaseFixture {
     register(1, 1, "");
     for (int i = 0; i < 3; i++) {
       assertEquals(new HealthReports.ReportResult(true, 0), report(currentNode, "fail", "full"));
-      clock += 1_000;
+      wallClockMillis += 1_000;
       if (i < 2) {
         assertEquals(new HealthReports.ReportResult(true, 0), report(currentNode, "pass", ""));
-        clock += 1_000;
+        wallClockMillis += 1_000;
       }
     }
     assertEquals(
@@ -53,13 +55,13 @@ class HealthReportsTest extends LeaseFixture {
         new HealthReports.ReportResult(true, 0),
         report(currentNode, "fail", "full"),
         "not delayed");
-    clock += 1_000;
+    wallClockMillis += 1_000;
     assertEquals(new HealthReports.ReportResult(false, 59_000), report(currentNode, "pass", ""));
     assertEquals(new HealthReports.ReportResult(false, 59_000), report(currentNode, "warn", ""));
     assertEquals(Health.CRITICAL, health(1));
-    clock += 58_999;
+    wallClockMillis += 58_999;
     assertEquals(new HealthReports.ReportResult(false, 1), report(currentNode, "pass", ""));
-    clock += 1;
+    wallClockMillis += 1;
     assertEquals(new HealthReports.ReportResult(true, 0), report(currentNode, "pass", ""));
     assertEquals(Health.PASSING, health(1));
   }
@@ -73,7 +75,7 @@ class HealthReportsTest extends LeaseFixture {
     stopHeartbeats(1, 1);
     advance(TTL + 3_000);
     assertEquals(Health.CRITICAL, health(1));
-    alive.add(1L);
+    heartbeatingSessions.add(1L);
     advance(10_000);
     assertEquals(Health.WARNING, health(1));
     report(currentNode, "pass", "");
@@ -85,11 +87,11 @@ class HealthReportsTest extends LeaseFixture {
     register(1, 1, "");
     for (int i = 0; i < 7; i++) {
       report(currentNode, i % 2 == 0 ? "fail" : "pass", "");
-      clock += 1_000;
+      wallClockMillis += 1_000;
     }
-    clock -= 30_000;
+    wallClockMillis -= 30_000;
     assertEquals(60_000, report(currentNode, "pass", "").heldBackMillis(), "not 90 s");
-    clock -= 3_600_000;
+    wallClockMillis -= 3_600_000;
     assertEquals(0, report(currentNode, "pass", "").heldBackMillis());
     assertEquals(Health.PASSING, health(1));
   }

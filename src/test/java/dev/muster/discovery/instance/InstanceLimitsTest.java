@@ -41,7 +41,7 @@ class InstanceLimitsTest extends LeaseFixture {
           heartbeats,
           AddressPolicy.NONE,
           new InstanceLimits(300, 70, 10_000),
-          () -> clock);
+          () -> wallClockMillis);
 
   static Stream<Arguments> extended() {
     Instance plain = Instance.of("host", 80);
@@ -58,7 +58,7 @@ class InstanceLimitsTest extends LeaseFixture {
 
   @ParameterizedTest
   @MethodSource("extended")
-  void waitsUntilEveryMemberCanReadTheInstance(InstanceKey key, Instance instance) {
+  void rejectsInstanceUntilExtendedCatalogIsEnabled(InstanceKey key, Instance instance) {
     assertInstanceOf(InvalidInstanceException.class, failure(key, instance));
     assertThrows(
         InvalidInstanceException.class, () -> Admission.admit(key, instance, store.local()));

@@ -28,9 +28,9 @@ class InstanceStatusTest {
   void healthIsWorstOfAllComponents() {
     InstanceStatus status =
         InstanceStatus.none()
-            .with(WEB, Health.CRITICAL, "refused", 10)
-            .with(InstanceStatus.LEASE, Health.WARNING, "disk", 20)
-            .with(WEB, Health.PASSING, "200", 30);
+            .withComponentHealth(WEB, Health.CRITICAL, "refused", 10)
+            .withComponentHealth(InstanceStatus.LEASE, Health.WARNING, "disk", 20)
+            .withComponentHealth(WEB, Health.PASSING, "200", 30);
     assertEquals(Health.WARNING, status.health());
     assertEquals(Health.PASSING, status.health(WEB));
     assertEquals(
@@ -42,9 +42,12 @@ class InstanceStatusTest {
 
   @Test
   void sameHealthChangesNothing() {
-    InstanceStatus status = InstanceStatus.none().with(WEB, Health.CRITICAL, "refused", 10);
-    assertSame(status, status.with(WEB, Health.CRITICAL, "still refused", 20));
-    assertSame(InstanceStatus.none(), InstanceStatus.none().with(WEB, Health.PASSING, "fine", 20));
+    InstanceStatus status =
+        InstanceStatus.none().withComponentHealth(WEB, Health.CRITICAL, "refused", 10);
+    assertSame(status, status.withComponentHealth(WEB, Health.CRITICAL, "still refused", 20));
+    assertSame(
+        InstanceStatus.none(),
+        InstanceStatus.none().withComponentHealth(WEB, Health.PASSING, "fine", 20));
   }
 
   private static @Nullable String reason(InstanceStatus status) {
@@ -57,26 +60,27 @@ class InstanceStatusTest {
   void reasonIsOutputOfWorstComponent() {
     InstanceStatus status =
         InstanceStatus.none()
-            .with(InstanceStatus.CHECK + "a", Health.WARNING, "429", 10)
-            .with(InstanceStatus.CHECK + "b", Health.CRITICAL, "", 10)
-            .with(InstanceStatus.HEARTBEAT, Health.CRITICAL, "no \"disk\"", 20);
+            .withComponentHealth(InstanceStatus.CHECK + "a", Health.WARNING, "429", 10)
+            .withComponentHealth(InstanceStatus.CHECK + "b", Health.CRITICAL, "", 10)
+            .withComponentHealth(InstanceStatus.HEARTBEAT, Health.CRITICAL, "no \"disk\"", 20);
     assertEquals("no \"disk\"", reason(status));
-    status = status.with(InstanceStatus.HEARTBEAT, Health.PASSING, "fine", 30);
+    status = status.withComponentHealth(InstanceStatus.HEARTBEAT, Health.PASSING, "fine", 30);
     assertNull(reason(status), "the worst component has no output");
-    status = status.with(InstanceStatus.CHECK + "b", Health.PASSING, "200", 40);
+    status = status.withComponentHealth(InstanceStatus.CHECK + "b", Health.PASSING, "200", 40);
     assertEquals("429", reason(status));
-    assertNull(reason(status.with(InstanceStatus.CHECK + "a", Health.PASSING, "200", 50)));
+    assertNull(
+        reason(status.withComponentHealth(InstanceStatus.CHECK + "a", Health.PASSING, "200", 50)));
     String longOutput = "x".repeat(150);
     assertEquals(
         "x".repeat(DiscoveryLimits.REASON_BYTES_MAX) + "...",
-        reason(InstanceStatus.none().with(WEB, Health.WARNING, longOutput, 10)));
+        reason(InstanceStatus.none().withComponentHealth(WEB, Health.WARNING, longOutput, 10)));
   }
 
   @Test
   void roundTripsThroughAttributes() {
     InstanceStatus status =
         InstanceStatus.none()
-            .with(WEB, Health.CRITICAL, "refused \"quoted\"", 10)
+            .withComponentHealth(WEB, Health.CRITICAL, "refused \"quoted\"", 10)
             .withDraining(99L)
             .withMaintenance("new disk")
             .withProtection(ProtectionScope.ZONE);
@@ -84,7 +88,10 @@ class InstanceStatusTest {
     assertEquals("own", attributes.get("lease"));
     assertEquals(status, InstanceStatus.of(attributes));
     InstanceStatus recovered =
-        status.with(WEB, Health.PASSING, "", 20).withDraining(null).withMaintenance(null);
+        status
+            .withComponentHealth(WEB, Health.PASSING, "", 20)
+            .withDraining(null)
+            .withMaintenance(null);
     assertEquals(Health.PASSING, recovered.health());
     var cleared = recovered.writeTo(attributes);
     assertFalse(cleared.containsKey("health"), cleared.toString());
@@ -100,7 +107,7 @@ class InstanceStatusTest {
           i % 9 == 0 ? InstanceStatus.LEASE : InstanceStatus.CHECK + "c".repeat(62) + i % 9;
       String output = ("\"" + (char) 7 + "\u20ac").repeat(400);
       status =
-          status.with(
+          status.withComponentHealth(
               component, i / 9 % 2 == 0 ? Health.CRITICAL : Health.PASSING, output, Long.MAX_VALUE);
     }
     assertEquals(DiscoveryLimits.HISTORY_MAX, status.history().size());

@@ -185,8 +185,8 @@ class InstanceTest {
 
     assertEquals(checks, CheckJson.readStored(stored));
     assertEquals(instance, StoredInstance.decode(stored));
-    assertEquals(plain, StoredInstance.asListed(stored));
-    assertEquals(plain, StoredInstance.asListed(plain));
+    assertEquals(plain, StoredInstance.withoutChecksAndPayload(stored));
+    assertEquals(plain, StoredInstance.withoutChecksAndPayload(plain));
     Bytes heavier = StoredInstance.withWeight(stored, 7);
     assertEquals(instance.withWeight(7), StoredInstance.decode(heavier));
     assertEquals(checks, CheckJson.readStored(heavier));

@@ -15,7 +15,7 @@ class SafeguardsTest extends LeaseFixture {
   void expiredInstancesFailImmediatelyWithoutProtection() {
     register(new Safeguards(false, false), 3);
     electLeader();
-    alive.removeAll(List.of(1L, 2L));
+    heartbeatingSessions.removeAll(List.of(1L, 2L));
     advance(TTL + 2_000);
     assertEquals(List.of(false, false, true), receivesTraffic(3));
   }
@@ -24,7 +24,7 @@ class SafeguardsTest extends LeaseFixture {
   void protectionCanBeTurnedOnAlone() {
     register(new Safeguards(false, true), 3);
     electLeader();
-    alive.removeAll(List.of(1L, 2L));
+    heartbeatingSessions.removeAll(List.of(1L, 2L));
     advance(TTL + 2_000);
     assertEquals(List.of(true, true, true), receivesTraffic(3));
   }
@@ -34,10 +34,10 @@ class SafeguardsTest extends LeaseFixture {
     register(new Safeguards(false, false), 1);
     electLeader();
     for (int i = 0; i < 5; i++) {
-      alive.remove(1L);
+      heartbeatingSessions.remove(1L);
       advance(TTL + 5_000);
       assertEquals(List.of(false), receivesTraffic(1));
-      alive.add(1L);
+      heartbeatingSessions.add(1L);
       advance(6_000);
       assertEquals(List.of(true), receivesTraffic(1));
     }

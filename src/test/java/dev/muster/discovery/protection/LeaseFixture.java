@@ -34,13 +34,14 @@ public abstract class LeaseFixture {
   public static final String SERVICE = "shop";
   public static final Path PATH = InstanceKey.servicePath("default", SERVICE);
 
-  public long clock = 1_000_000;
-  public final LocalStore store = new LocalStore(() -> clock, Runnable::run);
-  public final InstanceStatusWriter statusWriter = new InstanceStatusWriter(store, () -> clock);
-  LeaseMonitor monitor = new LeaseMonitor(store, statusWriter, () -> clock);
+  public long wallClockMillis = 1_000_000;
+  public final LocalStore store = new LocalStore(() -> wallClockMillis, Runnable::run);
+  public final InstanceStatusWriter statusWriter =
+      new InstanceStatusWriter(store, () -> wallClockMillis);
+  LeaseMonitor monitor = new LeaseMonitor(store, statusWriter, () -> wallClockMillis);
   SessionExpiry expiry = new SessionExpiry(store, monitor);
-  public final Set<Long> alive = new TreeSet<>();
-  long now;
+  public final Set<Long> heartbeatingSessions = new TreeSet<>();
+  long termMillis;
   int terms;
 
   public LeaseFixture() {
@@ -70,7 +71,7 @@ public abstract class LeaseFixture {
 
   /** Starts the two leader tasks in the server's order, and runs {@code between} after each. */
   void electLeader(Runnable between) {
-    monitor = new LeaseMonitor(store, statusWriter, () -> clock);
+    monitor = new LeaseMonitor(store, statusWriter, () -> wallClockMillis);
     expiry = new SessionExpiry(store, monitor);
     State state = store.local();
     Node last = state.tree().find(LeaderTerm.PATH);
@@ -86,7 +87,7 @@ public abstract class LeaseFixture {
     assertTrue(last == null || terms > 1);
     LeaderTerm leaderTerm =
         new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().modifiedRevision());
-    now = 0;
+    termMillis = 0;
     monitor.begin(leaderTerm);
     between.run();
     expiry.begin(leaderTerm);
@@ -95,17 +96,17 @@ public abstract class LeaseFixture {
   }
 
   void tick() {
-    monitor.tick(now);
-    expiry.tick(now);
+    monitor.tick(termMillis);
+    expiry.tick(termMillis);
   }
 
   /** Advances both clocks. Heartbeating sessions send a heartbeat every five seconds. */
   public void advance(long millis) {
-    for (long end = now + millis; now < end; ) {
-      now += STEP;
-      clock += STEP;
-      if (now % 5_000 == 0) {
-        alive.forEach(expiry::recordHeartbeat);
+    for (long end = termMillis + millis; termMillis < end; ) {
+      termMillis += STEP;
+      wallClockMillis += STEP;
+      if (termMillis % 5_000 == 0) {
+        heartbeatingSessions.forEach(expiry::recordHeartbeat);
       }
       tick();
     }
@@ -136,7 +137,7 @@ public abstract class LeaseFixture {
                     TreePMap.singleton(attribute, value),
                     new NodeLifetime.Ephemeral(session),
                     false))));
-    alive.add(session);
+    heartbeatingSessions.add(session);
   }
 
   /** Registers an instance again, under the session {@code id + 100}. */
@@ -147,7 +148,7 @@ public abstract class LeaseFixture {
 
   public void stopHeartbeats(long from, long to) {
     for (long id = from; id <= to; id++) {
-      alive.remove(id);
+      heartbeatingSessions.remove(id);
     }
   }
 

@@ -52,7 +52,7 @@ class LeaseMonitorTest extends LeaseFixture {
     stopHeartbeats(1, 1);
     advance(TTL + 1_500);
     assertEquals(Health.CRITICAL, health(1));
-    alive.add(1L);
+    heartbeatingSessions.add(1L);
     advance(6_000);
     assertEquals(Health.PASSING, health(1));
     advance(5 * TTL);
@@ -93,7 +93,7 @@ class LeaseMonitorTest extends LeaseFixture {
     advance(TTL + 1_500);
     assertEquals(Health.CRITICAL, health(1));
     electLeader();
-    alive.add(1L);
+    heartbeatingSessions.add(1L);
     advance(6_000);
     assertEquals(Health.PASSING, health(1));
   }
@@ -118,19 +118,19 @@ class LeaseMonitorTest extends LeaseFixture {
     register(1, 10, "600");
     electLeader();
     for (int i = 0; i < 3; i++) {
-      alive.add(1L);
+      heartbeatingSessions.add(1L);
       advance(10_000);
       assertEquals(Health.PASSING, health(1), "round " + i);
       stopHeartbeats(1, 1);
       advance(TTL + 10_000);
       assertEquals(Health.CRITICAL, health(1), "round " + i);
     }
-    alive.add(1L);
+    heartbeatingSessions.add(1L);
     advance(10_000);
     assertEquals(Health.PASSING, health(1), "five changes are not too many");
     stopHeartbeats(1, 1);
     advance(TTL + 10_000);
-    alive.add(1L);
+    heartbeatingSessions.add(1L);
     advance(40_000);
     assertEquals(Health.CRITICAL, health(1));
     advance(30_000);
@@ -193,7 +193,7 @@ class LeaseMonitorTest extends LeaseFixture {
     advance(20 * TTL);
     assertEquals(8, protectedCount());
     for (long id = 1; id <= 6; id++) {
-      alive.add(id);
+      heartbeatingSessions.add(id);
     }
     advance(8_000);
     assertEquals(10, servingCount(), "the protection waits one more TTL");
@@ -217,7 +217,7 @@ class LeaseMonitorTest extends LeaseFixture {
     stopHeartbeats(1, 8);
     advance(5 * TTL);
     for (long id = 1; id <= 8; id++) {
-      alive.add(id);
+      heartbeatingSessions.add(id);
       advance(1_750);
       assertEquals(10, servingCount(), "after " + id);
     }
@@ -267,7 +267,7 @@ class LeaseMonitorTest extends LeaseFixture {
     stopHeartbeats(1, 1);
     advance(TTL + 3_000);
     assertEquals(Health.CRITICAL, health(1));
-    alive.add(1L);
+    heartbeatingSessions.add(1L);
     electLeader(() -> expiry.recordHeartbeat(1));
     tick();
     assertEquals(Health.PASSING, health(1));
@@ -280,7 +280,7 @@ class LeaseMonitorTest extends LeaseFixture {
     advance(10_000);
     stopHeartbeats(1, 8);
     advance(3 * TTL);
-    clock += 2 * DiscoveryLimits.PROTECTION_MILLIS_DEFAULT; // The wall clock jumps.
+    wallClockMillis += 2 * DiscoveryLimits.PROTECTION_MILLIS_DEFAULT; // The wall clock jumps.
     advance(40_000);
     assertEquals(10, instances().count());
     advance(DiscoveryLimits.PROTECTION_MILLIS_DEFAULT);
@@ -301,7 +301,7 @@ class LeaseMonitorTest extends LeaseFixture {
     assertEquals(8, protectedCount());
     assertEquals(10, servingCount());
     for (long id = 1; id <= 8; id++) {
-      alive.add(id);
+      heartbeatingSessions.add(id);
     }
     advance(10_000);
     assertEquals(0, protectedCount());
@@ -319,7 +319,7 @@ class LeaseMonitorTest extends LeaseFixture {
     assertNotNull(protectionNode());
     electLeader();
     for (long id = 1; id <= 8; id++) {
-      alive.add(id);
+      heartbeatingSessions.add(id);
     }
     advance(10_000);
     assertNull(protectionNode());
@@ -424,12 +424,12 @@ class LeaseMonitorTest extends LeaseFixture {
 
   @Test
   void policyTriggersOnlyAboveThreshold() {
-    assertFalse(new FailureDomain.ProtectionPolicy(3, 1, 0.5, 1).isTriggered(2, 1, 2));
-    assertTrue(new FailureDomain.ProtectionPolicy(3, 1, 0.5, 1).isTriggered(2, 1, 3));
-    assertFalse(new FailureDomain.ProtectionPolicy(3, 1, 0.5, 1).isTriggered(5, 1, 10));
-    assertFalse(new FailureDomain.ProtectionPolicy(3, 1, 1, 1).isTriggered(10, 1, 10));
-    assertFalse(new FailureDomain.ProtectionPolicy(5, 2, 0.8, 1).isTriggered(9, 1, 10));
-    assertFalse(new FailureDomain.ProtectionPolicy(5, 2, 0.8, 1).isTriggered(8, 2, 10));
-    assertTrue(new FailureDomain.ProtectionPolicy(5, 2, 0.8, 1).isTriggered(9, 2, 10));
+    assertFalse(new FailureDomain.ProtectionPolicy(3, 1, 0.5, 1).isMassFailure(2, 1, 2));
+    assertTrue(new FailureDomain.ProtectionPolicy(3, 1, 0.5, 1).isMassFailure(2, 1, 3));
+    assertFalse(new FailureDomain.ProtectionPolicy(3, 1, 0.5, 1).isMassFailure(5, 1, 10));
+    assertFalse(new FailureDomain.ProtectionPolicy(3, 1, 1, 1).isMassFailure(10, 1, 10));
+    assertFalse(new FailureDomain.ProtectionPolicy(5, 2, 0.8, 1).isMassFailure(9, 1, 10));
+    assertFalse(new FailureDomain.ProtectionPolicy(5, 2, 0.8, 1).isMassFailure(8, 2, 10));
+    assertTrue(new FailureDomain.ProtectionPolicy(5, 2, 0.8, 1).isMassFailure(9, 2, 10));
   }
 }

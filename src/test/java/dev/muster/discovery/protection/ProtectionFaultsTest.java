@@ -56,9 +56,11 @@ class ProtectionFaultsTest extends LeaseFixture {
         };
     LeaderTerm leaderTerm =
         new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().modifiedRevision());
-    monitor = new LeaseMonitor(lossy, new InstanceStatusWriter(lossy, () -> clock), () -> clock);
+    monitor =
+        new LeaseMonitor(
+            lossy, new InstanceStatusWriter(lossy, () -> wallClockMillis), () -> wallClockMillis);
     expiry = new SessionExpiry(lossy, monitor);
-    now = 0;
+    termMillis = 0;
     monitor.begin(leaderTerm);
     expiry.begin(leaderTerm);
     tick();
@@ -127,7 +129,7 @@ class ProtectionFaultsTest extends LeaseFixture {
     assertNotNull(protectionNode());
     dropped = Change.Delete.class::isInstance;
     for (long id = 1; id <= 8; id++) {
-      alive.add(id);
+      heartbeatingSessions.add(id);
     }
     advance(2 * TTL + 5_000);
     assertNotNull(protectionNode(), "the deletion was lost");
@@ -153,13 +155,13 @@ class ProtectionFaultsTest extends LeaseFixture {
   }
 
   @Test
-  void operatorCanEndProtectionWhileMarksArePending() {
+  void operatorCanEndProtectionWhileStatusWritesArePending() {
     register(1, 8_000, "20");
     electLeader();
     advance(10_000);
     stopHeartbeats(1, 8_000);
-    long end = now + TTL + 6_000;
-    while (protectionNode() == null && now < end) {
+    long end = termMillis + TTL + 6_000;
+    while (protectionNode() == null && termMillis < end) {
       advance(STEP);
     }
     assertTrue(protectedCount() < 8_000, "some marks are still pending");
@@ -188,7 +190,7 @@ class ProtectionFaultsTest extends LeaseFixture {
     register(1, 3, "20");
     for (long session = 51; session <= 58; session++) {
       commit(new Command.OpenSession(session, TTL, "host", Bytes.EMPTY));
-      alive.add(session);
+      heartbeatingSessions.add(session);
       bind(PATH.child("b" + session), session);
     }
     bind(OTHER_EAST_ONLY.child("x"), 51);
@@ -227,11 +229,11 @@ class ProtectionFaultsTest extends LeaseFixture {
     advance(TTL + 3_000);
     assertEquals(Health.CRITICAL, health(1));
     stopHeartbeats(1_001, 9_000);
-    long end = now + 2 * TTL;
-    while (servingCount() == 8_000 && now < end) {
+    long end = termMillis + 2 * TTL;
+    while (servingCount() == 8_000 && termMillis < end) {
       advance(STEP);
     }
-    alive.add(1L);
+    heartbeatingSessions.add(1L);
     expiry.recordHeartbeat(1);
     advance(STEP);
     assertEquals(Health.PASSING, health(1));

@@ -201,7 +201,7 @@ class ZoneProtectionTest extends LeaseFixture {
     stopHeartbeats(1, 15);
     advance(5 * TTL);
     for (long id : List.of(1L, 2L, 3L, 4L, 5L, 11L, 12L, 13L, 14L, 15L)) {
-      alive.add(id);
+      heartbeatingSessions.add(id);
       advance(1_000);
       assertEquals(22, servingCount(CART) + servingCount(PAY), "after " + id);
     }
@@ -224,7 +224,7 @@ class ZoneProtectionTest extends LeaseFixture {
     assertEquals(22, servingCount(CART) + servingCount(PAY));
     assertNotNull(nodeAt(EAST));
     for (long id = 1; id <= 15; id++) {
-      alive.add(id);
+      heartbeatingSessions.add(id);
     }
     advance(TTL + 10_000);
     assertNull(nodeAt(EAST));

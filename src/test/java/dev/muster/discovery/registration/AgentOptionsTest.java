@@ -41,13 +41,13 @@ class AgentOptionsTest extends LeaseFixture {
           new Sessions(store, heartbeats),
           heartbeats,
           AddressPolicy.THIS_MACHINE,
-          () -> clock);
+          () -> wallClockMillis);
 
   @Test
   void storesTheRegistrationAndIgnoresARepetition() {
     put(LEASED);
     Node first = node(1);
-    clock += 1_000;
+    wallClockMillis += 1_000;
     registry
         .upsert(
             KEY,
@@ -64,10 +64,10 @@ class AgentOptionsTest extends LeaseFixture {
     put(LEASED);
     assertEquals(Health.CRITICAL, health(1));
     report(Health.WARNING);
-    new InstanceDrains(store, statusWriter, () -> clock).begin(KEY).join();
+    new InstanceDrains(store, statusWriter, () -> wallClockMillis).begin(KEY).join();
     put(LEASED.with(new Presence.Lease(2 * TTL)));
     assertEquals(Health.WARNING, health(1));
-    assertEquals(clock, InstanceStatus.of(node(1)).drainingSinceMillis());
+    assertEquals(wallClockMillis, InstanceStatus.of(node(1)).drainingSinceMillis());
   }
 
   @Test
@@ -115,33 +115,33 @@ class AgentOptionsTest extends LeaseFixture {
   void isRemovedOnlyAfterStayingCriticalForTheWholeDelay() {
     put(LEASED);
     CriticalReaper reaper = reaper();
-    clock += REMOVE_AFTER_MILLIS;
+    wallClockMillis += REMOVE_AFTER_MILLIS;
     report(Health.PASSING);
     report(Health.CRITICAL);
-    clock += REMOVE_AFTER_MILLIS - 1;
-    reaper.tick(CriticalReaper.SETTLE_MILLIS);
+    wallClockMillis += REMOVE_AFTER_MILLIS - 1;
+    reaper.tick(CriticalReaper.INITIAL_DELAY_MILLIS);
     assertNotNull(node(1));
-    clock++;
-    reaper.tick(CriticalReaper.SETTLE_MILLIS + CriticalReaper.SCAN_INTERVAL_MILLIS);
+    wallClockMillis++;
+    reaper.tick(CriticalReaper.INITIAL_DELAY_MILLIS + CriticalReaper.SCAN_INTERVAL_MILLIS);
     assertNull(node(1));
   }
 
   @Test
   void isNotRemovedByANewOrDeposedLeader() {
     put(LEASED);
-    clock += REMOVE_AFTER_MILLIS;
+    wallClockMillis += REMOVE_AFTER_MILLIS;
     CriticalReaper deposed = reaper();
     CriticalReaper current = reaper();
-    deposed.tick(CriticalReaper.SETTLE_MILLIS);
-    current.tick(CriticalReaper.SETTLE_MILLIS - 1);
+    deposed.tick(CriticalReaper.INITIAL_DELAY_MILLIS);
+    current.tick(CriticalReaper.INITIAL_DELAY_MILLIS - 1);
     assertNotNull(node(1));
-    current.tick(CriticalReaper.SETTLE_MILLIS);
+    current.tick(CriticalReaper.INITIAL_DELAY_MILLIS);
     assertNull(node(1));
   }
 
   private CriticalReaper reaper() {
     electLeader();
-    var reaper = new CriticalReaper(store, () -> clock);
+    var reaper = new CriticalReaper(store, () -> wallClockMillis);
     reaper.begin(
         new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().modifiedRevision()));
     return reaper;
@@ -160,7 +160,7 @@ class AgentOptionsTest extends LeaseFixture {
   }
 
   private void report(Health health) {
-    new HealthReports(store, statusWriter, () -> clock)
+    new HealthReports(store, statusWriter, () -> wallClockMillis)
         .record(KEY, new HealthReports.HealthReport(health, ""))
         .join();
   }

@@ -38,7 +38,7 @@ class ExtendedChecksTest extends LeaseFixture {
           false);
 
   @Test
-  void aCheckThatAnOlderMemberCannotReadNeedsTheFeature() {
+  void requestBodyRequiresExtendedCatalog() {
     Registration registration = Registration.of("127.0.0.1", 80).with(List.of(WITH_BODY));
     assertThrows(
         InvalidInstanceException.class, () -> registration.guards(KEY, null, store.local()));
@@ -64,7 +64,7 @@ class ExtendedChecksTest extends LeaseFixture {
     Path check = InstanceKey.servicePath("default", AgentOptions.NODES_SERVICE).child("c");
     register(check, 1, "lease", "own", ",\"graceSeconds\":1");
     electLeader();
-    alive.clear();
+    heartbeatingSessions.clear();
     advance(4 * TTL);
     assertEquals(Health.CRITICAL, InstanceStatus.health(store.local().tree().find(check)));
   }

@@ -29,12 +29,13 @@ class HostMaintenanceTest {
   private static final Path CART = InstanceKey.servicePath("default", "cart");
   private static final String HOST = "10.0.0.1";
 
-  private final LocalStore log = new LocalStore(() -> 1_000, Runnable::run);
-  private final InterleavedStore store = new InterleavedStore(log);
+  private final LocalStore sharedStore = new LocalStore(() -> 1_000, Runnable::run);
+  private final InterleavedStore store = new InterleavedStore(sharedStore);
   private final HostMaintenance hosts =
       new HostMaintenance(store, new InstanceStatusWriter(store, () -> 1_000), Runnable::run);
   private final HostMaintenance otherNode =
-      new HostMaintenance(log, new InstanceStatusWriter(log, () -> 1_000), Runnable::run);
+      new HostMaintenance(
+          sharedStore, new InstanceStatusWriter(sharedStore, () -> 1_000), Runnable::run);
 
   @BeforeEach
   void register() {
@@ -56,17 +57,17 @@ class HostMaintenanceTest {
 
   @AfterEach
   void close() {
-    log.close();
+    sharedStore.close();
   }
 
   private void write(Change... changes) {
     assertInstanceOf(
         Reply.Done.class,
-        log.submitFromOtherNode(new Command.Transact(List.of(), List.of(changes))));
+        sharedStore.submitFromOtherNode(new Command.Transact(List.of(), List.of(changes))));
   }
 
   private long drainedCount() {
-    return InstanceKey.instances(log.local().tree().find(CART)).values().stream()
+    return InstanceKey.instances(sharedStore.local().tree().find(CART)).values().stream()
         .filter(InstanceStatus::isDrained)
         .count();
   }

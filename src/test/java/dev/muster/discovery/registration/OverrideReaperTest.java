@@ -17,7 +17,7 @@ class OverrideReaperTest extends LeaseFixture {
   private static final Map<String, String> OVERRIDE = Map.of("enabled", "false");
 
   @Test
-  void removesAnOverrideOnlyAfterItsInstanceHasStayedAway() {
+  void removesOverrideOnlyAfterRetentionPeriod() {
     register(1, 3, "");
     List<InstanceKey> keys =
         Stream.of("i1", "i2", "i3").map(id -> new InstanceKey("default", SERVICE, id)).toList();

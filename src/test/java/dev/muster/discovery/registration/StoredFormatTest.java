@@ -48,9 +48,9 @@ class StoredFormatTest {
                 StoredInstance.address(bytes),
                 StoredInstance.zone(bytes),
                 StoredInstance.graceMillis(bytes).toString(),
-                StoredInstance.original(bytes),
+                StoredInstance.originalPayload(bytes),
                 String.valueOf(CheckJson.readStored(bytes).size()),
-                StoredInstance.withWeight(StoredInstance.asListed(bytes), 9).utf8());
+                StoredInstance.withWeight(StoredInstance.withoutChecksAndPayload(bytes), 9).utf8());
         case "checks" ->
             Registration.of("host", 1).with(CheckJson.read(JSON.readTree(input))).encode().utf8();
         case "status", "history" -> InstanceStatus.of(Map.of(shape, input)).attributes().toString();

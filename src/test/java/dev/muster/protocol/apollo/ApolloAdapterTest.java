@@ -35,7 +35,7 @@ class ApolloAdapterTest {
 
   @BeforeEach
   void createNamespace() {
-    namespace = Http.namespace();
+    namespace = Http.createNamespace();
   }
 
   @ParameterizedTest
@@ -99,7 +99,10 @@ class ApolloAdapterTest {
     put("cart/eu/application.properties", "a=exact");
     assertEquals("exact", get(CONFIGS).path("configurations.a"));
     long before = poll(-1).get();
-    given().delete(Http.item(namespace, "cart/eu/application.properties")).then().statusCode(200);
+    given()
+        .delete(Http.itemPath(namespace, "cart/eu/application.properties"))
+        .then()
+        .statusCode(200);
     assertTrue(poll(before).get() > before);
     assertEquals("upper", get(CONFIGS).path("configurations.a"));
   }
@@ -123,7 +126,10 @@ class ApolloAdapterTest {
     get(conditional).then().statusCode(304);
     long before = poll(-1).get();
     var poll = poll(before);
-    given().delete(Http.item(namespace, "cart/eu/application.properties")).then().statusCode(200);
+    given()
+        .delete(Http.itemPath(namespace, "cart/eu/application.properties"))
+        .then()
+        .statusCode(200);
     assertTrue(poll.get() > before);
     assertEquals("default", get(conditional).path("configurations.a"));
   }
@@ -146,7 +152,7 @@ class ApolloAdapterTest {
   }
 
   @Test
-  void replacesTheIdsOfAnotherServer() throws Exception {
+  void acceptsNotificationIdsAndReleaseKeysOfAnotherServer() throws Exception {
     assertEquals(put(ITEM, "a=1"), poll(Long.MAX_VALUE).get());
     get(CONFIGS + "?releaseKey=20240101120000-0123456789abcdef").then().statusCode(200);
     get(CONFIGS + "?releaseKey=999999999999.0").then().statusCode(200);
@@ -212,7 +218,7 @@ class ApolloAdapterTest {
 
   private CompletableFuture<Long> poll(long id) {
     String watched = "[{\"namespaceName\":\"application\",\"notificationId\":" + id + "}]";
-    return Http.getLater(
+    return Http.getAsync(
             url("notifications/v2?appId=cart&cluster=eu&notifications=")
                 + URLEncoder.encode(watched, StandardCharsets.UTF_8))
         .thenApply(response -> JsonPath.from(response.body()).getLong("[0].notificationId"));
@@ -227,7 +233,7 @@ class ApolloAdapterTest {
       }
     }
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/zip")
         .body(bytes.toByteArray())
         .post(api("import"))

@@ -30,7 +30,7 @@ class ConsulDiscoveryAccessTest {
   @ConfigProperty(name = "muster.data.dir")
   Path data;
 
-  @Inject AuditLog journal;
+  @Inject AuditLog auditLog;
 
   private String admin;
 
@@ -46,7 +46,7 @@ class ConsulDiscoveryAccessTest {
 
   @AfterEach
   void resetDenialBudget() {
-    DenialBudget.reset(journal);
+    DenialBudget.reset(auditLog);
   }
 
   @Test
@@ -105,7 +105,7 @@ class ConsulDiscoveryAccessTest {
 
   private static JsonPath send(int status, String token, String method, String path, String body) {
     var response =
-        Http.later(
+        Http.sendAsync(
                 method,
                 path,
                 body.replace('\'', '"'),

@@ -45,7 +45,7 @@ class ConsulDiscoveryTest {
 
   @BeforeEach
   void createNamespace() {
-    namespace = Http.namespace();
+    namespace = Http.createNamespace();
   }
 
   @AfterEach
@@ -68,7 +68,7 @@ class ConsulDiscoveryTest {
 
   @Test
   void indexTracksOnlyItsServiceAndNeverDecreases() {
-    var created = block(HEALTH);
+    var created = startBlockingQuery(HEALTH);
     put(REGISTER, WEB);
     assertEquals(List.of("w"), JsonPath.from(created.join().body()).getList("Service.ID"));
     put("agent/check/pass/service:w", "");
@@ -79,7 +79,7 @@ class ConsulDiscoveryTest {
     assertEquals(index, index(get(HEALTH + "?wait=20ms&index=" + index)));
     assertEquals(index, index(get(HEALTH + "?index=" + Long.MAX_VALUE)));
 
-    var emptied = block(HEALTH);
+    var emptied = startBlockingQuery(HEALTH);
     put("agent/service/deregister/w", "");
     assertEquals("[]", emptied.join().body().strip());
     assertTrue(index(emptied.join()) > index);
@@ -95,9 +95,9 @@ class ConsulDiscoveryTest {
   @Test
   void serviceListAndHashQueriesWaitThroughHealthChanges() {
     put(REGISTER, WEB);
-    var list = block("catalog/services");
+    var list = startBlockingQuery("catalog/services");
     String hash = json("agent/service/w").getString("ContentHash");
-    var definition = Http.getLater(path("agent/service/w?hash=" + hash));
+    var definition = Http.getAsync(path("agent/service/w?hash=" + hash));
     Http.await("both queries wait", () -> waiting.count() == 2);
     put("agent/check/pass/service:w", "");
     put(REGISTER, "{'ID':'w','Name':'web','Tags':['new']}");
@@ -195,9 +195,9 @@ class ConsulDiscoveryTest {
         () -> json("health/checks/web").getList("Status").equals(List.of(statuses)));
   }
 
-  private CompletableFuture<HttpResponse<String>> block(String query) {
+  private CompletableFuture<HttpResponse<String>> startBlockingQuery(String query) {
     Http.await("earlier queries have ended", () -> waiting.count() == 0);
-    var response = Http.getLater(path(query + "?index=" + index(get(query))));
+    var response = Http.getAsync(path(query + "?index=" + index(get(query))));
     Http.await("the query waits", () -> waiting.count() == 1);
     return response;
   }
@@ -236,7 +236,7 @@ class ConsulDiscoveryTest {
   }
 
   private HttpResponse<String> get(String endpoint) {
-    return ok(Http.getLater(path(endpoint)).join());
+    return ok(Http.getAsync(path(endpoint)).join());
   }
 
   private void put(String endpoint, String body) {
@@ -244,7 +244,7 @@ class ConsulDiscoveryTest {
   }
 
   private static HttpResponse<String> send(String method, String path, String body) {
-    return Http.later(method, path, body.replace('\'', '"'), "Content-Type", "application/json")
+    return Http.sendAsync(method, path, body.replace('\'', '"'), "Content-Type", "application/json")
         .join();
   }
 

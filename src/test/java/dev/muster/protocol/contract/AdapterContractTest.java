@@ -131,7 +131,7 @@ class AdapterContractTest {
   void roleChangesApplyToConnectedClients(ContractProtocol protocol) throws Exception {
     ProtocolClient client = client(protocol, "read");
     assertEquals("v1", client.read(protocol.item(ITEM)));
-    putRole(name("read"), "lock");
+    putRole(roleName("read"), "lock");
     assertRejected(Reason.DENIED, () -> client.read(protocol.item(ITEM)));
   }
 
@@ -140,7 +140,7 @@ class AdapterContractTest {
   void revocationEndsReadsAndWatches(ContractProtocol protocol) throws Exception {
     ProtocolClient client = client(protocol, "read");
     var changed = client.watch(protocol.item(ITEM));
-    admin("DELETE", "/access/tokens/" + name("read"), "");
+    admin("DELETE", "/access/tokens/" + roleName("read"), "");
     publish("v2");
     assertRejected(Reason.DENIED, () -> client.read(protocol.item(ITEM)));
     assertFalse(changed.get());
@@ -167,7 +167,7 @@ class AdapterContractTest {
             assertEquals("v1", client.read(protocol.item(ITEM)));
           }
         };
-    long original =
+    long originalLimit =
         admin("GET", "/cluster/settings", "").getLong("requestsPerSecond.identityReads");
     limitReads(1);
     try {
@@ -177,7 +177,7 @@ class AdapterContractTest {
         burst.execute();
       }
     } finally {
-      limitReads(original);
+      limitReads(originalLimit);
     }
   }
 
@@ -199,7 +199,7 @@ class AdapterContractTest {
   @MethodSource("config")
   void servesAndTracksCanariesOnlyForSelectedClients(ContractProtocol protocol) throws Exception {
     admin("PUT", base + "/rollouts/" + protocol.item(ITEM) + "?clients=canary", "v2");
-    String token = token("read");
+    String token = createToken("read");
     boolean selects = protocol.has(Capability.ROLLOUTS);
     assertEquals("v1", connect(protocol, token, "stable").read(protocol.item(ITEM)));
     assertEquals(
@@ -241,7 +241,7 @@ class AdapterContractTest {
   @EnumSource(names = {"REST", "NACOS"})
   void auditsPublishing(ContractProtocol protocol) throws Exception {
     client(protocol, "publish").write(ITEM, "v2");
-    String records = "/audit?who=" + name("publish");
+    String records = "/audit?who=" + roleName("publish");
     Await.until(
         "the write is audited", () -> !admin("GET", records, "").getList("records").isEmpty());
     JsonPath page = admin("GET", records, "");
@@ -277,7 +277,7 @@ class AdapterContractTest {
         "PUT",
         base + "/services/cart/weights",
         Map.of("weights", List.of(Map.of("where", "version=1", "weight", 0))));
-    assertEquals(Set.of("127.0.0.2"), client.route("cart"));
+    assertEquals(Set.of("127.0.0.2"), client.routableAddresses("cart"));
   }
 
   @ParameterizedTest
@@ -285,7 +285,7 @@ class AdapterContractTest {
   void excludesDrainingInstances(ContractProtocol protocol) throws Exception {
     ProtocolClient client = clientOfTwoInstances(protocol);
     admin("PUT", base + "/services/cart/instances/i2/drain", "");
-    assertEquals(Set.of("127.0.0.1"), client.route("cart"));
+    assertEquals(Set.of("127.0.0.1"), client.routableAddresses("cart"));
   }
 
   @ParameterizedTest
@@ -294,8 +294,8 @@ class AdapterContractTest {
     // Keeps the service in existence.
     admin(
         "PUT", base + "/services/cart/instances/other", Map.of("address", "127.0.0.1", "port", 80));
-    String reader = token("read");
-    AutoCloseable registration = registrar.register(namespace, token("register"));
+    String reader = createToken("read");
+    AutoCloseable registration = registrar.register(namespace, createToken("register"));
     try (registration) {
       awaitRoutes(reader, Set.of("127.0.0.1", Registrar.ADDRESS));
     }
@@ -305,7 +305,7 @@ class AdapterContractTest {
   @ParameterizedTest
   @EnumSource
   void deniesAndAuditsRegistrationsWithoutPermission(Registrar registrar) throws Exception {
-    assertRejected(Reason.DENIED, () -> registrar.register(namespace, token("read")));
+    assertRejected(Reason.DENIED, () -> registrar.register(namespace, createToken("read")));
     assertDenialsAudited("read", 1);
   }
 
@@ -313,7 +313,8 @@ class AdapterContractTest {
     for (ContractProtocol protocol : routing().toList()) {
       ProtocolClient client = connect(protocol, token, "app");
       Await.until(
-          protocol + " routes to " + addresses, () -> client.route("cart").equals(addresses));
+          protocol + " routes to " + addresses,
+          () -> client.routableAddresses("cart").equals(addresses));
     }
   }
 
@@ -325,7 +326,7 @@ class AdapterContractTest {
           Map.of("address", "127.0.0." + n, "port", 80, "version", n));
     }
     ProtocolClient client = client(protocol, "read");
-    assertEquals(Set.of("127.0.0.1", "127.0.0.2"), client.route("cart"));
+    assertEquals(Set.of("127.0.0.1", "127.0.0.2"), client.routableAddresses("cart"));
     return client;
   }
 
@@ -361,13 +362,13 @@ class AdapterContractTest {
 
   private void assertDenialsAudited(String verb, int count) throws Exception {
     Supplier<List<String>> outcomes =
-        () -> admin("GET", "/audit?who=" + name(verb), "").getList("records.outcome");
+        () -> admin("GET", "/audit?who=" + roleName(verb), "").getList("records.outcome");
     Await.until("the denials are audited", () -> outcomes.get().size() >= count);
     assertEquals(Collections.nCopies(count, "refused"), outcomes.get());
   }
 
   private ProtocolClient client(ContractProtocol protocol, String... verbs) throws IOException {
-    return connect(protocol, token(verbs), "app");
+    return connect(protocol, createToken(verbs), "app");
   }
 
   private ProtocolClient connect(ContractProtocol protocol, @Nullable String token, String clientId)
@@ -378,12 +379,12 @@ class AdapterContractTest {
   }
 
   /** Returns the name of the role and the token that have these verbs. */
-  private String name(String... verbs) {
+  private String roleName(String... verbs) {
     return namespace + "-" + String.join("-", verbs);
   }
 
-  private String token(String... verbs) {
-    String name = name(verbs);
+  private String createToken(String... verbs) {
+    String name = roleName(verbs);
     putRole(name, verbs);
     return admin("POST", "/access/tokens", Map.of("name", name, "roles", List.of(name)))
         .getString("token");
@@ -419,7 +420,7 @@ class AdapterContractTest {
   private HttpResponse<String> send(String method, String path, Object body) {
     String type = body instanceof String ? "text/plain" : "application/json";
     String content = body instanceof String text ? text : Json.encode(body);
-    return Http.later(
+    return Http.sendAsync(
             method,
             Http.API + path,
             content,

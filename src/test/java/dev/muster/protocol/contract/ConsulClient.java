@@ -33,7 +33,7 @@ final class ConsulClient extends HttpProtocolClient {
   }
 
   @Override
-  public Set<String> route(String service) {
+  public Set<String> routableAddresses(String service) {
     String json = get("/health/service/" + service + "?passing").body();
     return Set.copyOf(JsonPath.from(json).getList("Service.Address", String.class));
   }

@@ -14,7 +14,7 @@ import org.xbill.DNS.Type;
 
 record DnsClient(ProtocolClient.Login login) implements ProtocolClient {
   @Override
-  public Set<String> route(String service) throws IOException {
+  public Set<String> routableAddresses(String service) throws IOException {
     return query(service, Type.A);
   }
 

@@ -6,7 +6,7 @@ import java.util.Set;
 
 record EurekaClient(ProtocolClient.Login login) implements ProtocolClient {
   @Override
-  public Set<String> route(String service) {
+  public Set<String> routableAddresses(String service) {
     return Set.copyOf(
         get("vips/" + service)
             .jsonPath()

@@ -95,12 +95,12 @@ class ForeignCredentialsTest {
     byte[] key = UUID.randomUUID().toString().getBytes(UTF_8);
     admin()
         .body(key)
-        .put(Http.item(namespace, "cart/access-keys") + "?secret=true")
+        .put(Http.itemPath(namespace, "cart/access-keys") + "?secret=true")
         .then()
         .statusCode(201);
     admin()
         .body("a=1")
-        .put(Http.item(namespace, "cart/application.properties"))
+        .put(Http.itemPath(namespace, "cart/application.properties"))
         .then()
         .statusCode(201);
     createToken(

@@ -30,7 +30,7 @@ abstract class HttpProtocolClient implements ProtocolClient {
 
   @Override
   public void write(String item, String content) {
-    checked(Http.later("PUT", root() + itemPath(item), content, headers()).join());
+    checked(Http.sendAsync("PUT", root() + itemPath(item), content, headers()).join());
   }
 
   @Override
@@ -42,7 +42,7 @@ abstract class HttpProtocolClient implements ProtocolClient {
   CompletableFuture<Boolean> poll(String path, String... extraHeaders) {
     WaitingCalls waiting = Arc.container().instance(WaitingCalls.class).get();
     Http.await("earlier polls have ended", () -> waiting.count() == 0);
-    var poll = Http.getLater(root() + path, headers(extraHeaders));
+    var poll = Http.getAsync(root() + path, headers(extraHeaders));
     Http.await("the poll waits", () -> waiting.count() == 1);
     return poll.thenApply(
         response -> !isUnauthenticated(response) && checked(response).statusCode() == 200);
@@ -53,7 +53,7 @@ abstract class HttpProtocolClient implements ProtocolClient {
   }
 
   HttpResponse<String> get(String path) {
-    return checked(Http.getLater(root() + path, headers()).join());
+    return checked(Http.getAsync(root() + path, headers()).join());
   }
 
   private String[] headers(String... extra) {

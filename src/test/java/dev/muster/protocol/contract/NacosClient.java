@@ -52,7 +52,7 @@ final class NacosClient implements ProtocolClient {
   }
 
   @Override
-  public Set<String> route(String service) {
+  public Set<String> routableAddresses(String service) {
     return hosts(service)
         .valueStream()
         .filter(host -> host.get("healthy").asBoolean() && host.get("weight").asDouble() > 0)

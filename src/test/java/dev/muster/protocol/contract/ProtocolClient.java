@@ -42,7 +42,7 @@ interface ProtocolClient extends AutoCloseable {
   }
 
   /** Returns the addresses that the client would send traffic to. */
-  default Set<String> route(String service) throws Exception {
+  default Set<String> routableAddresses(String service) throws Exception {
     throw new UnsupportedOperationException();
   }
 

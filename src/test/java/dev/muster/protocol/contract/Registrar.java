@@ -67,7 +67,7 @@ enum Registrar {
 
   private static void send(String token, String method, String path, Map<String, ?> body) {
     var response =
-        Http.later(
+        Http.sendAsync(
                 method,
                 path,
                 Json.encode(body),

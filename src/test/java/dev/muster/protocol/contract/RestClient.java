@@ -14,7 +14,7 @@ final class RestClient extends HttpProtocolClient {
   }
 
   @Override
-  public Set<String> route(String service) {
+  public Set<String> routableAddresses(String service) {
     JsonPath list = JsonPath.from(get(instances(service) + "?health=passing").body());
     return Set.copyOf(list.getList("instances.findAll { it.weight > 0 }.address", String.class));
   }

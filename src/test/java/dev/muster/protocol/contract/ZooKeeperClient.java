@@ -50,7 +50,7 @@ final class ZooKeeperClient implements ProtocolClient {
   }
 
   @Override
-  public Set<String> route(String service) throws Exception {
+  public Set<String> routableAddresses(String service) throws Exception {
     Set<String> addresses = new HashSet<>();
     for (String id : client.getChildren(services + service, false)) {
       var instance = new JsonObject(describe(service, id));

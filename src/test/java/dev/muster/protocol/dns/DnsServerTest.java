@@ -192,8 +192,8 @@ class DnsServerTest extends DnsServerTestBase {
     assertEquals(Rcode.NOERROR, sendUdp(query("cart.shop.muster.", Type.A)).getRcode());
 
     int first = port;
-    try (DnsServer later = server(0)) {
-      port = get(later.listen().toCompletionStage().toCompletableFuture());
+    try (DnsServer secondServer = server(0)) {
+      port = get(secondServer.listen().toCompletionStage().toCompletableFuture());
       assertEquals(Rcode.SERVFAIL, sendUdp(query("cart.shop.muster.", Type.A)).getRcode());
       assertEquals(Rcode.REFUSED, sendUdp(query("example.", Type.A)).getRcode());
       fixture.store.failStalled(UnavailableException.Outcome.NOT_DONE);

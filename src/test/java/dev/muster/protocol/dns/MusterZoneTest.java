@@ -346,10 +346,11 @@ class MusterZoneTest {
     assertEquals(Set.of("127.0.0.1"), data(find("muster.", Type.NS).additional()));
     String soa = find("muster.", Type.SOA).answers().get(0).rdataToString();
     assertTrue(soa.startsWith("ns.muster. hostmaster.muster. " + fixture.state().revision()), soa);
-    MusterZone anywhere =
+    MusterZone wildcardBoundZone =
         new MusterZone(DnsSettings.of("0.0.0.0", 0, "muster.", 1, 1232), random::nextDouble);
     assertEquals(
-        List.of(), anywhere.find(fixture.catalog.snapshot(), name("ns.muster."), Type.A).answers());
+        List.of(),
+        wildcardBoundZone.find(fixture.catalog.snapshot(), name("ns.muster."), Type.A).answers());
   }
 
   @Test

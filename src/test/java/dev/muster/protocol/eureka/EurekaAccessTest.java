@@ -39,7 +39,7 @@ class EurekaAccessTest {
     Http.await(
         "the admin token is valid",
         () ->
-            Http.getLater(Http.API + "/access/me", "Authorization", "Bearer " + admin.token())
+            Http.getAsync(Http.API + "/access/me", "Authorization", "Bearer " + admin.token())
                     .join()
                     .statusCode()
                 == 200);
@@ -53,11 +53,11 @@ class EurekaAccessTest {
 
   @Test
   void permissionsOnOneServiceSuffice() {
-    EurekaApi provider = granted("register");
+    EurekaApi provider = clientWithPermission("register");
     provider.register("a", "");
     provider.send(200, "PUT", "apps/CART/a", "");
     provider.send(403, "PUT", "apps/PAY/a", "");
-    EurekaApi consumer = granted("read");
+    EurekaApi consumer = clientWithPermission("read");
     assertEquals(
         List.of("a"), consumer.get("apps/CART").getList("application.instance.instanceId"));
     consumer.send(403, "PUT", "apps/CART/a/status?value=DOWN", "");
@@ -70,9 +70,9 @@ class EurekaAccessTest {
 
   @Test
   void probesReplaceTheLeaseOfAClientWithoutHeartbeats() {
-    String silent =
+    String noHeartbeatFields =
         "'healthCheckUrl':'/q/health/live','leaseInfo':{'renewalIntervalInSecs':10000,'durationInSecs':10000}";
-    admin.register("a", silent + ",'port':" + RestAssured.port);
+    admin.register("a", noHeartbeatFields + ",'port':" + RestAssured.port);
     JsonPath stored = admin.rest("GET", "cart/instances/a", "");
     assertEquals(List.of("/q/health/live"), stored.getList("checks.path"));
     assertNull(stored.get("session"));
@@ -81,7 +81,7 @@ class EurekaAccessTest {
     admin.send(200, "DELETE", "apps/CART/a", "");
   }
 
-  private EurekaApi granted(String verb) {
+  private EurekaApi clientWithPermission(String verb) {
     String name = admin.namespace() + "-" + verb;
     admin.api(
         "PUT",

@@ -14,7 +14,7 @@ record EurekaApi(String namespace, String token) {
   private static final String JSON = "application/json";
 
   /** Returns a minimal registration of the application CART, with additional JSON fields. */
-  static String registration(String id, String members) {
+  static String registration(String id, String extraFields) {
     var instance =
         JsonObject.of(
             "instanceId",
@@ -28,12 +28,13 @@ record EurekaApi(String namespace, String token) {
             "port",
             8080);
     return JsonObject.of(
-            "instance", instance.mergeIn(new JsonObject("{" + members.replace('\'', '"') + "}")))
+            "instance",
+            instance.mergeIn(new JsonObject("{" + extraFields.replace('\'', '"') + "}")))
         .encode();
   }
 
-  void register(String id, String members) {
-    send(204, "POST", "apps/CART", registration(id, members));
+  void register(String id, String extraFields) {
+    send(204, "POST", "apps/CART", registration(id, extraFields));
   }
 
   JsonPath instance(String id) {
@@ -70,6 +71,6 @@ record EurekaApi(String namespace, String token) {
     if (!token.isEmpty()) {
       headers.addAll(List.of("Authorization", "Bearer " + token));
     }
-    return Http.later(method, path, body, headers.toArray(String[]::new)).join();
+    return Http.sendAsync(method, path, body, headers.toArray(String[]::new)).join();
   }
 }

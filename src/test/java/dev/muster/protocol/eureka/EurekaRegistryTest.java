@@ -30,7 +30,7 @@ class EurekaRegistryTest {
 
   @BeforeEach
   void createNamespace() {
-    eureka = new EurekaApi(Http.namespace(), "");
+    eureka = new EurekaApi(Http.createNamespace(), "");
     nowMillis = System.currentTimeMillis();
   }
 
@@ -38,7 +38,7 @@ class EurekaRegistryTest {
   void theDeltaHoldsOnlyRecentChanges() {
     Stream.of("a", "b", "c").forEach(id -> eureka.register(id, ""));
     nowMillis += 2 * EurekaRegistry.RETENTION_MILLIS;
-    EurekaRegistry node = node();
+    EurekaRegistry node = newRegistry();
     assertEquals(List.of(), changes(node));
     eureka.send(200, "DELETE", "apps/CART/a", "");
     eureka.register("b", "'status':'DOWN'");
@@ -58,7 +58,7 @@ class EurekaRegistryTest {
   @Test
   void aClientStaysCorrectAcrossNodesThatRestart() {
     Random random = new Random(1);
-    EurekaRegistry[] nodes = {node(), node(), node()};
+    EurekaRegistry[] nodes = {newRegistry(), newRegistry(), newRegistry()};
     Map<String, JsonNode> cache = new HashMap<>();
     int fullFetches = 0;
     for (int step = 0; step < 60; step++) {
@@ -69,7 +69,7 @@ class EurekaRegistryTest {
       }
       eureka.register("i" + random.nextInt(6), "'port':" + (1_000 + step));
       if (step % 7 == 0) {
-        nodes[random.nextInt(3)] = node();
+        nodes[random.nextInt(3)] = newRegistry();
       }
       EurekaRegistry node = refreshed(nodes[random.nextInt(3)]);
       apply(node.delta(EurekaEncoding.JSON), cache);
@@ -77,7 +77,8 @@ class EurekaRegistryTest {
         fullFetches++;
         cache = apply(node.full(EurekaEncoding.JSON), new HashMap<>());
       }
-      assertEquals(apply(refreshed(node()).full(EurekaEncoding.JSON), new HashMap<>()), cache);
+      assertEquals(
+          apply(refreshed(newRegistry()).full(EurekaEncoding.JSON), new HashMap<>()), cache);
     }
     assertTrue(fullFetches > 0 && fullFetches < 20, fullFetches + " full fetches");
   }
@@ -88,7 +89,7 @@ class EurekaRegistryTest {
       eureka.register("i" + i, "'metadata':{'padding':'" + "x".repeat(1_024) + "'}");
     }
     nowMillis += 2 * EurekaRegistry.RETENTION_MILLIS;
-    EurekaRegistry node = refreshed(node());
+    EurekaRegistry node = refreshed(newRegistry());
     eureka.register("a", "");
     assertEquals(List.of(), changes(node));
     nowMillis += EurekaRegistry.REFRESH_MILLIS;
@@ -98,7 +99,7 @@ class EurekaRegistryTest {
   @Test
   void staysWithinItsMemoryLimit() {
     eureka.register("a", "");
-    EurekaRegistry node = new EurekaRegistry(() -> nowMillis, refreshed(node()).bytes());
+    EurekaRegistry node = new EurekaRegistry(() -> nowMillis, refreshed(newRegistry()).bytes());
     assertEquals(List.of("a ADDED"), changes(node));
     eureka.register("b", "");
     assertEquals(
@@ -107,7 +108,7 @@ class EurekaRegistryTest {
     assertEquals(List.of("b ADDED"), changes(node));
   }
 
-  private EurekaRegistry node() {
+  private EurekaRegistry newRegistry() {
     return new EurekaRegistry(() -> nowMillis, 1 << 20);
   }
 

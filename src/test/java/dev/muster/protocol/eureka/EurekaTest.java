@@ -25,7 +25,7 @@ class EurekaTest {
 
   @BeforeEach
   void createNamespace() {
-    eureka = new EurekaApi(Http.namespace(), "");
+    eureka = new EurekaApi(Http.createNamespace(), "");
   }
 
   @Test
@@ -64,7 +64,7 @@ class EurekaTest {
   }
 
   @Test
-  void listsForeignInstancesDespiteMalformedMetadata() {
+  void listsOtherProtocolsInstancesDespiteMalformedMetadata() {
     eureka.rest(
         "PUT",
         "Cart/instances/a",
@@ -170,7 +170,7 @@ class EurekaTest {
   }
 
   @Test
-  void drainsAForeignInstanceWithoutRewritingIt() {
+  void drainsAnotherProtocolsInstanceWithoutRewritingIt() {
     eureka.rest(
         "PUT",
         "cart/instances/a",
@@ -193,7 +193,7 @@ class EurekaTest {
             "status?value=OUT_OF_SERVICE",
             "metadata?c=3",
             "metadata?d=4")
-        .map(edit -> Http.putLater(base + edit, "Accept", "*/*"))
+        .map(edit -> Http.putAsync(base + edit, "Accept", "*/*"))
         .toList()
         .forEach(response -> assertEquals(200, response.join().statusCode()));
     assertEquals(

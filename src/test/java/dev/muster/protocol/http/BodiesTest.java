@@ -28,20 +28,20 @@ class BodiesTest {
 
   @Test
   void acceptsLargestBody() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     byte[] content = new byte[MAX];
     content[MAX - 1] = 7;
-    given().body(content).put(Http.item(namespace, "big")).then().statusCode(201);
-    byte[] read = given().get(Http.item(namespace, "big")).asByteArray();
+    given().body(content).put(Http.itemPath(namespace, "big")).then().statusCode(201);
+    byte[] read = given().get(Http.itemPath(namespace, "big")).asByteArray();
     assertEquals(MAX, read.length);
     assertEquals(7, read[MAX - 1]);
-    given().delete(Http.item(namespace, "big")).then().statusCode(200);
+    given().delete(Http.itemPath(namespace, "big")).then().statusCode(200);
   }
 
   @Test
   void rejectsOversizedContentLengthWithoutReading() throws IOException {
     String response =
-        Http.raw(
+        Http.sendRaw(
             "PUT /api/v1/namespaces/a/configs/b HTTP/1.1\r\nHost: x\r\nContent-Length: 1048577\r\n\r\n");
     assertTrue(response.startsWith("HTTP/1.1 413"), response);
     assertTrue(response.contains("\"code\":\"body-too-large\""), response);
@@ -50,12 +50,12 @@ class BodiesTest {
 
   @Test
   void rejectsOversizedChunkedBody() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     try (Socket socket = Http.connect()) {
       Http.write(
           socket,
           "PUT "
-              + Http.item(namespace, "x")
+              + Http.itemPath(namespace, "x")
               + " HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n");
       String chunk = "10000\r\n" + "x".repeat(0x10000) + "\r\n";
       for (int i = 0; i < 17; i++) {
@@ -65,14 +65,14 @@ class BodiesTest {
       assertTrue(response.startsWith("HTTP/1.1 413"), response);
       assertTrue(response.contains("\"code\":\"body-too-large\""), response);
     }
-    given().get(Http.item(namespace, "x")).then().statusCode(404);
+    given().get(Http.itemPath(namespace, "x")).then().statusCode(404);
   }
 
   @Test
   void rejectsAmbiguousLength() throws IOException {
     String head = "POST /api/v1/sessions HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n";
     for (String coding : new String[] {"gzip", "xchunked", "identity"}) {
-      String response = Http.raw(head + "Transfer-Encoding: " + coding + "\r\n\r\n{}");
+      String response = Http.sendRaw(head + "Transfer-Encoding: " + coding + "\r\n\r\n{}");
       assertTrue(response.startsWith("HTTP/1.1 400"), response);
       assertTrue(response.contains("\"code\":\"ambiguous-length\""), response);
     }
@@ -83,7 +83,7 @@ class BodiesTest {
   void rejectsMalformedAcceptWith400(String accept) throws IOException {
     for (String path : new String[] {"/api/v1/sessions", "/api/v1/none", "/none"}) {
       String response =
-          Http.raw(
+          Http.sendRaw(
               "GET "
                   + path
                   + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAccept: "
@@ -145,9 +145,9 @@ class BodiesTest {
         "Application/X-WWW-Form-URLEncoded; charset=utf-8",
       })
   void doesNotStoreFormContentType(String type) throws IOException {
-    String item = Http.item(Http.namespace(), "x");
+    String item = Http.itemPath(Http.createNamespace(), "x");
     String response =
-        Http.raw(
+        Http.sendRaw(
             "PUT "
                 + item
                 + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 3\r\nContent-Type: "
@@ -164,12 +164,12 @@ class BodiesTest {
 
   @Test
   void continueIsSentBeforeTheBodyIsRead() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     try (Socket socket = Http.connect()) {
       Http.write(
           socket,
           "PUT "
-              + Http.item(namespace, "x")
+              + Http.itemPath(namespace, "x")
               + " HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nContent-Length: 2\r\n\r\n");
       Http.readUntil(socket, "100 Continue\r\n\r\n");
       Http.write(socket, "hi");
@@ -225,7 +225,7 @@ class BodiesTest {
   @ValueSource(strings = {"UTF-16", "UTF-32BE", "ISO-8859-1"})
   void jsonIsReadAsUtf8Only(String charset) {
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/json")
         .body("{\"description\":\"größer\"}".getBytes(Charset.forName(charset)))
         .put("/api/v1/namespaces/json")
@@ -238,7 +238,7 @@ class BodiesTest {
   void rejectsDeepNesting() throws IOException {
     String json = "{\"description\":" + "[".repeat(20_000);
     String response =
-        Http.raw(
+        Http.sendRaw(
             "PUT /api/v1/namespaces/json HTTP/1.1\r\nHost: x\r\nConnection: close\r\n"
                 + "Content-Type: application/json\r\nContent-Length: "
                 + json.length()

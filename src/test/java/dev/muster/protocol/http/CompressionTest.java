@@ -51,7 +51,7 @@ class CompressionTest {
     return response.headers().firstValue(name).orElse(null);
   }
 
-  private static String text(HttpResponse<byte[]> response) throws IOException {
+  private static String gunzip(HttpResponse<byte[]> response) throws IOException {
     assertEquals("gzip", header(response, "Content-Encoding"));
     assertEquals("" + response.body().length, header(response, "Content-Length"));
     return new String(
@@ -68,11 +68,11 @@ class CompressionTest {
     while (content.length() < size) {
       content.append(Long.toString(random.nextLong(), 36)).append('\n');
     }
-    String path = Http.item(Http.namespace(), "x");
+    String path = Http.itemPath(Http.createNamespace(), "x");
     long revision = Http.put(path.split("/", -1)[4], "x", content.toString());
     for (int i = 0; i < 3; i++) {
       HttpResponse<byte[]> response = get(path, "Accept-Encoding", "gzip, deflate");
-      assertEquals(content.toString(), text(response));
+      assertEquals(content.toString(), gunzip(response));
       assertTrue(response.body().length < size * 3 / 4, response.body().length + " bytes");
       assertEquals("\"" + revision + "-gzip\"", header(response, "ETag"));
       assertEquals("accept-encoding", header(response, "Vary").toLowerCase(Locale.ROOT));
@@ -93,9 +93,9 @@ class CompressionTest {
   }
 
   @Test
-  void bothTagsMeanTheSameRevision() throws Exception {
-    String namespace = Http.namespace();
-    String path = Http.item(namespace, "x");
+  void gzipAndPlainEtagsMeanSameRevision() throws Exception {
+    String namespace = Http.createNamespace();
+    String path = Http.itemPath(namespace, "x");
     long revision = Http.put(namespace, "x", "text ".repeat(1_000));
     String gzip = "\"" + revision + "-gzip\"";
     String plain = "\"" + revision + "\"";
@@ -110,16 +110,16 @@ class CompressionTest {
     CompletableFuture<HttpResponse<byte[]>> poll =
         send("GET", path, "If-None-Match", gzip, "Prefer", "wait=50", "Accept-Encoding", "gzip");
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("text/plain")
         .header("If-Match", gzip)
         .body("more ".repeat(1_000))
         .put(path)
         .then()
         .statusCode(200);
-    assertEquals("more ".repeat(1_000), text(poll.get(40, TimeUnit.SECONDS)));
+    assertEquals("more ".repeat(1_000), gunzip(poll.get(40, TimeUnit.SECONDS)));
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("text/plain")
         .header("If-Match", gzip)
         .body("lost")
@@ -134,16 +134,17 @@ class CompressionTest {
 
   @Test
   void doesNotCompressSmallOrBinaryContent() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "small", "x".repeat(1_000));
     given()
         .contentType("application/octet-stream")
         .body(new byte[10_000])
-        .put(Http.item(namespace, "binary"))
+        .put(Http.itemPath(namespace, "binary"))
         .then()
         .statusCode(201);
     for (String name : List.of("small", "binary")) {
-      HttpResponse<byte[]> response = get(Http.item(namespace, name), "Accept-Encoding", "gzip");
+      HttpResponse<byte[]> response =
+          get(Http.itemPath(namespace, name), "Accept-Encoding", "gzip");
       assertEquals(null, header(response, "Content-Encoding"));
       assertEquals(null, header(response, "Vary"));
       assertEquals(200, response.statusCode());
@@ -152,14 +153,14 @@ class CompressionTest {
 
   @Test
   void compressesListsAndPolls() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     for (int i = 0; i < 20; i++) {
       Http.put(namespace, "item-" + i, "x");
     }
     String list = "/api/v1/namespaces/" + namespace + "/configs";
     List<String> seen = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
-      seen.add(text(get(list, "Accept-Encoding", "gzip")));
+      seen.add(gunzip(get(list, "Accept-Encoding", "gzip")));
     }
     String plain = new String(get(list, "Accept", "*/*").body(), StandardCharsets.UTF_8);
     assertEquals(List.of(plain, plain), seen);
@@ -179,11 +180,11 @@ class CompressionTest {
   @ValueSource(strings = {"gzip", "br", "gzip, identity", ""})
   void rejectsCompressedRequestBodies(String coding) {
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("text/plain")
         .header("Content-Encoding", coding)
         .body("x")
-        .put(Http.item(Http.namespace(), "x"))
+        .put(Http.itemPath(Http.createNamespace(), "x"))
         .then()
         .statusCode(415)
         .header("Accept-Encoding", "identity")
@@ -193,11 +194,11 @@ class CompressionTest {
   @Test
   void acceptsIdentityEncoding() {
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("text/plain")
         .header("Content-Encoding", "identity")
         .body("x")
-        .put(Http.item(Http.namespace(), "x"))
+        .put(Http.itemPath(Http.createNamespace(), "x"))
         .then()
         .statusCode(201);
   }

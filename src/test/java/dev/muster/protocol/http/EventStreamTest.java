@@ -77,7 +77,7 @@ class EventStreamTest {
         .handler(
             context -> {
               Call call =
-                  new Call(null, Caller.at("", ""))
+                  new Call(null, Caller.unauthenticated("", ""))
                       .authenticate(
                           () -> {
                             onReauthenticate.run();
@@ -89,7 +89,7 @@ class EventStreamTest {
                       new WatchPoint(scope, PATH),
                       describe)
                   .open(ReadOptions.LOCAL, after, state -> {})
-                  .plug(Workers::resumeHere)
+                  .plug(Workers::resumeOnEventLoop)
                   .subscribe()
                   .with(stream -> new EventStream(context, stream.get(), timeouts).begin());
             });

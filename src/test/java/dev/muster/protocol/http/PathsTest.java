@@ -18,7 +18,7 @@ class PathsTest {
   private static final Pattern CODE = Pattern.compile("\"code\":\"([a-z0-9-]+)\"");
 
   private static String get(String path) throws IOException {
-    return Http.raw("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
+    return Http.sendRaw("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
   }
 
   private static String code(String response) {
@@ -85,11 +85,11 @@ class PathsTest {
 
   @Test
   void decodesNamesExactlyOnce() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     for (String name : new String[] {"a%20b", "a+b", "a%2Bb+", "100%2525", "%C3%A9/%3B", "a:b@c"}) {
-      String path = Http.item(namespace, name);
+      String path = Http.itemPath(namespace, name);
       String written =
-          Http.raw(
+          Http.sendRaw(
               "PUT "
                   + path
                   + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: "
@@ -99,7 +99,7 @@ class PathsTest {
       assertTrue(written.startsWith("HTTP/1.1 201"), written);
     }
     for (String name : new String[] {"a%20b", "a+b", "a%2Bb+", "100%2525", "%C3%A9/%3B", "a:b@c"}) {
-      assertTrue(get(Http.item(namespace, name)).endsWith("\r\n\r\n" + name), name);
+      assertTrue(get(Http.itemPath(namespace, name)).endsWith("\r\n\r\n" + name), name);
     }
     String list = get(Http.API + "/namespaces/" + namespace + "/configs");
     for (String decoded : new String[] {"a b", "a+b", "a+b+", "100%25", "é/;", "a:b@c"}) {
@@ -109,37 +109,37 @@ class PathsTest {
 
   @Test
   void generatedClientPublishesAndReadsWithEncodedSlashes() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String head = " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n";
     String written =
-        Http.raw(
+        Http.sendRaw(
             "PUT "
-                + Http.item(namespace, "web%2Fa.yaml")
+                + Http.itemPath(namespace, "web%2Fa.yaml")
                 + head
                 + "Content-Type: application/octet-stream\r\nContent-Length: 4\r\n\r\na: 1");
     assertTrue(written.contains("\"name\":\"web/a.yaml\""), written);
     for (String name : new String[] {"web/a.yaml", "web%2Fa.yaml", "web%2fa.yaml"}) {
       String read =
-          Http.raw(
+          Http.sendRaw(
               "GET "
-                  + Http.item(namespace, name)
+                  + Http.itemPath(namespace, name)
                   + head
                   + "Accept: application/octet-stream, */*, text/event-stream\r\n\r\n");
       assertTrue(read.contains(": application/yaml\r\n"), read);
       assertTrue(read.endsWith("\r\n\r\na: 1"), read);
     }
-    assertEquals("unknown-item", code(get(Http.item(namespace, "web%252Fa.yaml"))));
+    assertEquals("unknown-item", code(get(Http.itemPath(namespace, "web%252Fa.yaml"))));
   }
 
   @Test
   void reportsLimitOfLongOrDeepPath() throws IOException {
-    String namespace = Http.namespace();
-    String deep = get(Http.item(namespace, "a/".repeat(40) + "a"));
+    String namespace = Http.createNamespace();
+    String deep = get(Http.itemPath(namespace, "a/".repeat(40) + "a"));
     assertEquals("limit-exceeded", code(deep));
     assertTrue(deep.contains("\"limit\":\"path.depth\",\"value\":43,\"max\":32"), deep);
-    String longest = get(Http.item(namespace, "%C3%A9".repeat(2_000)));
+    String longest = get(Http.itemPath(namespace, "%C3%A9".repeat(2_000)));
     assertEquals("unknown-item", code(longest));
-    String longName = get(Http.item(namespace, "a".repeat(4_100)));
+    String longName = get(Http.itemPath(namespace, "a".repeat(4_100)));
     assertEquals("limit-exceeded", code(longName));
     assertTrue(longName.contains("\"limit\":\"path.bytes\""), longName);
   }

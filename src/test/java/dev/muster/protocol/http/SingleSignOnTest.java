@@ -193,12 +193,12 @@ class SingleSignOnTest {
   private CompletableFuture<HttpResponse<String>> startLongPoll(int seconds, String namespace) {
     as(admin).put("/api/v1/namespaces/" + namespace);
     change(namespace);
-    String item = Http.item(namespace, "a");
+    String item = Http.itemPath(namespace, "a");
     String etag = as(admin).get(item).getHeader("ETag");
     Http.await("earlier polls have ended", () -> watchers.count() == 0);
     String token = "Bearer " + token(seconds, GROUPS);
     var waiting =
-        Http.getLater(item, "Authorization", token, "If-None-Match", etag, "Prefer", "wait=30");
+        Http.getAsync(item, "Authorization", token, "If-None-Match", etag, "Prefer", "wait=30");
     Http.await("the poll is waiting", () -> watchers.count() > 0 || waiting.isDone());
     return waiting;
   }
@@ -207,7 +207,7 @@ class SingleSignOnTest {
     as(admin)
         .contentType("text/plain")
         .body(Instant.now().toString())
-        .put(Http.item(namespace, "a"));
+        .put(Http.itemPath(namespace, "a"));
   }
 
   // The browser flow

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * production.
  */
 public class UnreadableRequestsTest {
-  private static final AtomicInteger reached = new AtomicInteger();
+  private static final AtomicInteger servedDeletes = new AtomicInteger();
   private static Vertx vertx;
 
   private static int port;
@@ -80,7 +80,9 @@ public class UnreadableRequestsTest {
                         failure ->
                             HttpResultWriter.write(
                                 context, ProblemDetails.result(Errors.of(failure)))));
-    router.delete("/x").handler(context -> context.response().end("" + reached.incrementAndGet()));
+    router
+        .delete("/x")
+        .handler(context -> context.response().end("" + servedDeletes.incrementAndGet()));
     HttpServerOptions options =
         new HttpServerOptions().setMaxHeaderSize(16_384).setMaxInitialLineLength(16_384);
     new StrictRequests.OptionsCustomizer().customizeHttpServer(options);
@@ -103,7 +105,7 @@ public class UnreadableRequestsTest {
   private static String raw(String request) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(30_000);
-      return Http.raw(socket, request);
+      return Http.sendRaw(socket, request);
     }
   }
 
@@ -156,14 +158,14 @@ public class UnreadableRequestsTest {
                 + "DELETE /x HTTP/1.1\r\nHost: x\r\n\r\n");
     assertProblem(response, 400, "ambiguous-length");
     assertEquals(response.indexOf("HTTP/1.1"), response.lastIndexOf("HTTP/1.1"), response);
-    assertEquals(0, reached.get());
+    assertEquals(0, servedDeletes.get());
   }
 
-  private static final String NEXT = "DELETE /x HTTP/1.1\r\nHost: x\r\n\r\n";
+  private static final String PIPELINED_REQUEST = "DELETE /x HTTP/1.1\r\nHost: x\r\n\r\n";
 
   private static void assertNoFurtherRequestServed(String response) {
     assertEquals(response.indexOf("HTTP/1.1"), response.lastIndexOf("HTTP/1.1"), response);
-    assertEquals(0, reached.get());
+    assertEquals(0, servedDeletes.get());
   }
 
   @ParameterizedTest
@@ -179,17 +181,17 @@ public class UnreadableRequestsTest {
   void rejectsOtherTransferCodingsAndIgnoresNextRequest(String version, String coding)
       throws IOException {
     String head = "PUT /body HTTP/" + version + "\r\nHost: x\r\nConnection: keep-alive\r\n";
-    String response = raw(head + "Transfer-Encoding: " + coding + "\r\n\r\n" + NEXT);
+    String response = raw(head + "Transfer-Encoding: " + coding + "\r\n\r\n" + PIPELINED_REQUEST);
     assertProblem(response, 400, "ambiguous-length");
     assertNoFurtherRequestServed(response);
-    response = raw(head + "Transfer-Encoding: " + coding + "\r\n\r\n0\r\n\r\n" + NEXT);
+    response = raw(head + "Transfer-Encoding: " + coding + "\r\n\r\n0\r\n\r\n" + PIPELINED_REQUEST);
     assertProblem(response, 400, "ambiguous-length");
     assertNoFurtherRequestServed(response);
   }
 
   @Test
   void rejectsTwoHostHeaders() throws IOException {
-    String response = raw("GET /ping HTTP/1.1\r\nHost: x\r\nHost: y\r\n\r\n" + NEXT);
+    String response = raw("GET /ping HTTP/1.1\r\nHost: x\r\nHost: y\r\n\r\n" + PIPELINED_REQUEST);
     assertProblem(response, 400, "invalid-header");
     assertTrue(response.contains("\"header\":\"Host\""), response);
     assertNoFurtherRequestServed(response);
@@ -201,7 +203,7 @@ public class UnreadableRequestsTest {
     String chunked = head + "Transfer-Encoding: chunked\r\n\r\na\r\n0123456789\r\n0\r\n\r\n";
     String sized = head + "Content-Length: 1048577\r\n\r\n" + "x".repeat(1_048_577);
     for (String tooLarge : new String[] {chunked, sized}) {
-      String response = raw(tooLarge + NEXT);
+      String response = raw(tooLarge + PIPELINED_REQUEST);
       assertProblem(response, 413, "body-too-large");
       assertNoFurtherRequestServed(response);
     }
@@ -214,7 +216,7 @@ public class UnreadableRequestsTest {
       Http.write(socket, "PUT /body?slow=1 HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\n1");
       String response = Http.readUntil(socket, "\r\n\r\n");
       assertTrue(response.startsWith("HTTP/1.1 408"), response);
-      assertNoFurtherRequestServed(response + Http.raw(socket, "2" + NEXT));
+      assertNoFurtherRequestServed(response + Http.sendRaw(socket, "2" + PIPELINED_REQUEST));
     }
   }
 

@@ -76,7 +76,7 @@ class NacosGrpcTest {
   @Test
   void removesInstancesOfIdleClient() {
     register(client, 80);
-    elapse(NacosConnection.IDLE_MILLIS_MAX, true);
+    advanceTime(NacosConnection.IDLE_MILLIS_MAX, true);
     assertEquals(Optional.empty(), client.nextPush());
     Http.await("the instance is gone", () -> ids().isEmpty());
   }
@@ -84,12 +84,12 @@ class NacosGrpcTest {
   @Test
   void anInstanceStaysRegisteredAndDrainedWhileItsClientLeavesAnUnreadyNode() {
     register(client, 80);
-    given().urlEncodingEnabled(false).put(instance() + "/drain").then().statusCode(200);
-    elapse(NacosConnection.UNREADY_MILLIS_MAX, false);
+    given().urlEncodingEnabled(false).put(instanceUrl() + "/drain").then().statusCode(200);
+    advanceTime(NacosConnection.UNREADY_MILLIS_MAX, false);
     assertEquals(Optional.empty(), client.nextPush());
     try (var moved = newClient()) {
       register(moved, 80);
-      assertTrue(drain().getBoolean("draining"));
+      assertTrue(drainStatus().getBoolean("draining"));
     }
     Http.await("the instance ends with the new connection", () -> ids().isEmpty());
   }
@@ -97,8 +97,8 @@ class NacosGrpcTest {
   @Test
   void aClientWhoseInstanceWasRemovedMustReconnect() {
     register(client, 80);
-    given().urlEncodingEnabled(false).delete(instance()).then().statusCode(200);
-    elapse(0, true);
+    given().urlEncodingEnabled(false).delete(instanceUrl()).then().statusCode(200);
+    advanceTime(0, true);
     assertEquals(Optional.empty(), client.nextPush());
   }
 
@@ -111,12 +111,12 @@ class NacosGrpcTest {
             .request("SubscribeService", Map.of("serviceName", "cart", "subscribe", true))
             .at("/serviceInfo/hosts")
             .size());
-    given().urlEncodingEnabled(false).put(instance() + "/drain").then().statusCode(200);
+    given().urlEncodingEnabled(false).put(instanceUrl() + "/drain").then().statusCode(200);
     JsonNode push = client.nextPush().orElseThrow();
     assertEquals("[]", push.at("/serviceInfo/hosts").toString());
-    assertFalse(drain().getBoolean("drained"));
+    assertFalse(drainStatus().getBoolean("drained"));
     client.acknowledge(push);
-    Http.await("the drain is confirmed", () -> drain().getBoolean("drained"));
+    Http.await("the drain is confirmed", () -> drainStatus().getBoolean("drained"));
   }
 
   @Test
@@ -128,7 +128,7 @@ class NacosGrpcTest {
                 + namespace)
         .then()
         .statusCode(200);
-    assertEquals(7, given().get(instances()).jsonPath().getInt("instances[0].weight"));
+    assertEquals(7, given().get(instancesUrl()).jsonPath().getInt("instances[0].weight"));
     client.close();
     Http.await("the instance is gone", () -> ids().isEmpty());
   }
@@ -146,7 +146,7 @@ class NacosGrpcTest {
     Http.await("the instance is gone", () -> ids().isEmpty());
     client = newClient();
     register(client, 80);
-    assertEquals(0, given().get(instances()).jsonPath().getInt("instances[0].weight"));
+    assertEquals(0, given().get(instancesUrl()).jsonPath().getInt("instances[0].weight"));
   }
 
   @ParameterizedTest
@@ -227,7 +227,7 @@ class NacosGrpcTest {
   }
 
   /** Runs the connection's timer ticks for slightly longer than the given time. */
-  private void elapse(long millis, boolean nodeReady) {
+  private void advanceTime(long millis, boolean nodeReady) {
     server.forEachConnection(
         connection -> {
           for (long elapsed = 0; elapsed <= millis; elapsed += NacosConnection.TICK_MILLIS) {
@@ -268,19 +268,19 @@ class NacosGrpcTest {
     return new NacosTestClient(namespace, "", "test");
   }
 
-  private JsonPath drain() {
-    return given().urlEncodingEnabled(false).get(instance() + "/drain").jsonPath();
+  private JsonPath drainStatus() {
+    return given().urlEncodingEnabled(false).get(instanceUrl() + "/drain").jsonPath();
   }
 
   private List<String> ids() {
-    return given().get(instances()).jsonPath().getList("instances.id");
+    return given().get(instancesUrl()).jsonPath().getList("instances.id");
   }
 
-  private String instance() {
-    return instances() + "/" + ID;
+  private String instanceUrl() {
+    return instancesUrl() + "/" + ID;
   }
 
-  private String instances() {
+  private String instancesUrl() {
     return Http.API + "/namespaces/" + namespace + "/services/cart/instances";
   }
 }

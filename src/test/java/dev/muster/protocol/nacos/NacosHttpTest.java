@@ -42,7 +42,7 @@ class NacosHttpTest {
   void publishesAndReadsWithEveryApiVersion() {
     assertEquals(
         "true", ok("POST", "v1/cs/configs", "dataId=db.yaml&group=pay&content=name:+%E5%90%8D"));
-    given().get(Http.item(namespace, "pay/db.yaml")).then().contentType("application/yaml");
+    given().get(Http.itemPath(namespace, "pay/db.yaml")).then().contentType("application/yaml");
     assertEquals("name: 名", ok("GET", "v1/cs/configs?dataId=db.yaml&group=pay&tenant=public", ""));
     assertEquals("name: 名", get("v2/cs/config?dataId=db.yaml&group=pay").getString("data"));
     assertEquals(
@@ -91,7 +91,7 @@ class NacosHttpTest {
   void aLongPollEndsWhenAnItemIsCreated() {
     Http.await("earlier polls have ended", () -> waiting.count() == 0);
     var poll =
-        Http.later(
+        Http.sendAsync(
             "POST",
             url("v1/cs/configs/listener"),
             "Listening-Configs=a%02DEFAULT_GROUP%02%01b%02G%02%01",
@@ -299,7 +299,7 @@ class NacosHttpTest {
   }
 
   @Test
-  void aNodeWithoutAuthenticationAcceptsTheOldPassword() {
+  void loginAcceptsAnyPasswordWhenAuthenticationIsOff() {
     String token =
         JsonPath.from(ok("POST", "v1/auth/login", "username=nacos&password=nacos"))
             .getString("accessToken");
@@ -362,7 +362,8 @@ class NacosHttpTest {
   }
 
   private CompletableFuture<HttpResponse<String>> send(String method, String path, String form) {
-    return Http.later(method, url(path), form, "Content-Type", "application/x-www-form-urlencoded");
+    return Http.sendAsync(
+        method, url(path), form, "Content-Type", "application/x-www-form-urlencoded");
   }
 
   private String url(String path) {

@@ -52,12 +52,13 @@ class ApiDocumentTest {
               byStatus.containsKey("404") || method.getKey().equals("put"), name + " lacks 404");
         }
         for (Object response : byStatus.values()) {
-          resolve(name, (Map<?, ?>) response, "#/components/responses/", responses);
+          assertReferenceResolves(name, (Map<?, ?>) response, "#/components/responses/", responses);
         }
         Object declared = operation.get("parameters");
         List<?> all = declared == null ? List.of() : (List<?>) declared;
         for (Object parameter : all) {
-          resolve(name, (Map<?, ?>) parameter, "#/components/parameters/", parameters);
+          assertReferenceResolves(
+              name, (Map<?, ?>) parameter, "#/components/parameters/", parameters);
         }
         long inPath = path.getKey().chars().filter(c -> c == '{').count();
         long declaredInPath =
@@ -152,9 +153,10 @@ class ApiDocumentTest {
     }
   }
 
-  private static final Set<String> RELEASES = Set.of("releaseLock", "releasePermits", "resign");
+  private static final Set<String> RELEASE_OPERATIONS =
+      Set.of("releaseLock", "releasePermits", "resign");
 
-  private static final Set<String> FENCED =
+  private static final Set<String> FENCED_OPERATIONS =
       Set.of(
           "putConfig",
           "deleteConfig",
@@ -199,8 +201,8 @@ class ApiDocumentTest {
                     "leaveGroup",
                     "enterDoubleBarrier",
                     "leaveDoubleBarrier"),
-            "SESSION_SECRET_UNLESS_FORCED", RELEASES,
-            "FENCE", FENCED,
+            "SESSION_SECRET_UNLESS_FORCED", RELEASE_OPERATIONS,
+            "FENCE", FENCED_OPERATIONS,
             "SESSION_SECRET_IF_BOUND", Set.of("registerInstance", "bulkInstances", "writeNode"),
             "LAST_EVENT_ID",
                 Set.of(
@@ -269,7 +271,7 @@ class ApiDocumentTest {
       boolean conditional =
           refs.contains("IF_MATCH")
               || refs.contains("FENCE")
-              || RELEASES.contains(id)
+              || RELEASE_OPERATIONS.contains(id)
               || Set.of("acknowledgeItem", "proclaim").contains(id);
       assertEquals(conditional, statuses.contains("412"), id);
       assertEquals(refs.contains("LAST_EVENT_ID"), statuses.contains("410"), id);
@@ -343,7 +345,7 @@ class ApiDocumentTest {
             .collect(toSet());
   }
 
-  private static void resolve(
+  private static void assertReferenceResolves(
       String name, Map<?, ?> part, String prefix, Map<String, ?> components) {
     Object ref = part.get("$ref");
     if (ref != null) {

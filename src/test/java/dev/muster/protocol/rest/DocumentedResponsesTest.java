@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Validates real responses against the OpenAPI document. */
 @QuarkusTest
-class DocumentedResponsesTest extends WaitingRequests {
+class DocumentedResponsesTest extends LongPollTestBase {
   private static final String NS = "/api/v1/namespaces/{namespace}";
   private static final String SERVICE = NS + "/services/{service}";
   private static final String INSTANCE = SERVICE + "/instances/{id}";
@@ -73,7 +73,7 @@ class DocumentedResponsesTest extends WaitingRequests {
         "put",
         NS + "/configs/{item}",
         given()
-            .config(Http.AS_IS)
+            .config(Http.EXACT_CONTENT_TYPE)
             .contentType("application/yaml")
             .body("a: 1".getBytes(UTF_8))
             .put(ns + "/configs/a.yaml"));

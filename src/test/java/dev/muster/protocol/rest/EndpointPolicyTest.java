@@ -144,7 +144,7 @@ class EndpointPolicyTest {
             + (isBody || sample.isEmpty() ? "" : "?" + sample);
     var request =
         given()
-            .config(Http.AS_IS)
+            .config(Http.EXACT_CONTENT_TYPE)
             .urlEncodingEnabled(false)
             .redirects()
             .follow(false)

@@ -22,7 +22,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-class EventStreamsTest extends WaitingRequests {
+class EventStreamsTest extends LongPollTestBase {
   private static Socket open(String path, String... headers) throws IOException {
     Socket socket = Http.connect();
     StringBuilder request =
@@ -34,21 +34,21 @@ class EventStreamsTest extends WaitingRequests {
     return socket;
   }
 
-  private static String list(String namespace) {
+  private static String listPath(String namespace) {
     return "/api/v1/namespaces/" + namespace + "/configs";
   }
 
   @Test
   void changesAreStreamedInOrderWithTheirRevisions() throws IOException {
-    String namespace = Http.namespace();
-    try (Socket socket = open(list(namespace) + "?prefix=a")) {
+    String namespace = Http.createNamespace();
+    try (Socket socket = open(listPath(namespace) + "?prefix=a")) {
       String head = Http.readUntil(socket, "event: bookmark\n");
       assertTrue(head.startsWith("HTTP/1.1 200"), head);
       assertTrue(head.toLowerCase(Locale.ROOT).contains("content-type: text/event-stream"), head);
       long first = Http.put(namespace, "a/x", "one");
       Http.put(namespace, "b", "other");
       long second = Http.put(namespace, "a/y", "two");
-      given().delete(Http.item(namespace, "a/x")).then().statusCode(200);
+      given().delete(Http.itemPath(namespace, "a/x")).then().statusCode(200);
       String put = Http.readUntil(socket, "event: delete\n");
       assertTrue(put.contains("id: " + first + "\nevent: put\ndata: {\"name\":\"a/x\""), put);
       assertTrue(put.contains("id: " + second + "\nevent: put\ndata: {\"name\":\"a/y\""), put);
@@ -61,10 +61,10 @@ class EventStreamsTest extends WaitingRequests {
   /** A HEAD request must not open a stream, which would never release its slot. */
   @Test
   void headReturnsHeadersOfPlainResponse() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     try (Socket socket = Http.connect()) {
       String head = "HEAD %s HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n";
-      Http.write(socket, head.formatted(list(namespace)).repeat(2));
+      Http.write(socket, head.formatted(listPath(namespace)).repeat(2));
       for (int i = 0; i < 2; i++) {
         String response = Http.readUntil(socket, "\r\n\r\n");
         assertTrue(response.startsWith("HTTP/1.1 200"), response);
@@ -76,17 +76,17 @@ class EventStreamsTest extends WaitingRequests {
 
   @Test
   void resumesAfterLastEventId() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long first = Http.put(namespace, "x", "one");
     long second = Http.put(namespace, "x", "two");
     long third = Http.put(namespace, "y", "three");
-    try (Socket socket = open(list(namespace), "Last-Event-ID", "" + first)) {
+    try (Socket socket = open(listPath(namespace), "Last-Event-ID", "" + first)) {
       String read = Http.readUntil(socket, "\"name\":\"y\"");
       assertFalse(read.contains("id: " + first + "\n"), read);
       assertTrue(read.contains("id: " + second + "\n"), read);
       assertTrue(read.contains("id: " + third + "\n"), read);
     }
-    try (Socket socket = open(Http.item(namespace, "x") + "?from=" + second)) {
+    try (Socket socket = open(Http.itemPath(namespace, "x") + "?from=" + second)) {
       String read = Http.readUntil(socket, "event: bookmark\n");
       assertFalse(read.contains("event: put"), read);
     }
@@ -94,7 +94,7 @@ class EventStreamsTest extends WaitingRequests {
 
   @Test
   void resumedNodeStreamStartsIfOnlyChildrenChanged() throws IOException {
-    String node = Http.API + "/tree/" + Http.namespace();
+    String node = Http.API + "/tree/" + Http.createNamespace();
     long revision = putNode(node, "x");
     putNode(node + "/b", "x");
     try (Socket socket = open(node + "?from=" + revision)) {
@@ -108,10 +108,10 @@ class EventStreamsTest extends WaitingRequests {
 
   @Test
   void resumedItemStreamStartsIfOnlyChildrenChanged() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "x", "one");
     Http.put(namespace, "x/sub", "two");
-    try (Socket socket = open(Http.item(namespace, "x"), "Last-Event-ID", "" + revision)) {
+    try (Socket socket = open(Http.itemPath(namespace, "x"), "Last-Event-ID", "" + revision)) {
       Http.readUntil(socket, "event: bookmark\n");
       watchers.drain(true); // Draining ends only registered streams.
       Http.readUntil(socket, "\r\n0\r\n\r\n");
@@ -122,10 +122,10 @@ class EventStreamsTest extends WaitingRequests {
 
   @Test
   void resumedStreamStartsIfAllChangesAreFiltered() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "a", "one");
     Http.put(namespace, "b", "two");
-    try (Socket socket = open(list(namespace) + "?prefix=a&from=" + revision)) {
+    try (Socket socket = open(listPath(namespace) + "?prefix=a&from=" + revision)) {
       assertTrue(Http.readUntil(socket, ":\n\n").startsWith("HTTP/1.1 200"));
     }
   }
@@ -133,7 +133,7 @@ class EventStreamsTest extends WaitingRequests {
   private static long putNode(String path, String content) {
     return Long.parseLong(
         given()
-            .config(Http.AS_IS)
+            .config(Http.EXACT_CONTENT_TYPE)
             .body(content)
             .put(path)
             .then()
@@ -144,8 +144,8 @@ class EventStreamsTest extends WaitingRequests {
 
   @Test
   void changesOfOneRevisionShareOneId() throws IOException {
-    String namespace = Http.namespace();
-    try (Socket socket = open(list(namespace))) {
+    String namespace = Http.createNamespace();
+    try (Socket socket = open(listPath(namespace))) {
       Http.readUntil(socket, "event: bookmark\n");
       var text = Change.attributes(Map.of("content-type", "text/plain"));
       store
@@ -165,22 +165,22 @@ class EventStreamsTest extends WaitingRequests {
 
   @Test
   void compactedRevisionReturns410() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long first = Http.put(namespace, "x", "one");
     Http.put(namespace, "x", "two");
     store.restoreFromSnapshot(); // A snapshot has no change history.
     given()
         .accept("text/event-stream")
         .header("Last-Event-ID", first)
-        .get(list(namespace))
+        .get(listPath(namespace))
         .then()
         .statusCode(410)
         .contentType("application/problem+json")
         .body("code", equalTo("revision-gone"));
-    given().accept("text/event-stream").get(list("nowhere")).then().statusCode(404);
+    given().accept("text/event-stream").get(listPath("nowhere")).then().statusCode(404);
     given()
         .accept("text/event-stream")
-        .get(list(namespace) + "?from=-1")
+        .get(listPath(namespace) + "?from=-1")
         .then()
         .statusCode(400)
         .body("code", equalTo("invalid-parameter"));
@@ -188,8 +188,8 @@ class EventStreamsTest extends WaitingRequests {
 
   @Test
   void slowReaderMissesNoEvents() throws Exception {
-    String namespace = Http.namespace();
-    try (Socket socket = open(list(namespace))) {
+    String namespace = Http.createNamespace();
+    try (Socket socket = open(listPath(namespace))) {
       Http.readUntil(socket, "event: bookmark\n");
       var text = Change.attributes(Map.of("content-type", "text/" + "x".repeat(4_000)));
       for (int i = 0; i < 2_000; i++) {

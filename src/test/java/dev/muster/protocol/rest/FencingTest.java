@@ -40,67 +40,75 @@ class FencingTest {
     return Arguments.of(name, write);
   }
 
-  private static String at(String namespace, String rest) {
+  private static String namespacePath(String namespace, String rest) {
     return Http.API + "/namespaces/" + namespace + rest;
   }
 
   static Stream<Arguments> writes() {
     return Stream.of(
-        write("put", (r, n) -> r.body("a=3").put(at(n, "/configs/app.properties"))),
-        write("delete", (r, n) -> r.delete(at(n, "/configs/app.properties"))),
+        write("put", (r, n) -> r.body("a=3").put(namespacePath(n, "/configs/app.properties"))),
+        write("delete", (r, n) -> r.delete(namespacePath(n, "/configs/app.properties"))),
         write(
             "patch",
             (r, n) ->
                 r.contentType("application/merge-patch+json")
                     .body("{\"a\":3}")
-                    .patch(at(n, "/configs/app.json"))),
-        write("property", (r, n) -> r.body("3").put(at(n, "/properties/app.properties?key=a"))),
-        write("remove property", (r, n) -> r.delete(at(n, "/properties/app.properties?key=a"))),
+                    .patch(namespacePath(n, "/configs/app.json"))),
+        write(
+            "property",
+            (r, n) -> r.body("3").put(namespacePath(n, "/properties/app.properties?key=a"))),
+        write(
+            "remove property",
+            (r, n) -> r.delete(namespacePath(n, "/properties/app.properties?key=a"))),
         write(
             "metadata",
             (r, n) ->
                 r.contentType("application/json")
                     .body("{\"owner\":\"me\"}")
-                    .put(at(n, "/metadata/app.properties"))),
-        write("rollback", (r, n) -> r.post(at(n, "/history/app.properties?rollback=1"))),
+                    .put(namespacePath(n, "/metadata/app.properties"))),
+        write("rollback", (r, n) -> r.post(namespacePath(n, "/history/app.properties?rollback=1"))),
         write(
             "schema",
             (r, n) ->
                 r.contentType("application/json")
                     .body("{\"type\":\"object\"}")
-                    .put(at(n, "/schemas/app.json"))),
+                    .put(namespacePath(n, "/schemas/app.json"))),
         write(
             "service",
             (r, n) ->
                 r.contentType("application/json")
                     .body("{\"owner\":\"me\"}")
-                    .put(at(n, "/services/cart"))),
+                    .put(namespacePath(n, "/services/cart"))),
         write(
             "weights",
             (r, n) ->
                 r.contentType("application/json")
                     .body("{\"weights\":[{\"where\":\"zone=a\",\"weight\":5}]}")
-                    .put(at(n, "/services/cart/weights"))),
+                    .put(namespacePath(n, "/services/cart/weights"))),
         write(
             "add to a counter",
             (r, n) ->
-                r.contentType("application/json").body("{\"add\":1}").post(at(n, "/counters/c"))),
+                r.contentType("application/json")
+                    .body("{\"add\":1}")
+                    .post(namespacePath(n, "/counters/c"))),
         write(
             "set a counter",
             (r, n) ->
-                r.contentType("application/json").body("{\"value\":7}").put(at(n, "/counters/c"))),
-        write("enqueue", (r, n) -> r.body("x").post(at(n, "/queues/q/items"))),
-        write("raise a barrier", (r, n) -> r.put(at(n, "/barriers/b"))));
+                r.contentType("application/json")
+                    .body("{\"value\":7}")
+                    .put(namespacePath(n, "/counters/c"))),
+        write("enqueue", (r, n) -> r.body("x").post(namespacePath(n, "/queues/q/items"))),
+        write("raise a barrier", (r, n) -> r.put(namespacePath(n, "/barriers/b"))));
   }
 
   private void prepare() {
     Http.put(requests.namespace, "app.properties", "a=1");
     Http.put(requests.namespace, "app.properties", "a=2");
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/json")
         .body("{\"a\":1}")
-        .put(Http.item(requests.namespace, "app.json"))
+        .put(Http.itemPath(requests.namespace, "app.json"))
         .then()
         .statusCode(201);
   }
@@ -126,7 +134,10 @@ class FencingTest {
   }
 
   private static RequestSpecification fenced(String fence) {
-    return given().config(Http.AS_IS).contentType("text/plain").header("Muster-Fence", fence);
+    return given()
+        .config(Http.EXACT_CONTENT_TYPE)
+        .contentType("text/plain")
+        .header("Muster-Fence", fence);
   }
 
   @Test
@@ -135,7 +146,9 @@ class FencingTest {
     long stale = requests.acquire("orders", one);
     one.request().delete(requests.claim("orders", one)).then().statusCode(200);
     problem(
-        fenced("orders=" + stale).body("a=2").put(Http.item(requests.namespace, "app.properties")),
+        fenced("orders=" + stale)
+            .body("a=2")
+            .put(Http.itemPath(requests.namespace, "app.properties")),
         412,
         "stale-token");
   }
@@ -158,7 +171,7 @@ class FencingTest {
     long token = requests.acquire("orders", one);
     long term =
         one.request().put(requests.candidate("e", one)).then().extract().jsonPath().getLong("term");
-    String item = Http.item(requests.namespace, "app");
+    String item = Http.itemPath(requests.namespace, "app");
     String both = "orders=" + token + ", elections/e=" + term;
     fenced(both).body("1").put(item).then().statusCode(201);
     one.request().delete(requests.candidate("e", one)).then().statusCode(200);
@@ -190,13 +203,15 @@ class FencingTest {
       })
   void rejectsMalformedFence(String fence) {
     problem(
-        fenced(fence).body("1").put(Http.item(requests.namespace, "app")), 400, "invalid-fence");
+        fenced(fence).body("1").put(Http.itemPath(requests.namespace, "app")),
+        400,
+        "invalid-fence");
   }
 
   @Test
   void rejectsFenceOnUnsupportedEndpoint() {
     RequestSpecification read = fenced("orders=1");
-    problem(read.get(Http.item(requests.namespace, "app")), 400, "fence-not-supported");
+    problem(read.get(Http.itemPath(requests.namespace, "app")), 400, "fence-not-supported");
     problem(fenced("orders=1").delete(requests.base), 400, "fence-not-supported");
     problem(fenced("orders=1").get(Http.API + "/namespaces"), 400, "fence-not-supported");
   }
@@ -204,7 +219,7 @@ class FencingTest {
   @Test
   void tokenOfUnknownLockIsStale() {
     problem(
-        fenced("nothing=1").body("1").put(Http.item(requests.namespace, "app")),
+        fenced("nothing=1").body("1").put(Http.itemPath(requests.namespace, "app")),
         412,
         "stale-token");
   }

@@ -19,7 +19,7 @@ class FrameworkProblemsTest {
   @CsvSource({"GET *", "OPTIONS *", "CONNECT a:1", "CONNECT /a"})
   void rejectsNonPathTargets(String line) throws IOException {
     UnreadableRequestsTest.assertProblem(
-        Http.raw(line + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"),
+        Http.sendRaw(line + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"),
         400,
         "invalid-target");
   }
@@ -27,14 +27,16 @@ class FrameworkProblemsTest {
   @Test
   void requiresHostHeader() throws IOException {
     UnreadableRequestsTest.assertProblem(
-        Http.raw("GET /api/v1/ping HTTP/1.1\r\nConnection: close\r\n\r\n"), 400, "invalid-header");
+        Http.sendRaw("GET /api/v1/ping HTTP/1.1\r\nConnection: close\r\n\r\n"),
+        400,
+        "invalid-header");
   }
 
   @ParameterizedTest
   @CsvSource({"zz", "-1", "fffffffffffffffff", "''"})
   void rejectsMalformedChunkSize(String size) throws IOException {
     UnreadableRequestsTest.assertProblem(
-        Http.raw(POST + "Transfer-Encoding: chunked\r\n\r\n" + size + "\r\n{}\r\n0\r\n\r\n"),
+        Http.sendRaw(POST + "Transfer-Encoding: chunked\r\n\r\n" + size + "\r\n{}\r\n0\r\n\r\n"),
         400,
         "malformed-body");
   }
@@ -61,7 +63,8 @@ class FrameworkProblemsTest {
   })
   void rejectsRequestsOutsideTheApi(String line, int status, String code) throws IOException {
     UnreadableRequestsTest.assertProblem(
-        Http.raw(line + " HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"),
+        Http.sendRaw(
+            line + " HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"),
         status,
         code);
   }
@@ -69,7 +72,7 @@ class FrameworkProblemsTest {
   @Test
   void rejectsBodyOverFrameworkLimit() throws IOException {
     String response =
-        Http.raw("POST /q/health HTTP/1.1\r\nHost: x\r\nContent-Length: 9999999\r\n\r\n");
+        Http.sendRaw("POST /q/health HTTP/1.1\r\nHost: x\r\nContent-Length: 9999999\r\n\r\n");
     UnreadableRequestsTest.assertProblem(response, 413, "body-too-large");
   }
 }

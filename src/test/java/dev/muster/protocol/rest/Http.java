@@ -33,7 +33,7 @@ public final class Http {
   private static final AtomicInteger NAMES = new AtomicInteger();
 
   /** Sends content types unchanged. By default, REST Assured appends a charset. */
-  public static final RestAssuredConfig AS_IS =
+  public static final RestAssuredConfig EXACT_CONTENT_TYPE =
       RestAssuredConfig.config()
           .encoderConfig(
               EncoderConfig.encoderConfig()
@@ -43,23 +43,23 @@ public final class Http {
   private Http() {}
 
   /** Creates a namespace with a unique name. */
-  public static String namespace() {
+  public static String createNamespace() {
     String name = "test-" + NAMES.incrementAndGet();
     RestAssured.given().put(API + "/namespaces/" + name).then().statusCode(201);
     return name;
   }
 
-  public static String item(String namespace, String item) {
+  public static String itemPath(String namespace, String item) {
     return API + "/namespaces/" + namespace + "/configs/" + item;
   }
 
   public static long put(String namespace, String item, String content) {
     return Long.parseLong(
         RestAssured.given()
-            .config(AS_IS)
+            .config(EXACT_CONTENT_TYPE)
             .contentType("text/plain")
             .body(content.getBytes(StandardCharsets.UTF_8))
-            .put(item(namespace, item))
+            .put(itemPath(namespace, item))
             .then()
             .extract()
             .header("ETag")
@@ -67,7 +67,7 @@ public final class Http {
   }
 
   /** Sends a GET asynchronously. */
-  public static CompletableFuture<HttpResponse<String>> getLater(String path, String... headers) {
+  public static CompletableFuture<HttpResponse<String>> getAsync(String path, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + RestAssured.port + path))
             .timeout(Duration.ofSeconds(60));
@@ -78,13 +78,13 @@ public final class Http {
   }
 
   /** Sends a POST asynchronously. */
-  public static CompletableFuture<HttpResponse<String>> postLater(
+  public static CompletableFuture<HttpResponse<String>> postAsync(
       String path, String body, String... headers) {
-    return later("POST", path, body, headers);
+    return sendAsync("POST", path, body, headers);
   }
 
   /** Sends a request with a body asynchronously. */
-  public static CompletableFuture<HttpResponse<String>> later(
+  public static CompletableFuture<HttpResponse<String>> sendAsync(
       String method, String path, String body, String... headers) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + RestAssured.port + path))
@@ -96,8 +96,8 @@ public final class Http {
   }
 
   /** Sends a PUT without a body asynchronously. */
-  public static CompletableFuture<HttpResponse<String>> putLater(String path, String... headers) {
-    return later("PUT", path, "", headers);
+  public static CompletableFuture<HttpResponse<String>> putAsync(String path, String... headers) {
+    return sendAsync("PUT", path, "", headers);
   }
 
   public static Socket connect() throws IOException {
@@ -107,14 +107,14 @@ public final class Http {
   }
 
   /** Sends raw bytes and reads until the server closes the connection. */
-  public static String raw(String request) throws IOException {
+  public static String sendRaw(String request) throws IOException {
     try (Socket socket = connect()) {
-      return raw(socket, request);
+      return sendRaw(socket, request);
     }
   }
 
-  /** Like {@link #raw(String)}. The server may reject the request before all of it is sent. */
-  public static String raw(Socket socket, String request) throws IOException {
+  /** Like {@link #sendRaw(String)}. The server may reject the request before all of it is sent. */
+  public static String sendRaw(Socket socket, String request) throws IOException {
     ByteArrayOutputStream read = new ByteArrayOutputStream();
     try {
       write(socket, request);

@@ -25,10 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
-class LongPollsTest extends WaitingRequests {
+class LongPollsTest extends LongPollTestBase {
   private static CompletableFuture<HttpResponse<String>> poll(
       String path, long revision, int seconds) {
-    return Http.getLater(
+    return Http.getAsync(
         path, "If-None-Match", "\"" + revision + "\"", "Prefer", "wait=" + seconds);
   }
 
@@ -39,13 +39,13 @@ class LongPollsTest extends WaitingRequests {
 
   @Test
   void wakesOnlyWhenItsItemChanges() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "x", "one");
     List<CompletableFuture<HttpResponse<String>>> polls = new ArrayList<>();
     for (int i = 0; i < 50; i++) {
-      polls.add(poll(Http.item(namespace, "x"), revision, 50));
+      polls.add(poll(Http.itemPath(namespace, "x"), revision, 50));
     }
-    awaitParked(50);
+    awaitWaitingCalls(50);
     Http.put(namespace, "y", "other");
     assertEquals(revision, Http.put(namespace, "x", "one"));
     assertEquals(50, watchers.count());
@@ -61,9 +61,9 @@ class LongPollsTest extends WaitingRequests {
 
   @Test
   void timesOutWith304() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "x", "one");
-    HttpResponse<String> response = await(poll(Http.item(namespace, "x"), revision, 1));
+    HttpResponse<String> response = await(poll(Http.itemPath(namespace, "x"), revision, 1));
     assertEquals(304, response.statusCode());
     assertEquals("\"" + revision + "\"", response.headers().firstValue("ETag").orElseThrow());
     assertEquals("wait=1", response.headers().firstValue("Preference-Applied").orElseThrow());
@@ -72,38 +72,38 @@ class LongPollsTest extends WaitingRequests {
 
   @Test
   void returnsMissedChangeImmediately() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "x", "one");
     Http.put(namespace, "x", "two");
-    assertEquals("two", await(poll(Http.item(namespace, "x"), revision, 50)).body());
+    assertEquals("two", await(poll(Http.itemPath(namespace, "x"), revision, 50)).body());
   }
 
   @Test
   void wakesOnDeletionAndCreation() throws Exception {
-    String namespace = Http.namespace();
-    String path = Http.item(namespace, "a/x");
+    String namespace = Http.createNamespace();
+    String path = Http.itemPath(namespace, "a/x");
     long revision = Http.put(namespace, "a/x", "one");
     CompletableFuture<HttpResponse<String>> poll = poll(path, revision, 50);
-    awaitParked(1);
+    awaitWaitingCalls(1);
     given().delete(path).then().statusCode(200);
     HttpResponse<String> gone = await(poll);
     assertEquals(404, gone.statusCode());
     assertEquals("\"0\"", gone.headers().firstValue("ETag").orElseThrow());
     CompletableFuture<HttpResponse<String>> again = poll(path, 0, 50);
-    awaitParked(1);
+    awaitWaitingCalls(1);
     Http.put(namespace, "a/x", "two");
     assertEquals("two", await(again).body());
   }
 
   @Test
   void pollsCollection() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String list = "/api/v1/namespaces/" + namespace + "/configs?prefix=a/";
     Http.put(namespace, "a/x", "one");
     String etag = given().get(list).header("ETag");
     CompletableFuture<HttpResponse<String>> poll =
-        Http.getLater(list, "If-None-Match", etag, "Prefer", "wait=50");
-    awaitParked(1);
+        Http.getAsync(list, "If-None-Match", etag, "Prefer", "wait=50");
+    awaitWaitingCalls(1);
     Http.put(namespace, "b", "one");
     Http.put(namespace, "a/y", "one");
     assertTrue(await(poll).body().contains("\"a/y\""));
@@ -111,11 +111,11 @@ class LongPollsTest extends WaitingRequests {
 
   @Test
   void namespaceDeletionEndsPoll() throws Exception {
-    String namespace = Http.namespace();
-    CompletableFuture<HttpResponse<String>> poll = poll(Http.item(namespace, "x"), 0, 50);
-    awaitParked(1);
-    CompletableFuture<HttpResponse<String>> deep = poll(Http.item(namespace, "a/b/c"), 0, 50);
-    awaitParked(2);
+    String namespace = Http.createNamespace();
+    CompletableFuture<HttpResponse<String>> poll = poll(Http.itemPath(namespace, "x"), 0, 50);
+    awaitWaitingCalls(1);
+    CompletableFuture<HttpResponse<String>> deep = poll(Http.itemPath(namespace, "a/b/c"), 0, 50);
+    awaitWaitingCalls(2);
     Http.put(namespace, "a/other", "other");
     given().delete("/api/v1/namespaces/" + namespace + "?force=true").then().statusCode(200);
     for (CompletableFuture<HttpResponse<String>> each : List.of(poll, deep)) {
@@ -128,18 +128,19 @@ class LongPollsTest extends WaitingRequests {
 
   @Test
   void shutdownCompletesWaitingRequests() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "x", "one");
-    CompletableFuture<HttpResponse<String>> poll = poll(Http.item(namespace, "x"), revision, 50);
+    CompletableFuture<HttpResponse<String>> poll =
+        poll(Http.itemPath(namespace, "x"), revision, 50);
     CompletableFuture<HttpResponse<String>> read =
-        Http.getLater(Http.item(namespace, "x"), "Muster-Min-Revision", "" + Long.MAX_VALUE);
+        Http.getAsync(Http.itemPath(namespace, "x"), "Muster-Min-Revision", "" + Long.MAX_VALUE);
     // After a long pause of the machine, the read may already have timed out.
     Http.await("both requests are waiting", () -> watchers.count() == (read.isDone() ? 1 : 2));
     try {
       watchers.drain(true);
       assertEquals(304, await(poll).statusCode());
       assertEquals(503, await(read).statusCode());
-      assertEquals(304, await(poll(Http.item(namespace, "x"), revision, 50)).statusCode());
+      assertEquals(304, await(poll(Http.itemPath(namespace, "x"), revision, 50)).statusCode());
     } finally {
       watchers.drain(false);
     }
@@ -148,16 +149,16 @@ class LongPollsTest extends WaitingRequests {
   @Test
   void futureEtagReturns503() throws Exception {
     HttpResponse<String> response =
-        await(poll(Http.item(Http.namespace(), "x"), Long.MAX_VALUE, 50));
+        await(poll(Http.itemPath(Http.createNamespace(), "x"), Long.MAX_VALUE, 50));
     assertEquals(503, response.statusCode());
     assertTrue(response.body().contains("\"code\":\"revision-not-reached\""), response.body());
   }
 
   @Test
   void jsonEndsWithNewline() throws Exception {
-    String list = "/api/v1/namespaces/" + Http.namespace() + "/configs";
+    String list = "/api/v1/namespaces/" + Http.createNamespace() + "/configs";
     for (String path : new String[] {list, list, "/api/v1/cluster", "/api/v1/none", list + "/x"}) {
-      HttpResponse<String> response = await(Http.getLater(path));
+      HttpResponse<String> response = await(Http.getAsync(path));
       assertTrue(response.body().endsWith("}\n"), response.body());
       assertEquals(
           response.body().length(),
@@ -167,19 +168,19 @@ class LongPollsTest extends WaitingRequests {
 
   @Test
   void disconnectReleasesPoll() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "x", "one");
     try (Socket socket = Http.connect()) {
       Http.write(
           socket,
           "GET "
-              + Http.item(namespace, "x")
+              + Http.itemPath(namespace, "x")
               + " HTTP/1.1\r\nHost: x\r\nPrefer: wait=60\r\nIf-None-Match: \""
               + revision
               + "\"\r\n\r\n");
-      awaitParked(1);
+      awaitWaitingCalls(1);
     }
-    awaitParked(0);
+    awaitWaitingCalls(0);
   }
 
   @Test
@@ -188,7 +189,7 @@ class LongPollsTest extends WaitingRequests {
   }
 
   private void catchUpWhileReadAndPollWait() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "x", "old");
     store.holdBack();
     Reply.Done done =
@@ -202,9 +203,9 @@ class LongPollsTest extends WaitingRequests {
                             Bytes.utf8("new"),
                             Change.attributes(Map.of("content-type", "text/plain"))))));
     CompletableFuture<HttpResponse<String>> read =
-        Http.getLater(Http.item(namespace, "x"), "Muster-Min-Revision", "" + done.revision());
+        Http.getAsync(Http.itemPath(namespace, "x"), "Muster-Min-Revision", "" + done.revision());
     CompletableFuture<HttpResponse<String>> poll =
-        poll(Http.item(namespace, "x"), done.revision(), 2);
+        poll(Http.itemPath(namespace, "x"), done.revision(), 2);
     Http.await(
         "both requests are waiting", () -> watchers.count() == 2 || read.isDone() || poll.isDone());
     assertFalse(read.isDone());

@@ -45,14 +45,14 @@ class UnavailableTest {
   @ParameterizedTest
   @CsvSource({"NOT_DONE, not-done", "UNKNOWN, unknown"})
   void failedWriteReportsOutcome(Outcome outcome, String text) {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     store.stall();
     CompletableFuture<HttpResponse<String>> write =
         HttpClient.newHttpClient()
             .sendAsync(
                 HttpRequest.newBuilder(
                         URI.create(
-                            "http://127.0.0.1:" + RestAssured.port + Http.item(namespace, "x")))
+                            "http://127.0.0.1:" + RestAssured.port + Http.itemPath(namespace, "x")))
                     .PUT(HttpRequest.BodyPublishers.ofString("x"))
                     .build(),
                 HttpResponse.BodyHandlers.ofString());
@@ -65,10 +65,10 @@ class UnavailableTest {
 
   @Test
   void failedReadHasNoOutcome() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     store.stall();
     CompletableFuture<HttpResponse<String>> read =
-        Http.getLater(Http.API + "/namespaces/" + namespace + "?consistency=linearizable");
+        Http.getAsync(Http.API + "/namespaces/" + namespace + "?consistency=linearizable");
     HttpResponse<String> response = failStalled(read, Outcome.UNKNOWN);
     assertEquals(503, response.statusCode());
     assertEquals("1", response.headers().firstValue("Retry-After").orElseThrow());
@@ -78,7 +78,7 @@ class UnavailableTest {
 
   @Test
   void withoutQuorumLocalReadsWorkButReadinessFails() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.await("the node is ready", () -> given().get("/q/health/ready").statusCode() == 200);
     given()
         .get("/q/health/ready")

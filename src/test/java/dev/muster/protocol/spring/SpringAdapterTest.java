@@ -28,7 +28,7 @@ class SpringAdapterTest {
 
   @BeforeEach
   void createNamespace() {
-    namespace = Http.namespace();
+    namespace = Http.createNamespace();
   }
 
   @Test
@@ -76,10 +76,10 @@ class SpringAdapterTest {
   void readsPropertiesAsUtf8IfTheirTypeSaysSo() {
     for (var type : Map.of("text/plain", "Ã¼", "text/plain; charset=utf-8", "ü").entrySet()) {
       given()
-          .config(Http.AS_IS)
+          .config(Http.EXACT_CONTENT_TYPE)
           .contentType(type.getKey())
           .body("a=ü".getBytes(StandardCharsets.UTF_8))
-          .put(Http.item(namespace, "cart.properties"));
+          .put(Http.itemPath(namespace, "cart.properties"));
       assertEquals("a: " + type.getValue(), get("cart-default.properties").asString());
     }
   }
@@ -94,7 +94,7 @@ class SpringAdapterTest {
         <properties><entry key="a">2</entry></properties>
         """);
     put("application.xml", "<other/>");
-    given().body("a: 3").put(Http.item(namespace, "cart+eu.yml") + "?labels=for.zone=eu");
+    given().body("a: 3").put(Http.itemPath(namespace, "cart+eu.yml") + "?labels=for.zone=eu");
     assertEquals("a: 2", get("cart-default.properties").asString());
     assertEquals(
         "a: 3",
@@ -105,7 +105,7 @@ class SpringAdapterTest {
   void withoutAKeyLeavesCipherValuesToTheClientAndWarns() {
     given()
         .body("a: '{cipher}00'")
-        .put(Http.item(namespace, "cart.yml"))
+        .put(Http.itemPath(namespace, "cart.yml"))
         .then()
         .body("warnings[0]", containsString("muster.spring.encrypt"));
     assertEquals("a: {cipher}00", get("cart-default.properties").asString());
@@ -131,10 +131,10 @@ class SpringAdapterTest {
           """)
   void aLayerThatCannotBeLoadedIsAnError(String content, String cause) {
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType(Content.TYPE_OPAQUE)
         .body(content.getBytes(StandardCharsets.UTF_8))
-        .put(Http.item(namespace, "cart.yml"));
+        .put(Http.itemPath(namespace, "cart.yml"));
     get("cart/default").then().statusCode(422).body("message", containsString(cause));
   }
 
@@ -152,7 +152,7 @@ class SpringAdapterTest {
   }
 
   @Test
-  void cachedResponsesFollowChangesAndTheMediaType() {
+  void cachedResponsesReflectChangesAndTheMediaType() {
     for (int value = 1; value <= 2; value++) {
       long revision = put("cart.yml", "a: " + value);
       get("cart/default")
@@ -188,10 +188,10 @@ class SpringAdapterTest {
   void servesBinaryFilesUnchanged() {
     byte[] bytes = {(byte) 0xFF, 0, '$', '{', 'a', ':', '}'};
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/octet-stream")
         .body(bytes)
-        .put(Http.item(namespace, "trust.jks"))
+        .put(Http.itemPath(namespace, "trust.jks"))
         .then()
         .statusCode(201);
     assertArrayEquals(bytes, get("cart/default/main/trust.jks").asByteArray());

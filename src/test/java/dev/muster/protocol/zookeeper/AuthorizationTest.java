@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AuthorizationTest {
   private static final AuditedOperation OPERATION =
       new AuditedOperation("test", "access", "jane", "", "", Map.of());
-  private static final Precondition ANY = new Precondition.None();
+  private static final Precondition NO_PRECONDITION = new Precondition.None();
   private static final String SHOP = "/config/shop/web.yaml";
   private static final String BANK = "/config/bank/web.yaml";
 
@@ -87,7 +87,7 @@ class AuthorizationTest {
 
   private void putRole(String name, List<Principal> holders, Grant... grants) throws Exception {
     roles
-        .put(new Role(name, "", Arrays.asList(grants), holders), ANY, OPERATION)
+        .put(new Role(name, "", Arrays.asList(grants), holders), NO_PRECONDITION, OPERATION)
         .get(60, TimeUnit.SECONDS);
   }
 

@@ -105,7 +105,7 @@ class CuratorDiscoveryTest {
         CuratorFrameworkFactory.builder()
             .connectString("127.0.0.1:" + server.port())
             .retryPolicy(new RetryOneTime(100))
-            .connectionStateListenerManagerFactory(client -> new CountedListeners(notified))
+            .connectionStateListenerManagerFactory(client -> new LatchedListeners(notified))
             .build();
     started.start();
     assertTrue(notified.await(20, TimeUnit.SECONDS), "connected");
@@ -113,10 +113,10 @@ class CuratorDiscoveryTest {
   }
 
   /** Counts down once all listeners have been called. */
-  private record CountedListeners(
+  private record LatchedListeners(
       StandardListenerManager<ConnectionStateListener> listeners, CountDownLatch called)
       implements UnaryListenerManager<ConnectionStateListener> {
-    CountedListeners(CountDownLatch called) {
+    LatchedListeners(CountDownLatch called) {
       this(StandardListenerManager.standard(), called);
     }
 
@@ -198,7 +198,8 @@ class CuratorDiscoveryTest {
     assertEquals(8080, storedInstance().port());
     assertEquals(8443, storedInstance().port("https"));
     assertEquals(Map.of("owner", "pay \"team\"", "cores", "4"), storedInstance().metadata());
-    assertTrue(StoredInstance.asListed(instanceNode().data()).utf8().endsWith("\"}}"));
+    assertTrue(
+        StoredInstance.withoutChecksAndPayload(instanceNode().data()).utf8().endsWith("\"}}"));
     assertEquals(instance, curatorDiscovery.queryForInstance("payment", "p1"));
     assertEquals(
         instance.getPayload(), curatorDiscovery.queryForInstance("payment", "p1").getPayload());

@@ -183,7 +183,7 @@ class DifferentialTest {
   }
 
   /** Runs the scenario with ZooKeeper's own client against each server. */
-  private static void assertBoth(Object expected, Scenario scenario) throws Exception {
+  private static void assertOnBothServers(Object expected, Scenario scenario) throws Exception {
     for (ProtocolServer server : List.of(zookeeper, underTest)) {
       ZooKeeper client = connect(server);
       try {
@@ -210,7 +210,7 @@ class DifferentialTest {
 
   @Test
   void acceptsAnAuthAclWithANullId() throws Exception {
-    assertBoth(
+    assertOnBothServers(
         "digest",
         client -> {
           client.addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
@@ -222,7 +222,7 @@ class DifferentialTest {
 
   @Test
   void acceptsTheLongestTtl() throws Exception {
-    assertBoth(
+    assertOnBothServers(
         List.of("ttl"),
         client -> {
           String parent = createParent(client);
@@ -239,7 +239,7 @@ class DifferentialTest {
 
   @Test
   void acceptsAMultiThatFillsTheRequest() throws Exception {
-    assertBoth(
+    assertOnBothServers(
         17_000,
         client -> {
           client.create("/m", null, TestAcls.OPEN, CreateMode.PERSISTENT);
@@ -254,7 +254,7 @@ class DifferentialTest {
 
   @Test
   void multiChecksTheAclOfARecreatedNode() throws Exception {
-    assertBoth(
+    assertOnBothServers(
         Code.NOAUTH,
         client -> {
           String path = createParent(client);
@@ -267,7 +267,7 @@ class DifferentialTest {
 
   @Test
   void standaloneConfigIsEmptyAndReadOnly() throws Exception {
-    assertBoth(
+    assertOnBothServers(
         List.of(0, Ids.READ_ACL_UNSAFE),
         client ->
             List.of(

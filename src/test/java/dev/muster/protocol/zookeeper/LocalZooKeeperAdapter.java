@@ -77,14 +77,14 @@ final class LocalZooKeeperAdapter implements ProtocolServer {
   /**
    * Starts a server without SASL.
    *
-   * @param trusted whether anonymous clients have every permission
+   * @param authenticationOff whether anonymous clients have every permission
    */
-  LocalZooKeeperAdapter(ZooKeeperSettings settings, boolean trusted) throws Exception {
-    this(settings, trusted, null);
+  LocalZooKeeperAdapter(ZooKeeperSettings settings, boolean authenticationOff) throws Exception {
+    this(settings, authenticationOff, null);
   }
 
   LocalZooKeeperAdapter(
-      ZooKeeperSettings settings, boolean trusted, @Nullable SaslAuthenticator sasl)
+      ZooKeeperSettings settings, boolean authenticationOff, @Nullable SaslAuthenticator sasl)
       throws Exception {
     var authorizer = new Authorizer();
     var rateLimits =
@@ -95,7 +95,7 @@ final class LocalZooKeeperAdapter implements ProtocolServer {
             new Policy(store, authorizer, rateLimits, auditLog),
             new AuthenticationService(store, tokens, signIns, new RoleBindings(), authorizer),
             tokens,
-            trusted,
+            authenticationOff,
             settings.superUser());
     znodes =
         new ZnodeService(

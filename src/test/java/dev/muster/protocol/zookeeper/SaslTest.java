@@ -73,7 +73,7 @@ class SaslTest {
     realm = new SaslRealm(kdc);
     SERVERS.put(
         "digest ZooKeeper", RealZooKeeper.start(digest, realm.jvmOptions(), "superUser=admin"));
-    SERVERS.put("digest Muster", muster(true, "super-users=admin"));
+    SERVERS.put("digest Muster", startMuster(true, "super-users=admin"));
     SERVERS.put(
         "kerberos ZooKeeper",
         RealZooKeeper.start(
@@ -87,7 +87,7 @@ class SaslTest {
             "kerberos.removeRealmFromPrincipal=true"));
     SERVERS.put(
         "kerberos Muster",
-        muster(
+        startMuster(
             true,
             "super-users=admin",
             "login-context=KerberosServer",
@@ -97,14 +97,14 @@ class SaslTest {
             "remove-realm=true"));
   }
 
-  private static LocalZooKeeperAdapter muster(boolean trusted, String... settings)
+  private static LocalZooKeeperAdapter startMuster(boolean authenticationOff, String... settings)
       throws Exception {
     String[] all =
         Stream.concat(Stream.of("jaas-file=" + realm.jaasFile), Stream.of(settings))
             .toArray(String[]::new);
     return new LocalZooKeeperAdapter(
         new ZooKeeperSettingsBuilder().build(),
-        trusted,
+        authenticationOff,
         SaslAuthenticator.load(SaslConfigs.of(all)));
   }
 
@@ -270,7 +270,7 @@ class SaslTest {
   void rolesApplyEvenToSuperUsersAndDenialsAreAudited() throws Exception {
     String id = "broker/localhost@EXAMPLE.TEST";
     try (LocalZooKeeperAdapter server =
-        muster(false, "login-context=KerberosServer", "super-users=" + id)) {
+        startMuster(false, "login-context=KerberosServer", "super-users=" + id)) {
       ZooKeeper kafka = connect(server, "kerberos-kafka", SaslRealm.SERVICE);
       assertThrows(NoAuthException.class, () -> createPrivate(kafka, "/kafka"));
       assertTrue(server.hasAuditedDenial(Map.of("kind", "sasl", "who", "sasl:" + id)));

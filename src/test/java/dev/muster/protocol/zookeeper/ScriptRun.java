@@ -30,7 +30,7 @@ final class ScriptRun implements Closeable {
   /**
    * Creates the root and a private parent, so that other runs cannot affect the root's siblings.
    */
-  private static final ClientStep ROOT =
+  private static final ClientStep CREATE_ROOT =
       new ClientStep.Requests(
           0,
           List.of(
@@ -53,7 +53,7 @@ final class ScriptRun implements Closeable {
   /** Returns the transcript of each step, followed by that of closing each client's session. */
   static List<String> execute(List<ClientStep> steps, ProtocolServer server, String root) {
     try (ScriptRun run = new ScriptRun(server.address(), root)) {
-      run.perform(ROOT, "root");
+      run.perform(CREATE_ROOT, "root");
       List<String> transcript = new ArrayList<>();
       for (ClientStep step : steps) transcript.add(run.perform(step, "#" + transcript.size()));
       for (int client : List.copyOf(run.clients.keySet()))

@@ -48,7 +48,7 @@ final class StepGenerator {
   private static final List<String> SYSTEM_PATHS = List.of("/zookeeper/none");
 
   /** Writes to the root and to ZooKeeper's built-in nodes, which must fail. */
-  private static final List<RawRequest> FORBIDDEN =
+  private static final List<RawRequest> FORBIDDEN_WRITES =
       List.of(
           RawRequest.delete("//", -1),
           RawRequest.delete("", -1),
@@ -64,10 +64,10 @@ final class StepGenerator {
    * Requests after which the server disconnects, so each is sent alone. A check is valid only in a
    * multi.
    */
-  private static final List<RawRequest> UNKNOWN =
+  private static final List<RawRequest> DISCONNECTING_REQUESTS =
       List.of(RawRequest.unknown(77), RawRequest.unknown(0), RawRequest.check("/a", -1));
 
-  private static final List<byte[]> LIMITS =
+  private static final List<byte[]> QUOTA_LIMITS =
       Stream.of(
               "count=3,bytes=-1",
               "count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=4",
@@ -115,12 +115,12 @@ final class StepGenerator {
         List.of(
             () -> RawRequest.exists(path(), watch()),
             () -> RawRequest.getData(path(), watch()),
-            () -> RawRequest.getChildren(listedPath(), watch()),
+            () -> RawRequest.getChildren(pathOrSystemPath(), watch()),
             () -> RawRequest.getChildren2(path(), watch()),
             () -> RawRequest.getAllChildrenNumber(path()),
             () -> RawRequest.getEphemerals(path()),
             () -> RawRequest.getAcl(path()),
-            () -> RawRequest.sync(listedPath())));
+            () -> RawRequest.sync(pathOrSystemPath())));
     writes.addAll(
         List.of(
             () -> RawRequest.create(newPath(), data(), acl(), flags(), false),
@@ -146,7 +146,7 @@ final class StepGenerator {
           List.of(
               this::createQuota,
               this::deleteQuota,
-              () -> RawRequest.setData(limitsPath(quota()), pick(LIMITS), -1),
+              () -> RawRequest.setData(limitsPath(quota()), pick(QUOTA_LIMITS), -1),
               () -> RawRequest.getData(statsPath(quota()), false)));
   }
 
@@ -184,7 +184,7 @@ final class StepGenerator {
     }
     if (disconnected.remove(client) && groups.contains(FeatureGroup.WATCHES))
       return new ClientStep.Requests(client, List.of(setWatches()));
-    if (oneIn(100)) return new ClientStep.Requests(client, List.of(pick(UNKNOWN)));
+    if (oneIn(100)) return new ClientStep.Requests(client, List.of(pick(DISCONNECTING_REQUESTS)));
     if (groups.contains(FeatureGroup.ACLS) && oneIn(8))
       return new ClientStep.Requests(
           client, List.of(random.nextBoolean() ? setAcl() : pick(TestAcls.AUTH_REQUESTS)));
@@ -193,7 +193,7 @@ final class StepGenerator {
   }
 
   private RawRequest request() {
-    if (oneIn(60)) return pick(FORBIDDEN);
+    if (oneIn(60)) return pick(FORBIDDEN_WRITES);
     if (!otherRequests.isEmpty() && oneIn(4)) return pick(otherRequests).get();
     return pick(random.nextBoolean() ? reads : writes).get();
   }
@@ -229,7 +229,7 @@ final class StepGenerator {
     return RawRequest.multi(
         List.of(
             RawRequest.create(quota, null, TestAcls.OPEN, 0, false),
-            RawRequest.create(limitsPath(quota), pick(LIMITS), TestAcls.OPEN, 0, false),
+            RawRequest.create(limitsPath(quota), pick(QUOTA_LIMITS), TestAcls.OPEN, 0, false),
             RawRequest.create(statsPath(quota), ZERO_USAGE, TestAcls.OPEN, 0, false)));
   }
 
@@ -273,7 +273,7 @@ final class StepGenerator {
    * Returns a path for requests whose response has no stat, which may therefore be under {@code
    * /zookeeper}.
    */
-  private String listedPath() {
+  private String pathOrSystemPath() {
     return oneIn(30) ? pick(SYSTEM_PATHS) : path();
   }
 

@@ -23,7 +23,7 @@ class KeyNamesTest {
     "../a, ~../a",
     "~, ~%7E"
   })
-  void escapesOnlyWhatItMust(String key, String item) {
+  void escapesOnlyInvalidOrAmbiguousSegments(String key, String item) {
     assertEquals(item, KeyNames.item(key));
   }
 

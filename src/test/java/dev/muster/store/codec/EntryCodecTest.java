@@ -76,15 +76,15 @@ class EntryCodecTest {
     EntryEncoder encoder = new EntryEncoder();
     Command command = new Command.EnableFeature(Feature.BASELINE);
     for (long sequence = 1; sequence <= 3; sequence++) {
-      int before = encoder.bytes();
+      int before = encoder.encodedBytes();
       encoder.add(command);
-      assertTrue(encoder.bytes() > before);
+      assertTrue(encoder.encodedBytes() > before);
       encoder.add(command);
       assertEquals(2, encoder.count());
       byte[] bytes = encoder.finish(5, "node-1", 7, sequence);
       assertEquals(new Entry(5, "node-1", 7, sequence, List.of(command, command)), decode(bytes));
       assertEquals(0, encoder.count());
-      assertEquals(0, encoder.bytes());
+      assertEquals(0, encoder.encodedBytes());
     }
   }
 

@@ -95,7 +95,7 @@ class GoldenFilesTest {
           new Guard.SessionAlive(0x0123_4567_89AB_CDEFL));
 
   /** Newer guards are kept out of the sample commands, whose golden files must not change. */
-  private static final List<Guard> LATER_GUARDS =
+  private static final List<Guard> NEWER_GUARDS =
       List.of(
           new Guard.AttributesVersion(PATH, -3),
           new Guard.SubtreeBytesBelow(List.of(PATH, Path.ROOT), 1L << 40),
@@ -119,7 +119,7 @@ class GoldenFilesTest {
           new Change.Delete(PATH),
           new Change.DeleteSubtree(PATH));
 
-  private static final List<Change> LATER_CHANGES =
+  private static final List<Change> NEWER_CHANGES =
       List.of(
           new Change.SetDataBudget(1L << 40),
           new Change.Require(new Guard.Version(PATH, 7)),
@@ -136,7 +136,7 @@ class GoldenFilesTest {
           new Command.EnableFeature(Feature.BASELINE),
           new Command.SetDataBudget(1L << 30));
 
-  private static final List<Command> LATER_COMMANDS =
+  private static final List<Command> NEWER_COMMANDS =
       List.of(
           new Command.HoldSession(7, Long.MIN_VALUE),
           new Command.SetTimeToLive(7, 40_000),
@@ -154,7 +154,7 @@ class GoldenFilesTest {
                   new Reply.ChangeResult(Path.ROOT, null, null))),
           new Reply.Rejected(RejectionReason.VERSION_CONFLICT, 3, "version 2, not 1: ä", 2, 0));
 
-  private static final Reply ADDED =
+  private static final Reply REPLY_WITH_SUMS =
       new Reply.Done(
           5,
           List.of(new Reply.ChangeResult(PATH, STAT, -7L), new Reply.ChangeResult(PATH, null, 7L)));
@@ -163,30 +163,32 @@ class GoldenFilesTest {
 
   @Test
   void everyTypeHasARow() {
-    assertEquals(permitted(Command.class), Set.copyOf(CommandWire.COMMAND.numbers().values()));
-    assertEquals(permitted(Guard.class), Set.copyOf(CommandWire.GUARD.numbers().values()));
-    assertEquals(permitted(Change.class), Set.copyOf(CommandWire.CHANGE.numbers().values()));
-    assertEquals(permitted(NodeLifetime.class), Set.copyOf(CoreWire.LIFETIME.numbers().values()));
-    assertEquals(permitted(Reply.class), Set.copyOf(ReplyWire.REPLY.numbers().values()));
+    assertEquals(
+        permitted(Command.class), Set.copyOf(CommandWire.COMMAND.typesByNumber().values()));
+    assertEquals(permitted(Guard.class), Set.copyOf(CommandWire.GUARD.typesByNumber().values()));
+    assertEquals(permitted(Change.class), Set.copyOf(CommandWire.CHANGE.typesByNumber().values()));
+    assertEquals(
+        permitted(NodeLifetime.class), Set.copyOf(CoreWire.LIFETIME.typesByNumber().values()));
+    assertEquals(permitted(Reply.class), Set.copyOf(ReplyWire.REPLY.typesByNumber().values()));
   }
 
   @TestFactory
   Stream<DynamicTest> everyRowMatchesItsGoldenFile() {
     return Stream.of(
             rows("life", CoreWire.LIFETIME, LIFETIMES),
-            rows("guard", CommandWire.GUARD, plus(GUARDS, LATER_GUARDS)),
-            rows("change", CommandWire.CHANGE, plus(CHANGES, LATER_CHANGES)),
-            rows("command", CommandWire.COMMAND, plus(COMMANDS, LATER_COMMANDS)),
+            rows("guard", CommandWire.GUARD, concat(GUARDS, NEWER_GUARDS)),
+            rows("change", CommandWire.CHANGE, concat(CHANGES, NEWER_CHANGES)),
+            rows("command", CommandWire.COMMAND, concat(COMMANDS, NEWER_COMMANDS)),
             rows("reply", ReplyWire.REPLY, REPLIES))
         .flatMap(tests -> tests);
   }
 
-  private static <T> List<T> plus(List<T> some, List<T> more) {
+  private static <T> List<T> concat(List<T> some, List<T> more) {
     return Stream.concat(some.stream(), more.stream()).toList();
   }
 
   private static <T> Stream<DynamicTest> rows(String kind, OneOf<T> table, List<T> samples) {
-    return table.numbers().entrySet().stream()
+    return table.typesByNumber().entrySet().stream()
         .map(
             row -> {
               String name = name(kind, row.getKey(), row.getValue());
@@ -213,9 +215,11 @@ class GoldenFilesTest {
   @Test
   void sumMatchesGoldenFile() {
     Output out = new Output(64);
-    ReplyWire.REPLY.write(out, ADDED);
+    ReplyWire.REPLY.write(out, REPLY_WITH_SUMS);
     byte[] golden = golden("reply-001-Done-sum", out.toByteArray());
-    assertEquals(ADDED, ReplyWire.REPLY.read(new Input("a sum", WRITER, golden, 0, golden.length)));
+    assertEquals(
+        REPLY_WITH_SUMS,
+        ReplyWire.REPLY.read(new Input("a sum", WRITER, golden, 0, golden.length)));
     assertArrayEquals(golden, out.toByteArray());
   }
 
@@ -269,7 +273,7 @@ class GoldenFilesTest {
     java.nio.file.Path file = FILES.resolve("constants.txt");
     String now = String.join("\n", numbers) + "\n";
     if (!Files.exists(file) || !now.equals(Files.readString(file))) {
-      candidate(
+      writeCandidate(
           "constants.txt", now); // A new constant adds a line. Existing lines must not change.
     }
     assertTrue(
@@ -288,7 +292,9 @@ class GoldenFilesTest {
     tables.put("reply", ReplyWire.REPLY);
     tables.forEach(
         (kind, table) ->
-            table.numbers().forEach((number, type) -> expected.add(name(kind, number, type))));
+            table
+                .typesByNumber()
+                .forEach((number, type) -> expected.add(name(kind, number, type))));
     expected.add("reply-001-Done-sum");
     expected.add("entry-format-1");
     expected.add("snapshot-format-1");
@@ -376,7 +382,7 @@ class GoldenFilesTest {
     java.nio.file.Path file = FILES.resolve(name + ".hex");
     try {
       if (!Files.exists(file)) {
-        candidate(name + ".hex", hex(written));
+        writeCandidate(name + ".hex", hex(written));
       }
       assertTrue(
           Files.exists(file), () -> file + " is missing: review " + CANDIDATES + " and copy it");
@@ -386,7 +392,7 @@ class GoldenFilesTest {
     }
   }
 
-  private static void candidate(String name, String content) throws IOException {
+  private static void writeCandidate(String name, String content) throws IOException {
     Files.createDirectories(CANDIDATES);
     Files.writeString(CANDIDATES.resolve(name), content);
   }

@@ -1,6 +1,6 @@
 package dev.muster.store.core;
 
-import static dev.muster.store.core.Edits.create;
+import static dev.muster.store.core.Edits.createNode;
 import static dev.muster.store.core.Edits.delete;
 import static dev.muster.store.core.Edits.increment;
 import static dev.muster.store.core.Edits.put;
@@ -41,7 +41,7 @@ class AdditionTest {
     Reply.Done done =
         fixture.commit(
             increment("/n", 1),
-            create("/a"),
+            createNode("/a"),
             increment("/n", 1),
             setData("/n", "7"),
             increment("/n", 0));

@@ -1,6 +1,6 @@
 package dev.muster.store.core;
 
-import static dev.muster.store.core.Edits.create;
+import static dev.muster.store.core.Edits.createNode;
 import static dev.muster.store.core.Edits.put;
 import static dev.muster.store.core.Edits.setData;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -87,7 +87,7 @@ class ApplyTest {
       int incarnation = (int) entries[i][0];
       int sequence = (int) entries[i][1];
       State before = state;
-      ApplyResult result = apply("n", incarnation, sequence, transact(create("/" + i)));
+      ApplyResult result = apply("n", incarnation, sequence, transact(createNode("/" + i)));
       assertEquals(entries[i][2], result.verdict(), "entry " + i);
       boolean applied = result.verdict() == Verdict.APPLIED;
       assertEquals(applied, state.tree().find(Path.of("/" + i)) != null);
@@ -115,8 +115,8 @@ class ApplyTest {
             "n",
             1,
             1,
-            transact(create("/a")),
-            transact(create("/b"), create("/a")),
+            transact(createNode("/a")),
+            transact(createNode("/b"), createNode("/a")),
             transact(setData("/a", "x")),
             transact());
     assertEquals(new Reply.Done(1, results("/a", 1, result)), result.replies().get(0));
@@ -140,7 +140,7 @@ class ApplyTest {
 
   @Test
   void aBarrierIsAppliedAndChangesNothing() {
-    apply("n", 1, 1, transact(create("/a")));
+    apply("n", 1, 1, transact(createNode("/a")));
     State before = state;
     ApplyResult result = apply("n", 1, 2);
     assertEquals(Verdict.APPLIED, result.verdict());
@@ -152,14 +152,14 @@ class ApplyTest {
 
   @Test
   void retainsRepliesForEntriesInFlight() {
-    List<Reply> first = apply("n", 1, 1, transact(create("/a"))).replies();
-    List<Reply> second = apply("n", 1, 2, transact(create("/a"))).replies();
+    List<Reply> first = apply("n", 1, 1, transact(createNode("/a"))).replies();
+    List<Reply> second = apply("n", 1, 2, transact(createNode("/a"))).replies();
     Proposer proposer = state.proposers().get("n");
     assertEquals(first, proposer.repliesTo(1));
     assertEquals(second, proposer.repliesTo(2));
     assertNull(proposer.repliesTo(3));
 
-    apply("n", 1, 1, transact(create("/a")));
+    apply("n", 1, 1, transact(createNode("/a")));
     assertSame(proposer, state.proposers().get("n"), "a repeated entry keeps its replies");
 
     List<Reply> third = apply("n", 1, 3, transact(put("/a", "x"))).replies();
@@ -172,9 +172,9 @@ class ApplyTest {
 
   @Test
   void newIncarnationDropsOldReplies() {
-    apply("n", 1, 1, transact(create("/a")));
-    apply("n", 1, 2, transact(create("/b")));
-    List<Reply> replies = apply("n", 2, 1, transact(create("/c"))).replies();
+    apply("n", 1, 1, transact(createNode("/a")));
+    apply("n", 1, 2, transact(createNode("/b")));
+    List<Reply> replies = apply("n", 2, 1, transact(createNode("/c"))).replies();
     Proposer proposer = state.proposers().get("n");
     assertEquals(replies, proposer.repliesTo(1));
     assertNull(proposer.repliesTo(2));
@@ -183,8 +183,8 @@ class ApplyTest {
 
   @Test
   void timeNeverGoesBack() {
-    apply(1, 5_000, "a", 1, 1, transact(create("/a")));
-    apply(2, 3_000, "b", 1, 1, transact(create("/b")));
+    apply(1, 5_000, "a", 1, 1, transact(createNode("/a")));
+    apply(2, 3_000, "b", 1, 1, transact(createNode("/b")));
     assertEquals(5_000, state.timeMillis());
     assertEquals(5_000, find("/b").stat().createdMillis());
     apply(3, 6_000, "b", 1, 2);
@@ -201,8 +201,8 @@ class ApplyTest {
 
   @Test
   void positionsGrowWithGaps() {
-    apply(3, 1_000, "n", 1, 1, transact(create("/a")));
-    apply(17, 1_000, "n", 1, 2, transact(create("/b")));
+    apply(3, 1_000, "n", 1, 1, transact(createNode("/a")));
+    apply(17, 1_000, "n", 1, 2, transact(createNode("/b")));
     assertEquals(17, state.applied());
     assertEquals(2, state.revision());
     Entry entry = new Entry(1_000, "n", 1, 3, List.of());

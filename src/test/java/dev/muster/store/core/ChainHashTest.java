@@ -1,6 +1,6 @@
 package dev.muster.store.core;
 
-import static dev.muster.store.core.Edits.create;
+import static dev.muster.store.core.Edits.createNode;
 import static dev.muster.store.core.Edits.put;
 import static dev.muster.store.core.Edits.ttl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -39,16 +39,19 @@ class ChainHashTest {
         Arguments.of("a barrier's incarnation", entry("a", 1, 1), entry("a", 2, 1)),
         Arguments.of("a barrier or a check", entry("n", 1, 1), entryOf()),
         Arguments.of("a verdict", entry("a", 1, 1), entry("a", 1, 2)),
-        Arguments.of("a path", entryOf(create("/a")), entryOf(create("/b"))),
+        Arguments.of("a path", entryOf(createNode("/a")), entryOf(createNode("/b"))),
         Arguments.of("data", entryOf(put("/a", "x")), entryOf(put("/a", "y"))),
         Arguments.of(
             "attributes",
             entryOf(put("/a", "", Map.of("k", "v"))),
             entryOf(put("/a", "", Map.of("v", "k")))),
         Arguments.of(
-            "a kind", entryOf(create("/a")), entryOf(create("/a", NodeLifetime.container()))),
-        Arguments.of("a ttl", entryOf(create("/a", ttl(1_000))), entryOf(create("/a", ttl(2_000)))),
-        Arguments.of("applied or rejected", entryOf(create("/a")), entryOf(create("/a/b"))),
+            "a kind",
+            entryOf(createNode("/a")),
+            entryOf(createNode("/a", NodeLifetime.container()))),
+        Arguments.of(
+            "a ttl", entryOf(createNode("/a", ttl(1_000))), entryOf(createNode("/a", ttl(2_000)))),
+        Arguments.of("applied or rejected", entryOf(createNode("/a")), entryOf(createNode("/a/b"))),
         Arguments.of("a session", openSession(7, 5_000, "a", "x"), openSession(8, 5_000, "a", "x")),
         Arguments.of(
             "a session's ttl", openSession(7, 5_000, "a", "x"), openSession(7, 6_000, "a", "x")),
@@ -87,11 +90,11 @@ class ChainHashTest {
   @Test
   void theHashIsTheSameOnEveryPlatform() {
     StateFixture fixture = new StateFixture().openSessions(7);
-    fixture.commit(put("/a", "x", Map.of("k", "v")), create("/t", ttl(5_000)));
-    fixture.assertRejected(RejectionReason.NO_PARENT, create("/x/y"));
+    fixture.commit(put("/a", "x", Map.of("k", "v")), createNode("/t", ttl(5_000)));
+    fixture.assertRejected(RejectionReason.NO_PARENT, createNode("/x/y"));
     fixture.closeSessions(7L);
-    assertEquals(PINNED, Long.toHexString(fixture.state().chain()));
+    assertEquals(EXPECTED_HASH, Long.toHexString(fixture.state().chain()));
   }
 
-  private static final String PINNED = "b27870098b44e371";
+  private static final String EXPECTED_HASH = "b27870098b44e371";
 }

@@ -11,15 +11,15 @@ public final class Edits {
     return Path.of(text);
   }
 
-  public static Change.Create create(String path) {
-    return create(path, "");
+  public static Change.Create createNode(String path) {
+    return createNode(path, "");
   }
 
-  public static Change.Create create(String path, String data) {
+  public static Change.Create createNode(String path, String data) {
     return Change.Create.persistent(Path.of(path), Bytes.utf8(data));
   }
 
-  public static Change.Create create(String path, NodeLifetime lifetime) {
+  public static Change.Create createNode(String path, NodeLifetime lifetime) {
     return new Change.Create(Path.of(path), Bytes.EMPTY, TreePMap.empty(), lifetime, false);
   }
 
@@ -33,7 +33,7 @@ public final class Edits {
   }
 
   public static Change.Create ephemeral(String path, long session) {
-    return create(path, new NodeLifetime.Ephemeral(session));
+    return createNode(path, new NodeLifetime.Ephemeral(session));
   }
 
   public static Change.Ensure ensure(String path) {

@@ -1,6 +1,6 @@
 package dev.muster.store.core;
 
-import static dev.muster.store.core.Edits.create;
+import static dev.muster.store.core.Edits.createNode;
 import static dev.muster.store.core.Edits.ensure;
 import static dev.muster.store.core.Edits.path;
 import static dev.muster.store.core.Edits.put;
@@ -34,7 +34,8 @@ class LimitsTest {
             8_193,
             transact(attributeOfSize(8_192)),
             transact(attributeOfSize(8_193))),
-        limit("node.ttl", 0, transact(create("/a", ttl(1))), transact(create("/a", ttl(0)))),
+        limit(
+            "node.ttl", 0, transact(createNode("/a", ttl(1))), transact(createNode("/a", ttl(0)))),
         limit("node.ttl", -1, transact(ensure("/a", ttl(1_000))), transact(ensure("/a", ttl(-1)))),
         limit(
             "node.ttl",
@@ -44,8 +45,9 @@ class LimitsTest {
         limit(
             "transaction.changes",
             32_769,
-            new Command.Transact(List.of(), nCopies(Limits.TRANSACTION_CHANGES_MAX, create("/a"))),
-            new Command.Transact(List.of(), nCopies(32_769, create("/a")))),
+            new Command.Transact(
+                List.of(), nCopies(Limits.TRANSACTION_CHANGES_MAX, createNode("/a"))),
+            new Command.Transact(List.of(), nCopies(32_769, createNode("/a")))),
         limit(
             "transaction.guards",
             257,
@@ -111,7 +113,7 @@ class LimitsTest {
   void commandsWithoutSizePass() {
     Limits.check(new Command.EnableFeature(Feature.BASELINE));
     Limits.check(new Command.Transact(List.of(), List.of()));
-    Limits.check(transact(new Guard.SessionAlive(7), create("/a")));
+    Limits.check(transact(new Guard.SessionAlive(7), createNode("/a")));
   }
 
   private static Arguments limit(String name, long value, Command fits, Command exceeds) {

@@ -1,6 +1,6 @@
 package dev.muster.store.core;
 
-import static dev.muster.store.core.Edits.create;
+import static dev.muster.store.core.Edits.createNode;
 import static dev.muster.store.core.Edits.delete;
 import static dev.muster.store.core.Edits.deleteSubtree;
 import static dev.muster.store.core.Edits.ensure;
@@ -32,7 +32,7 @@ class RejectionReasonTest {
   /** Revision 1 opens session 7, revision 2 creates the tree, and revision 3 sets {@code /a/b}. */
   private static StateFixture sampleState() {
     StateFixture fixture = new StateFixture().openSessions(7);
-    fixture.commit(create("/a"), create("/a/b"), ephemeral("/e", 7));
+    fixture.commit(createNode("/a"), createNode("/a/b"), ephemeral("/e", 7));
     fixture.commit(setData("/a/b", "x"));
     return fixture;
   }
@@ -40,15 +40,15 @@ class RejectionReasonTest {
   static Stream<Arguments> changes() {
     return Stream.of(
         // change, rejection reason, actual value, part of the message
-        Arguments.of(create("/"), RejectionReason.ROOT, -1, "root"),
+        Arguments.of(createNode("/"), RejectionReason.ROOT, -1, "root"),
         Arguments.of(sequential("/"), RejectionReason.ROOT, -1, "root"),
-        Arguments.of(create("/a"), RejectionReason.NODE_EXISTS, 2, "/a exists"),
-        Arguments.of(create("/a/b"), RejectionReason.NODE_EXISTS, 3, "/a/b exists"),
+        Arguments.of(createNode("/a"), RejectionReason.NODE_EXISTS, 2, "/a exists"),
+        Arguments.of(createNode("/a/b"), RejectionReason.NODE_EXISTS, 3, "/a/b exists"),
         Arguments.of(ephemeral("/a", 7), RejectionReason.NODE_EXISTS, 2, "/a exists"),
-        Arguments.of(create("/x/y"), RejectionReason.NO_PARENT, -1, "/x does not exist"),
+        Arguments.of(createNode("/x/y"), RejectionReason.NO_PARENT, -1, "/x does not exist"),
         Arguments.of(sequential("/x/y"), RejectionReason.NO_PARENT, -1, "/x does not exist"),
         Arguments.of(put("/x/y", ""), RejectionReason.NO_PARENT, -1, "/x does not exist"),
-        Arguments.of(create("/e/x"), RejectionReason.EPHEMERAL_PARENT, -1, "/e is ephemeral"),
+        Arguments.of(createNode("/e/x"), RejectionReason.EPHEMERAL_PARENT, -1, "/e is ephemeral"),
         Arguments.of(put("/e/x", ""), RejectionReason.EPHEMERAL_PARENT, -1, "/e is ephemeral"),
         Arguments.of(ensure("/e/x"), RejectionReason.EPHEMERAL_PARENT, -1, "/e is ephemeral"),
         Arguments.of(ephemeral("/x", 8), RejectionReason.NO_SESSION, -1, "session 8"),
@@ -142,7 +142,7 @@ class RejectionReasonTest {
   @Test
   void checksGuardsBeforeFirstChange() {
     StateFixture fixture = sampleState();
-    List<Change> changes = List.of(setData("/a/b", "y"), create("/new"));
+    List<Change> changes = List.of(setData("/a/b", "y"), createNode("/new"));
     fixture.commit(new Command.Transact(List.of(new Guard.Absent(path("/new"))), changes));
     assertEquals(2, fixture.stat("/a/b").version());
   }
@@ -151,7 +151,7 @@ class RejectionReasonTest {
   void rejectionIndexCountsGuardsFirst() {
     StateFixture fixture = sampleState();
     List<Guard> guards = List.of(new Guard.Exists(path("/a")), new Guard.SessionAlive(7));
-    List<Change> changes = List.of(create("/n"), create("/n"));
+    List<Change> changes = List.of(createNode("/n"), createNode("/n"));
     Reply.Rejected rejected =
         fixture.assertRejected(RejectionReason.NODE_EXISTS, new Command.Transact(guards, changes));
     assertEquals(3, rejected.index());
@@ -161,7 +161,7 @@ class RejectionReasonTest {
   void createdGuardDetectsRecreatedNode() {
     StateFixture fixture = sampleState();
     Guard token = new Guard.Created(path("/a/b"), fixture.stat("/a/b").createdRevision());
-    fixture.commit(delete("/a/b"), create("/a/b"));
+    fixture.commit(delete("/a/b"), createNode("/a/b"));
     fixture.assertRejected(
         RejectionReason.REVISION_CONFLICT,
         new Command.Transact(List.of(token), List.of(setData("/a/b", ""))));

@@ -1,6 +1,6 @@
 package dev.muster.store.core;
 
-import static dev.muster.store.core.Edits.create;
+import static dev.muster.store.core.Edits.createNode;
 import static dev.muster.store.core.Edits.delete;
 import static dev.muster.store.core.Edits.path;
 import static dev.muster.store.core.Edits.sequential;
@@ -18,19 +18,19 @@ import org.pcollections.TreePSet;
 class SequentialTest {
 
   @Test
-  void theSuffixCountsTheParentsChildrenEverCreated() {
+  void suffixCountsAllChildrenEverCreated() {
     StateFixture fixture = new StateFixture();
-    fixture.commit(create("/q"));
+    fixture.commit(createNode("/q"));
     assertEquals("/q/n-0000000000", name(fixture.commit(sequential("/q/n-"))));
     assertEquals("/q/m-0000000001", name(fixture.commit(sequential("/q/m-"))));
-    fixture.commit(create("/q/plain"));
+    fixture.commit(createNode("/q/plain"));
     assertEquals("/q/n-0000000003", name(fixture.commit(sequential("/q/n-"))));
   }
 
   @Test
   void aNumberIsNotUsedAgainAfterDeletions() {
     StateFixture fixture = new StateFixture();
-    fixture.commit(create("/q"), sequential("/q/n-"), sequential("/q/n-"));
+    fixture.commit(createNode("/q"), sequential("/q/n-"), sequential("/q/n-"));
     fixture.commit(delete("/q/n-0000000001"));
     fixture.commit(delete("/q/n-0000000000"));
     assertEquals("/q/n-0000000002", name(fixture.commit(sequential("/q/n-"))));
@@ -39,7 +39,7 @@ class SequentialTest {
   @Test
   void rejectedTransactionConsumesNoNumber() {
     StateFixture fixture = new StateFixture();
-    fixture.commit(create("/q"));
+    fixture.commit(createNode("/q"));
     fixture.assertRejected(RejectionReason.NO_NODE, sequential("/q/n-"), setData("/absent", ""));
     assertEquals("/q/n-0000000000", name(fixture.commit(sequential("/q/n-"))));
   }
@@ -47,7 +47,7 @@ class SequentialTest {
   @Test
   void severalInOneTransactionGetNumbersInOrder() {
     StateFixture fixture = new StateFixture();
-    fixture.commit(create("/q"));
+    fixture.commit(createNode("/q"));
     Reply.Done done = fixture.commit(sequential("/q/b"), sequential("/q/a"), sequential("/q/b"));
     assertEquals(
         List.of("/q/b0000000000", "/q/a0000000001", "/q/b0000000002"),
@@ -55,7 +55,7 @@ class SequentialTest {
   }
 
   @Test
-  void theCounterWrapsAsZooKeepersDoes() {
+  void counterWrapsAroundLikeZooKeeper() {
     StateFixture fixture = new StateFixture(childrenCreated(Integer.MAX_VALUE));
     assertEquals("/q/n-2147483647", name(fixture.commit(sequential("/q/n-"))));
     assertEquals("/q/n--2147483648", name(fixture.commit(sequential("/q/n-"))));
@@ -65,7 +65,7 @@ class SequentialTest {
   @Test
   void rejectsExistingNameLikeZooKeeper() {
     StateFixture fixture = new StateFixture();
-    fixture.commit(create("/q"), create("/q/n-0000000001"));
+    fixture.commit(createNode("/q"), createNode("/q/n-0000000001"));
     Reply.Rejected rejected =
         fixture.assertRejected(RejectionReason.NODE_EXISTS, sequential("/q/n-"));
     assertEquals(1, rejected.actual());
@@ -108,6 +108,6 @@ class SequentialTest {
     Tree tree = new Tree(root, TreePSet.empty());
     State empty = State.EMPTY;
     assertEquals(count, tree.find(path("/q")).stat().childrenCreated());
-    return empty.changed(1, tree, empty.sessions(), empty.settings());
+    return empty.withChanges(1, tree, empty.sessions(), empty.settings());
   }
 }

@@ -1,6 +1,6 @@
 package dev.muster.store.core;
 
-import static dev.muster.store.core.Edits.create;
+import static dev.muster.store.core.Edits.createNode;
 import static dev.muster.store.core.Edits.delete;
 import static dev.muster.store.core.Edits.deleteSubtree;
 import static dev.muster.store.core.Edits.ensure;
@@ -68,7 +68,8 @@ class SessionTest {
   @Test
   void aDeletedNodeIsNoLongerOwned() {
     StateFixture fixture = new StateFixture().openSessions(7);
-    fixture.commit(ephemeral("/a", 7), create("/d"), ephemeral("/d/b", 7), ephemeral("/d/c", 7));
+    fixture.commit(
+        ephemeral("/a", 7), createNode("/d"), ephemeral("/d/b", 7), ephemeral("/d/c", 7));
     fixture.commit(delete("/a"));
     assertEquals(Set.of(path("/d/b"), path("/d/c")), fixture.session(7).ephemerals());
     fixture.commit(deleteSubtree("/d"));
@@ -79,7 +80,7 @@ class SessionTest {
   void recreatedNodeSurvivesFormerOwner() {
     StateFixture fixture = new StateFixture().openSessions(7, 8);
     fixture.commit(ephemeral("/a", 7), ephemeral("/b", 7));
-    fixture.commit(delete("/a"), create("/a"), delete("/b"), ephemeral("/b", 8));
+    fixture.commit(delete("/a"), createNode("/a"), delete("/b"), ephemeral("/b", 8));
     fixture.closeSessions(7L);
     assertEquals(List.of("/", "/a", "/b"), fixture.paths());
     assertEquals(Set.of(path("/b")), fixture.session(8).ephemerals());
@@ -88,7 +89,8 @@ class SessionTest {
   @Test
   void closingDeletesEphemeralsInOneRevision() {
     StateFixture fixture = new StateFixture().openSessions(7, 8, 9);
-    fixture.commit(create("/d"), ephemeral("/d/z", 7), ephemeral("/d/a", 7), ephemeral("/d/m", 8));
+    fixture.commit(
+        createNode("/d"), ephemeral("/d/z", 7), ephemeral("/d/a", 7), ephemeral("/d/m", 8));
     fixture.commit(ephemeral("/kept", 9));
     long revision = fixture.revision() + 1;
     fixture.closeSessions(8L, 7L);
@@ -123,7 +125,7 @@ class SessionTest {
   @Test
   void failedGuardKeepsSessionsOpen() {
     StateFixture fixture = new StateFixture().openSessions(7);
-    fixture.commit(create("/term"));
+    fixture.commit(createNode("/term"));
     Guard stale = new Guard.Version(path("/term"), 3);
     Guard holds = new Guard.Version(path("/term"), 0);
     Command close = new Command.CloseSessions(List.of(holds, stale), List.of(7L));
@@ -143,7 +145,7 @@ class SessionTest {
   void anEphemeralNodeHasNoChildren() {
     StateFixture fixture = new StateFixture().openSessions(7);
     fixture.commit(ephemeral("/a", 7));
-    fixture.assertRejected(RejectionReason.EPHEMERAL_PARENT, create("/a/b"));
+    fixture.assertRejected(RejectionReason.EPHEMERAL_PARENT, createNode("/a/b"));
     fixture.assertRejected(RejectionReason.EPHEMERAL_PARENT, ephemeral("/a/b", 7));
     fixture.assertRejected(RejectionReason.EPHEMERAL_PARENT, sequential("/a/b"));
     fixture.assertRejected(RejectionReason.EPHEMERAL_PARENT, ensure("/a/b/c"));
@@ -153,7 +155,7 @@ class SessionTest {
   @Test
   void limitsEphemeralsPerSession() {
     StateFixture fixture = new StateFixture().openSessions(7);
-    fixture.commit(create("/d"));
+    fixture.commit(createNode("/d"));
     List<Change> batch = new ArrayList<>();
     Draft draft = new Draft(fixture.state());
     for (int i = 0; i < Limits.SESSION_EPHEMERALS_MAX; i++) {
@@ -176,7 +178,7 @@ class SessionTest {
     }
     PSortedMap<Long, Session> sessions = TreePMap.from(many);
     State empty = State.EMPTY;
-    State full = empty.changed(1, empty.tree(), sessions, empty.settings());
+    State full = empty.withChanges(1, empty.tree(), sessions, empty.settings());
     Draft draft = new Draft(full);
     Command oneMore = new Command.OpenSession(1L << 40, 2_000, "", Bytes.EMPTY);
     Reply reply = oneMore.applyTo(draft);

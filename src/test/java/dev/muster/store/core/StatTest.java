@@ -1,6 +1,6 @@
 package dev.muster.store.core;
 
-import static dev.muster.store.core.Edits.create;
+import static dev.muster.store.core.Edits.createNode;
 import static dev.muster.store.core.Edits.delete;
 import static dev.muster.store.core.Edits.deleteSubtree;
 import static dev.muster.store.core.Edits.ensure;
@@ -43,11 +43,11 @@ class StatTest {
         Arguments.of(put("/a/b", "x", Map.of("k", "v")), "/a/b", "1 2 1 2 / 1 1 0"),
         Arguments.of(put("/a/c", "x", Map.of("k", "v")), "/a/c", "2 2 2 2 / 0 0 0"),
         Arguments.of(put("/a/c", "x"), "/a", "1 1 2 2 / 0 0 2"),
-        Arguments.of(create("/a/c"), "/a/c", "2 2 2 2 / 0 0 0"),
-        Arguments.of(create("/a/c"), "/a", "1 1 2 2 / 0 0 2"),
-        Arguments.of(create("/a/b/c"), "/a/b", "1 1 2 2 / 0 0 1"),
-        Arguments.of(create("/a/b/c"), "/a", "1 1 1 2 / 0 0 1"),
-        Arguments.of(create("/a/b/c"), "/", "0 0 1 2 / 0 0 1"),
+        Arguments.of(createNode("/a/c"), "/a/c", "2 2 2 2 / 0 0 0"),
+        Arguments.of(createNode("/a/c"), "/a", "1 1 2 2 / 0 0 2"),
+        Arguments.of(createNode("/a/b/c"), "/a/b", "1 1 2 2 / 0 0 1"),
+        Arguments.of(createNode("/a/b/c"), "/a", "1 1 1 2 / 0 0 1"),
+        Arguments.of(createNode("/a/b/c"), "/", "0 0 1 2 / 0 0 1"),
         Arguments.of(ensure("/a/c/d"), "/a/c", "2 2 2 2 / 0 0 1"),
         Arguments.of(ensure("/a/c/d"), "/a", "1 1 2 2 / 0 0 2"),
         Arguments.of(delete("/a/b"), "/a", "1 1 2 2 / 0 0 1"),
@@ -59,7 +59,7 @@ class StatTest {
   @MethodSource("scenarios")
   void statReflectsChange(Change change, String path, String expected) {
     StateFixture fixture = new StateFixture();
-    fixture.at(10).commit(create("/a"), create("/a/b"));
+    fixture.at(10).commit(createNode("/a"), createNode("/a/b"));
     fixture.at(20).commit(change);
     Stat stat = fixture.stat(path);
     assertEquals(
@@ -103,7 +103,7 @@ class StatTest {
   @Test
   void versionsCountWithinOneTransaction() {
     StateFixture fixture = new StateFixture();
-    Reply.Done done = fixture.commit(create("/a"), setData("/a", "1"), setData("/a", "2"));
+    Reply.Done done = fixture.commit(createNode("/a"), setData("/a", "1"), setData("/a", "2"));
     Stat stat = fixture.stat("/a");
     assertEquals(2, stat.version());
     assertEquals(1, stat.modifiedRevision());
@@ -113,7 +113,7 @@ class StatTest {
   }
 
   @Test
-  void versionsWrapAsZooKeepersDo() {
+  void versionsWrapAroundLikeZooKeeper() {
     Stat stat = Stat.ROOT;
     Stat full =
         new Stat(
@@ -129,8 +129,8 @@ class StatTest {
             0,
             NodeLifetime.persistent());
     assertEquals(0, stat.version());
-    assertEquals(Integer.MIN_VALUE, full.dataSet(1, 1).version());
-    assertEquals(Integer.MIN_VALUE, full.attributesSet(1, 1).attributesVersion());
+    assertEquals(Integer.MIN_VALUE, full.withDataSet(1, 1).version());
+    assertEquals(Integer.MIN_VALUE, full.withAttributesSet(1, 1).attributesVersion());
   }
 
   @Test
@@ -139,16 +139,16 @@ class StatTest {
     fixture.commit(put("/a", "x"));
     fixture.commit(setData("/a", "y"));
     fixture.commit(delete("/a"));
-    fixture.commit(create("/a", "y"));
+    fixture.commit(createNode("/a", "y"));
     assertEquals(4, fixture.stat("/a").createdRevision());
     assertEquals(0, fixture.stat("/a").version());
   }
 
   @Test
-  void theRevisionOfASubtreeNeverGoesBackAfterDeletions() {
+  void subtreeRevisionNeverDecreasesAfterDeletions() {
     StateFixture fixture = new StateFixture();
-    fixture.commit(ensure("/a/b/c"), create("/x"));
-    fixture.commit(create("/a/b/c/d"));
+    fixture.commit(ensure("/a/b/c"), createNode("/x"));
+    fixture.commit(createNode("/a/b/c/d"));
     fixture.commit(setData("/a/b/c/d", "newest"));
     fixture.commit(deleteSubtree("/a/b"));
     assertEquals(4, fixture.stat("/a").subtreeRevision());
@@ -190,7 +190,7 @@ class StatTest {
   void subtreeSizeIncludesDescendants() {
     int overhead = Limits.NODE_OVERHEAD_BYTES;
     StateFixture fixture = new StateFixture();
-    fixture.commit(create("/ape", "12345"), put("/ape/bat", "123", Map.of("key", "value")));
+    fixture.commit(createNode("/ape", "12345"), put("/ape/bat", "123", Map.of("key", "value")));
     assertEquals(overhead + 11, fixture.node("/ape/bat").subtreeBytes());
     assertEquals(2 * overhead + 16 + 3, fixture.node("/ape").subtreeBytes());
     assertEquals(3 * overhead + 16 + 6, fixture.node("/").subtreeBytes());

@@ -1,6 +1,6 @@
 package dev.muster.store.core;
 
-import static dev.muster.store.core.Edits.create;
+import static dev.muster.store.core.Edits.createNode;
 import static dev.muster.store.core.Edits.delete;
 import static dev.muster.store.core.Edits.deleteSubtree;
 import static dev.muster.store.core.Edits.ensure;
@@ -25,7 +25,7 @@ class TreeTest {
   @Test
   void putCreatesOrUpdates() {
     StateFixture fixture = new StateFixture();
-    fixture.commit(create("/a", ttl(5_000)));
+    fixture.commit(createNode("/a", ttl(5_000)));
     fixture.commit(put("/a", "x", Map.of("k", "v")), put("/b", "y"));
     assertEquals(ttl(5_000), fixture.stat("/a").lifetime(), "a node's lifetime never changes");
     assertEquals(NodeLifetime.persistent(), fixture.stat("/b").lifetime());
@@ -35,7 +35,7 @@ class TreeTest {
   @Test
   void ensureCreatesOnlyMissingNodes() {
     StateFixture fixture = new StateFixture();
-    fixture.commit(create("/a", "kept"));
+    fixture.commit(createNode("/a", "kept"));
     Reply.Done done = fixture.commit(ensure("/a/b/c", NodeLifetime.container()));
     assertEquals(List.of("2 CREATED /a/b", "2 CREATED /a/b/c"), fixture.events());
     assertEquals(1, done.results().size(), "one result per change");
@@ -50,7 +50,9 @@ class TreeTest {
   void indexesExpirableNodesUntilDeleted() {
     StateFixture fixture = new StateFixture();
     fixture.commit(
-        create("/c", NodeLifetime.container()), create("/c/t", ttl(5_000)), create("/p"));
+        createNode("/c", NodeLifetime.container()),
+        createNode("/c/t", ttl(5_000)),
+        createNode("/p"));
     fixture.commit(sequential("/c/s", ttl(5_000)), ensure("/p/q", NodeLifetime.container()));
     Set<Path> all = Set.of(path("/c"), path("/c/t"), path("/c/s0000000001"), path("/p/q"));
     assertEquals(all, fixture.state().tree().expirable());
@@ -65,15 +67,15 @@ class TreeTest {
   @Test
   void persistentReplacementIsNotExpirable() {
     StateFixture fixture = new StateFixture();
-    fixture.commit(create("/a", ttl(5_000)));
-    fixture.commit(delete("/a"), create("/a"));
+    fixture.commit(createNode("/a", ttl(5_000)));
+    fixture.commit(delete("/a"), createNode("/a"));
     assertEquals(Set.of(), fixture.state().tree().expirable());
   }
 
   @Test
   void aSubtreeIsDeletedChildrenFirst() {
     StateFixture fixture = new StateFixture();
-    fixture.commit(ensure("/a/b/c"), create("/a/b/d"), create("/a/e"), create("/f"));
+    fixture.commit(ensure("/a/b/c"), createNode("/a/b/d"), createNode("/a/e"), createNode("/f"));
     Reply.Done done = fixture.commit(deleteSubtree("/a"));
     assertEquals(
         List.of(
@@ -98,7 +100,7 @@ class TreeTest {
   }
 
   @Test
-  void attributesAloneAreAnEventOfTheirOwn() {
+  void attributeChangeHasItsOwnEventType() {
     StateFixture fixture = new StateFixture();
     fixture.commit(put("/a", "1"));
     fixture.commit(Edits.setAttributes("/a", Map.of("k", "v")));
@@ -137,7 +139,7 @@ class TreeTest {
     fixture.commit(put("/a", half), put("/b", half));
     long treeBytes = fixture.node("/").subtreeBytes();
     fixture.commit(new Command.SetDataBudget(treeBytes));
-    Reply.Rejected rejected = fixture.assertRejected(RejectionReason.DATA_BUDGET, create("/c"));
+    Reply.Rejected rejected = fixture.assertRejected(RejectionReason.DATA_BUDGET, createNode("/c"));
     assertEquals(treeBytes + Limits.NODE_OVERHEAD_BYTES + 1, rejected.actual());
     fixture.assertRejected(RejectionReason.DATA_BUDGET, setData("/a", half + "y"));
     fixture.assertRejected(
@@ -150,10 +152,10 @@ class TreeTest {
     fixture.assertRejected(RejectionReason.DATA_BUDGET, put("/a", half));
     fixture.commit(new Command.SetDataBudget(1));
     fixture.commit(put("/a", "less"), delete("/b"));
-    fixture.assertRejected(RejectionReason.DATA_BUDGET, create("/c"));
+    fixture.assertRejected(RejectionReason.DATA_BUDGET, createNode("/c"));
     fixture.commit(delete("/a"));
     fixture.commit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT));
-    fixture.commit(create("/c"));
+    fixture.commit(createNode("/c"));
   }
 
   @Test
@@ -180,7 +182,7 @@ class TreeTest {
   }
 
   @Test
-  void theReserveNeedsItsFeatureAndEndsAtItsLimit() {
+  void reserveRequiresFeatureAndEnforcesLimit() {
     StateFixture fixture = new StateFixture();
     fixture.commit(put("/a", ""));
     long size = fixture.node("/").subtreeBytes();
@@ -218,7 +220,7 @@ class TreeTest {
     Path below = Path.trusted(strange + "/..");
     Path odd = Path.trusted("/a/\u0007");
     Draft draft = new Draft(State.EMPTY);
-    assertNull(create("/a").applyTo(draft));
+    assertNull(createNode("/a").applyTo(draft));
     for (Path path : List.of(strange, below, odd)) {
       boolean sequential = path.equals(odd);
       assertNull(
@@ -236,9 +238,9 @@ class TreeTest {
   /** Returns a state with one node that has the given number of children. */
   private static State stateWithChildren(String parent, int children) {
     Draft draft = new Draft(State.EMPTY);
-    assertNull(create(parent).applyTo(draft));
+    assertNull(createNode(parent).applyTo(draft));
     for (int i = 0; i < children; i++) {
-      assertNull(create(parent + "/" + i).applyTo(draft));
+      assertNull(createNode(parent + "/" + i).applyTo(draft));
     }
     return draft.toState();
   }

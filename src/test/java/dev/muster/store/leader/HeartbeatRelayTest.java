@@ -169,7 +169,7 @@ class HeartbeatRelayTest {
   }
 
   @Test
-  void failsAtOnceOnANodeThatHasLongKnownNoLeader() {
+  void failsImmediatelyAfterLongLeaderlessPeriod() {
     n2.setLeader(null, 2);
     assertFalse(renew(1).isDone());
     now += HeartbeatRelay.LEADERLESS_MILLIS_MAX;
@@ -188,7 +188,7 @@ class HeartbeatRelayTest {
   }
 
   @Test
-  void sendsAMessageToALeaderOfTheLastRelease() {
+  void fallsBackToOneWayMessageForOlderLeader() {
     network.failure = PeerRequestException.Reason.UNSUPPORTED;
     expiry.tick(TTL - 500);
     CompletableFuture<Void> renewal = renew(1);

@@ -27,18 +27,18 @@ import org.junit.jupiter.api.Test;
 
 class LeaderTasksTest {
   private final LocalStore log = new LocalStore(() -> 1_000, Runnable::run);
-  private final SimulatedLeaderStore one = new SimulatedLeaderStore(log, "n1");
-  private final SimulatedLeaderStore two = new SimulatedLeaderStore(log, "n2");
-  private final Recorder first = new Recorder();
-  private final Recorder second = new Recorder();
-  private final LeaderTasks leaderTasks = new LeaderTasks(one, List.of(first));
-  private final LeaderTasks others = new LeaderTasks(two, List.of(second));
+  private final SimulatedLeaderStore n1 = new SimulatedLeaderStore(log, "n1");
+  private final SimulatedLeaderStore n2 = new SimulatedLeaderStore(log, "n2");
+  private final Recorder n1Task = new Recorder();
+  private final Recorder n2Task = new Recorder();
+  private final LeaderTasks leaderTasks = new LeaderTasks(n1, List.of(n1Task));
+  private final LeaderTasks n2LeaderTasks = new LeaderTasks(n2, List.of(n2Task));
   private long clockMillis = 5_000;
 
   @AfterEach
   void close() {
     leaderTasks.close();
-    others.close();
+    n2LeaderTasks.close();
     log.close();
   }
 
@@ -50,29 +50,29 @@ class LeaderTasksTest {
   @Test
   void leaderClaimsAndStartsTasks() {
     tick(leaderTasks, 0);
-    assertEquals(List.of("begin", "tick 0"), first.calls);
+    assertEquals(List.of("begin", "tick 0"), n1Task.calls);
     assertTrue(log.local().settings().has(Feature.BASELINE));
-    assertEquals("n1 term 1", claimed().data().utf8().strip(), "the claim names the leader");
+    assertEquals("n1 term 1", claimNode().data().utf8().strip(), "the claim names the leader");
     tick(leaderTasks, 250);
-    assertEquals("tick 250", first.last());
+    assertEquals("tick 250", n1Task.last());
   }
 
   @Test
   void enablesAFeatureOnceEveryMemberSupportsIt() {
     var old = new Member("n2", null, Role.LEARNER, true, null, Set.of(Feature.BASELINE));
-    one.members = List.of(new Member("n1", true, null), old);
+    n1.members = List.of(new Member("n1", true, null), old);
     tick(leaderTasks, 0);
     assertEquals(Set.of(Feature.BASELINE), log.local().settings().features());
 
-    one.members = List.of(new Member("n1", true, null), new Member("n2", true, null));
+    n1.members = List.of(new Member("n1", true, null), new Member("n2", true, null));
     tick(leaderTasks, 250);
     assertEquals(Set.of(Feature.values()), log.local().settings().features());
-    int submitted = one.submitted.size();
+    int submitted = n1.submitted.size();
     tick(leaderTasks, 250);
-    assertEquals(submitted, one.submitted.size());
+    assertEquals(submitted, n1.submitted.size());
   }
 
-  private Node claimed() {
+  private Node claimNode() {
     Node node = log.local().tree().find(LeaderTerm.PATH);
     assertNotNull(node);
     return node;
@@ -80,12 +80,12 @@ class LeaderTasksTest {
 
   @Test
   void followerRunsNoTasks() {
-    one.setLeader("n2", 1);
+    n1.setLeader("n2", 1);
     tick(leaderTasks, 0);
-    one.setLeader(null, 2);
+    n1.setLeader(null, 2);
     tick(leaderTasks, 250);
-    assertEquals(List.of(), first.calls);
-    assertEquals(List.of(), one.submitted);
+    assertEquals(List.of(), n1Task.calls);
+    assertEquals(List.of(), n1.submitted);
   }
 
   @Test
@@ -93,61 +93,61 @@ class LeaderTasksTest {
     tick(leaderTasks, 0);
     tick(leaderTasks, 250);
     tick(leaderTasks, 60_000);
-    assertEquals("tick " + (250 + LeaderTasks.TICK_ADVANCE_MILLIS_MAX), first.last());
+    assertEquals("tick " + (250 + LeaderTasks.TICK_ADVANCE_MILLIS_MAX), n1Task.last());
   }
 
   @Test
   void newRaftTermRestartsTasks() {
     tick(leaderTasks, 0);
-    LeaderTerm before = first.leaderTerm;
-    one.setLeader("n1", 2);
+    LeaderTerm before = n1Task.leaderTerm;
+    n1.setLeader("n1", 2);
     tick(leaderTasks, 250);
-    assertEquals(List.of("begin", "tick 0", "end", "begin", "tick 0"), first.calls);
-    assertTrue(first.leaderTerm.claimedRevision() > before.claimedRevision());
+    assertEquals(List.of("begin", "tick 0", "end", "begin", "tick 0"), n1Task.calls);
+    assertTrue(n1Task.leaderTerm.claimedRevision() > before.claimedRevision());
   }
 
   @Test
   void rejectsDeposedLeadersInFlightCommand() {
     tick(leaderTasks, 0);
-    one.openSession(7, 2_000);
-    Command late = new Command.CloseSessions(List.of(first.leaderTerm.fence()), List.of(7L));
-    two.setLeader("n2", 2);
-    tick(others, 0);
+    n1.openSession(7, 2_000);
+    Command late = new Command.CloseSessions(List.of(n1Task.leaderTerm.fence()), List.of(7L));
+    n2.setLeader("n2", 2);
+    tick(n2LeaderTasks, 0);
     Reply.Rejected rejected = assertInstanceOf(Reply.Rejected.class, log.submitFromOtherNode(late));
     assertEquals(RejectionReason.REVISION_CONFLICT, rejected.reason());
     assertTrue(log.local().sessions().containsKey(7L));
-    one.setLeader("n2", 2);
+    n1.setLeader("n2", 2);
     tick(leaderTasks, 250);
-    assertEquals("end", first.last());
+    assertEquals("end", n1Task.last());
   }
 
   @Test
   void aClaimThatArrivesLateDoesNotLockOutTheNextLeader() {
-    one.delayCommands();
+    n1.delayCommands();
     tick(leaderTasks, 0);
-    one.setLeader("n2", 2);
-    two.setLeader("n2", 2);
-    tick(others, 0);
-    one.deliverDelayed();
+    n1.setLeader("n2", 2);
+    n2.setLeader("n2", 2);
+    tick(n2LeaderTasks, 0);
+    n1.deliverDelayed();
     tick(leaderTasks, 250);
-    tick(others, 250);
-    assertEquals(List.of(), first.calls);
-    one.openSession(7, 2_000);
+    tick(n2LeaderTasks, 250);
+    assertEquals(List.of(), n1Task.calls);
+    n1.openSession(7, 2_000);
     assertInstanceOf(
         Reply.Done.class,
         log.submitFromOtherNode(
-            new Command.CloseSessions(List.of(second.leaderTerm.fence()), List.of(7L))));
+            new Command.CloseSessions(List.of(n2Task.leaderTerm.fence()), List.of(7L))));
   }
 
   @Test
   void retriesConflictingClaim() {
-    one.delayCommands();
+    n1.delayCommands();
     tick(leaderTasks, 0);
-    tick(others, 0); // n2's claim commits before n1's
-    one.deliverDelayed();
+    tick(n2LeaderTasks, 0); // n2's claim commits before n1's
+    n1.deliverDelayed();
     tick(leaderTasks, 250); // n1 sees its claim rejected
     tick(leaderTasks, 250);
-    assertEquals(List.of("begin", "tick 0"), first.calls);
+    assertEquals(List.of("begin", "tick 0"), n1Task.calls);
   }
 
   @Test
@@ -156,7 +156,7 @@ class LeaderTasksTest {
     log.submitFromOtherNode(
         new Command.Transact(List.of(), List.of(new Change.Delete(LeaderTerm.PATH))));
     tick(leaderTasks, 250);
-    assertEquals(List.of("begin", "tick 0", "end", "begin", "tick 0"), first.calls);
+    assertEquals(List.of("begin", "tick 0", "end", "begin", "tick 0"), n1Task.calls);
   }
 
   @Test
@@ -172,30 +172,30 @@ class LeaderTasksTest {
     tick(leaderTasks, 250);
     tick(leaderTasks, 250);
     tick(leaderTasks, 250);
-    assertEquals("begin", first.calls.get(0));
-    assertEquals(first.leaderTerm.claimedRevision(), claimed().stat().modifiedRevision());
+    assertEquals("begin", n1Task.calls.get(0));
+    assertEquals(n1Task.leaderTerm.claimedRevision(), claimNode().stat().modifiedRevision());
   }
 
   private long claims() {
-    return one.submitted.stream().filter(Command.Transact.class::isInstance).count();
+    return n1.submitted.stream().filter(Command.Transact.class::isInstance).count();
   }
 
   @Test
   void claimSucceedsAtDataBudget() {
     tick(leaderTasks, 0);
     log.submitFromOtherNode(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN));
-    one.put("/full");
+    n1.put("/full");
     long freeBytes = Limits.DATA_BUDGET_BYTES_MIN - log.local().tree().root().subtreeBytes();
-    one.commit(
+    n1.commit(
         new Command.Transact(
             List.of(),
             List.of(new Change.SetData(Path.of("/full"), Bytes.wrap(new byte[(int) freeBytes])))));
     SimulatedLeaderStore longName = new SimulatedLeaderStore(log, "a-node-with-a-longer-name");
     longName.setLeader("a-node-with-a-longer-name", 123_456_789);
-    try (LeaderTasks next = new LeaderTasks(longName, List.of(second))) {
+    try (LeaderTasks next = new LeaderTasks(longName, List.of(n2Task))) {
       tick(next, 0);
     }
-    assertEquals(List.of("begin", "tick 0"), second.calls);
+    assertEquals(List.of("begin", "tick 0"), n2Task.calls);
   }
 
   @Test
@@ -217,12 +217,12 @@ class LeaderTasksTest {
             throw new IllegalStateException("on purpose");
           }
         };
-    try (LeaderTasks both = new LeaderTasks(one, List.of(failing, first))) {
+    try (LeaderTasks both = new LeaderTasks(n1, List.of(failing, n1Task))) {
       tick(both, 0);
-      one.setLeader("n2", 2);
+      n1.setLeader("n2", 2);
       tick(both, 250);
     }
-    assertEquals(List.of("begin", "tick 0", "end"), first.calls);
+    assertEquals(List.of("begin", "tick 0", "end"), n1Task.calls);
   }
 
   private static final class Recorder implements LeaderTask {

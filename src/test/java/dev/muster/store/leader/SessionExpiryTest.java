@@ -71,7 +71,7 @@ class SessionExpiryTest {
   }
 
   @Test
-  void onlyZooKeeperSessionsLastUntilTheNextTick() {
+  void roundsUpOnlyZooKeeperSessionDeadlines() {
     expiry =
         new SessionExpiry(
             store,

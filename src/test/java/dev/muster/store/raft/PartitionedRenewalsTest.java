@@ -72,10 +72,10 @@ class PartitionedRenewalsTest {
           renew(isolated, session[0]);
           return !other.store.local().sessions().containsKey(session[0]);
         });
-    checker.gone("" + session[0]);
+    checker.recordExpired("" + session[0]);
 
     assertEquals(false, renew(isolated, session[0]).join());
-    assertEquals(1, checker.checked());
+    assertEquals(1, checker.checkedLeaseCount());
     assertEquals(List.of(), checker.violations());
     assertEquals(List.of(), halts);
   }
@@ -89,7 +89,7 @@ class PartitionedRenewalsTest {
         .whenComplete(
             (renewed, failure) -> {
               if (renewed) {
-                checker.acknowledged("" + session, sentAtNanos);
+                checker.recordRenewal("" + session, sentAtNanos);
               }
             });
   }

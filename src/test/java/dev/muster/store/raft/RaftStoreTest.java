@@ -226,7 +226,7 @@ class RaftStoreTest {
     await(
         "a halt",
         () -> {
-          var unused = submitQuietly(nodes.get("n1"), put("/k", "more"));
+          var unused = trySubmit(nodes.get("n1"), put("/k", "more"));
           return !halts.isEmpty();
         });
     assertTrue(halts.get(0).startsWith("DIVERGED " + name), halts.get(0));
@@ -308,7 +308,7 @@ class RaftStoreTest {
   }
 
   /** Returns whether the command succeeded. */
-  private static boolean submitQuietly(RaftStore node, Command command) {
+  private static boolean trySubmit(RaftStore node, Command command) {
     return node.submit(command).exceptionally(unavailable -> null).join() instanceof Reply.Done;
   }
 
@@ -327,7 +327,7 @@ class RaftStoreTest {
     startThree();
     RaftStore follower =
         nodes.values().stream().filter(node -> !node.status().isLeader()).findFirst().orElseThrow();
-    await("write", () -> submitQuietly(follower, put("/k", "value")));
+    await("write", () -> trySubmit(follower, put("/k", "value")));
     // Raft's own messages are sent from below this protocol, and are not blocked.
     BlockingSends blocking = new BlockingSends();
     follower.raftChannel().channel().getProtocolStack().insertProtocolAtTop(blocking);

@@ -29,13 +29,13 @@ class ReadIndexTest {
   private static final RaftStatus STATUS =
       new RaftStatus("b", false, 5, "a", false, 0, 0, 0, 0, THREE, Map.of(), Map.of(), 0, 0);
 
-  private final LocalStore unused = new LocalStore();
+  private final LocalStore delegateStore = new LocalStore();
   private final MemoryPeers network = new MemoryPeers("b");
   private long leaderRevision = 7;
 
   @AfterEach
   void close() {
-    unused.close();
+    delegateStore.close();
   }
 
   @Test
@@ -112,7 +112,7 @@ class ReadIndexTest {
   private ReadIndex member(
       MemoryPeers peers, Supplier<CompletableFuture<RaftMemberState>> memberState) {
     var store =
-        new ForwardingStore(unused) {
+        new ForwardingStore(delegateStore) {
           @Override
           public State local() {
             return stateAt(peers.self().equals("a") ? leaderRevision : 0);

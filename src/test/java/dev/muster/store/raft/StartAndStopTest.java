@@ -44,16 +44,16 @@ class StartAndStopTest {
     Files.writeString(directory.resolve("log"), "kept");
     Halt marking = DivergedDirectory.markOnDivergence(directory, halt);
     marking.halt(Halt.Reason.DISK, "full", new IOException());
-    DivergedDirectory.moveAside(directory);
+    DivergedDirectory.moveAsideIfMarked(directory);
     assertTrue(Files.exists(directory));
     marking.halt(Halt.Reason.DIVERGED, "differs", new IllegalStateException());
     assertEquals(List.of(Halt.Reason.DISK, Halt.Reason.DIVERGED), halts);
-    DivergedDirectory.moveAside(directory);
+    DivergedDirectory.moveAsideIfMarked(directory);
     assertFalse(Files.exists(directory));
     Path aside = divergedCopies().get(0);
     assertEquals("kept", Files.readString(aside.resolve("log")));
     assertEquals("differs\n", Files.readString(aside.resolve(DivergedDirectory.MARKER)));
-    DivergedDirectory.moveAside(directory); // The directory no longer exists.
+    DivergedDirectory.moveAsideIfMarked(directory); // The directory no longer exists.
   }
 
   @Test
@@ -63,12 +63,12 @@ class StartAndStopTest {
       Files.createDirectory(parent.resolve("raft.diverged-" + i));
     }
     Files.createDirectory(directory);
-    DivergedDirectory.moveAside(directory); // Without a marker, nothing happens.
+    DivergedDirectory.moveAsideIfMarked(directory); // Without a marker, nothing happens.
     Files.writeString(directory.resolve(DivergedDirectory.MARKER), "differs");
-    assertThrows(IOException.class, () -> DivergedDirectory.moveAside(directory));
+    assertThrows(IOException.class, () -> DivergedDirectory.moveAsideIfMarked(directory));
     assertTrue(Files.exists(directory.resolve(DivergedDirectory.MARKER)));
     Files.delete(parent.resolve("raft.diverged-0"));
-    DivergedDirectory.moveAside(directory);
+    DivergedDirectory.moveAsideIfMarked(directory);
     assertFalse(Files.exists(directory));
   }
 

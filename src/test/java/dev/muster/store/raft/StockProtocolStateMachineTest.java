@@ -67,7 +67,7 @@ class StockProtocolStateMachineTest {
   void stopCluster() throws Exception {
     for (Member member : members) {
       member.raft.stop();
-      member.log.delete();
+      member.raftLog.delete();
     }
     assertEquals(List.of(), halts);
   }
@@ -98,13 +98,13 @@ class StockProtocolStateMachineTest {
     putKeys(15);
     leader.raft.snapshotAsync().join();
     assertTrue(
-        leader.log.firstAppended() > lagging.raft.lastAppended() + 1, "the log is compacted");
+        leader.raftLog.firstAppended() > lagging.raft.lastAppended() + 1, "the log is compacted");
 
     lagging.partitioned = false;
     putKeys(5);
 
     assertConverged(25);
-    assertNotNull(lagging.log.getSnapshot(), "the member installed a snapshot");
+    assertNotNull(lagging.raftLog.getSnapshot(), "the member installed a snapshot");
   }
 
   @Test
@@ -207,7 +207,7 @@ class StockProtocolStateMachineTest {
   /** A stock protocol instance, and the transport below it. */
   private final class Member extends Protocol {
     final RAFT raft = new RAFT();
-    final InMemoryLog log = new InMemoryLog();
+    final InMemoryLog raftLog = new InMemoryLog();
     final LiveState live = emptyState();
     final Address address;
     boolean partitioned;
@@ -215,11 +215,11 @@ class StockProtocolStateMachineTest {
     Member(String name) throws Exception {
       address =
           new ExtendedUUID(1, NAMES.indexOf(name)).put(RAFT.raft_id_key, Util.stringToBytes(name));
-      log.init("stock-protocol-" + name, Map.of());
+      raftLog.init("stock-protocol-" + name, Map.of());
       raft.setDownProtocol(this);
       raft.setAddress(address);
       raft.raftId(name).members(NAMES).stateMachine(stateMachine(name, live)).maxLogCacheSize(0);
-      raft.synchronous(true).log(log);
+      raft.synchronous(true).log(raftLog);
       raft.init();
       raft.start();
     }

@@ -215,7 +215,7 @@ class EventLogStressTest {
       readers.add(threads.submit(() -> readAndCountCompactions(log, random, started)));
     }
     assertTrue(started.await(TIMEOUT_SECONDS, TimeUnit.SECONDS));
-    CompletableFuture<Changes> neverReads = log.changes(Scope.NODE, END, 0);
+    CompletableFuture<Changes> idleWatch = log.changes(Scope.NODE, END, 0);
     for (long revision = 1; revision <= REVISIONS; revision++) {
       if (revision % 5_000 == 0) {
         log.reset(revision);
@@ -229,7 +229,7 @@ class EventLogStressTest {
     for (Future<Integer> reader : readers) {
       assertTrue(reader.get(TIMEOUT_SECONDS, TimeUnit.SECONDS) > 0, "the reader saw a compaction");
     }
-    assertTrue(neverReads.get(TIMEOUT_SECONDS, TimeUnit.SECONDS) instanceof Changes.Compacted);
+    assertTrue(idleWatch.get(TIMEOUT_SECONDS, TimeUnit.SECONDS) instanceof Changes.Compacted);
     assertTrue(log.changes(Scope.NODE, END, 0).join() instanceof Changes.Compacted);
   }
 

@@ -266,7 +266,7 @@ class EventLogTest {
     Waiter waiter = waiters.admit(Scope.NODE, A, 0, 1);
     waiter.cancel(false); // The waiter is not registered yet.
     waiters.add(waiter);
-    assertEquals(0, waiters.paths());
+    assertEquals(0, waiters.watchedPathCount());
     assertEquals(0, waiters.size());
   }
 

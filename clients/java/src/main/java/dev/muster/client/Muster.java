@@ -277,11 +277,13 @@ public final class Muster implements AutoCloseable {
     ApiResponse response =
         send(precondition.applyTo(Call.write("DELETE", path, null, precondition.isRepeatable())));
     if (response.isSuccess()
-        || (response.mayAlreadyBeApplied() && response.code().equals(MusterException.UNKNOWN_ITEM))) {
+        || (response.mayAlreadyBeApplied()
+            && response.code().equals(MusterException.UNKNOWN_ITEM))) {
       return new Written(Written.Result.DELETED, Math.max(0, response.revision()));
     }
     var unused = precondition.detectStaleFence(response);
-    throw MusterException.from(response, response.mayAlreadyBeApplied() ? Outcome.UNKNOWN : Outcome.NOT_DONE);
+    throw MusterException.from(
+        response, response.mayAlreadyBeApplied() ? Outcome.UNKNOWN : Outcome.NOT_DONE);
   }
 
   private static Written.Result toResult(ApiResponse response) {

@@ -65,7 +65,8 @@ record RemoteObject(Muster.ClientContext context, String path, List<Fence> fence
 
   private static ApiResponse requireSuccess(ApiResponse response) {
     if (!response.isSuccess()) {
-      throw MusterException.from(response, response.mayAlreadyBeApplied() ? Outcome.UNKNOWN : Outcome.NOT_DONE);
+      throw MusterException.from(
+          response, response.mayAlreadyBeApplied() ? Outcome.UNKNOWN : Outcome.NOT_DONE);
     }
     return response;
   }

@@ -63,7 +63,8 @@ class ListenTest {
   }
 
   private Muster client(FakeServer... servers) {
-    MusterBuilder builder = Muster.builder().withoutDeliveryReports().with(timer, new FixedRandom(0));
+    MusterBuilder builder =
+        Muster.builder().withoutDeliveryReports().with(timer, new FixedRandom(0));
     for (FakeServer server : servers) {
       builder.server(server.uri());
     }

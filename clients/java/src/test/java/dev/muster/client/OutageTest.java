@@ -45,7 +45,8 @@ class OutageTest {
   }
 
   private MusterBuilder builder(FakeServer... servers) {
-    MusterBuilder builder = Muster.builder().withoutDeliveryReports().with(timer, new FixedRandom(0));
+    MusterBuilder builder =
+        Muster.builder().withoutDeliveryReports().with(timer, new FixedRandom(0));
     for (FakeServer server : servers) {
       builder.server(server.uri());
     }

@@ -278,7 +278,14 @@ class ConfigClientsIT {
   private static Response post(String path, String body, String type, String callerToken)
       throws IOException {
     return HTTP.send(
-        muster.uri(), "POST", "/spring" + path, body, "Content-Type", type, "X-Config-Token", callerToken);
+        muster.uri(),
+        "POST",
+        "/spring" + path,
+        body,
+        "Content-Type",
+        type,
+        "X-Config-Token",
+        callerToken);
   }
 
   /** The application finds Muster through Eureka, and knows nothing about rollouts. */

@@ -113,7 +113,7 @@ public class ChangeRequests {
   public record Actor(String name, Consumer<ChangeRequest> authorizer) {}
 
   /** Returns the audit subject of a request, which is its API path. */
-  public static String subject(String namespace, long number) {
+  public static String auditSubject(String namespace, long number) {
     return "namespaces/" + namespace + "/change-requests/" + number;
   }
 
@@ -209,7 +209,7 @@ public class ChangeRequests {
               namespace,
               number,
               proposals,
-              List.of(unchanged(namespace, request)),
+              List.of(unchangedGuard(namespace, request)),
               changes,
               request.revised(actor.name(), publication));
         });
@@ -244,7 +244,7 @@ public class ChangeRequests {
         actor,
         (state, request) -> {
           Path path = ChangeRequest.path(namespace, number);
-          List<Guard> guards = new ArrayList<>(List.of(unchanged(namespace, request)));
+          List<Guard> guards = new ArrayList<>(List.of(unchangedGuard(namespace, request)));
           List<Change> changes = new ArrayList<>();
           for (Item item : request.items()) {
             contents.rebase(state, namespace, path, item, guards, changes);
@@ -351,14 +351,14 @@ public class ChangeRequests {
             .formatted(request.number(), request.state()));
   }
 
-  static Guard unchanged(String namespace, ChangeRequest request) {
+  static Guard unchangedGuard(String namespace, ChangeRequest request) {
     return new Guard.Unchanged(
         ChangeRequest.path(namespace, request.number()), request.node().stat().subtreeRevision());
   }
 
   /** Plans an update whose only guard is that the request is unchanged. */
   static PlannedWrite planUpdate(String namespace, ChangeRequest request, List<Change> changes) {
-    return planUpdate(request.number(), List.of(unchanged(namespace, request)), changes);
+    return planUpdate(request.number(), List.of(unchangedGuard(namespace, request)), changes);
   }
 
   /** Plans a transaction whose last change is to the request's node. */
@@ -376,7 +376,7 @@ public class ChangeRequests {
   /**
    * Plans the transaction that publishes a request, or throws why it cannot be published.
    *
-   * @param fences additional guards
+   * @param extraGuards additional guards
    * @param audit the audit records to write with it
    */
   PlannedWrite planPublication(
@@ -384,10 +384,10 @@ public class ChangeRequests {
       String namespace,
       ChangeRequest request,
       ReviewStatus reviewStatus,
-      List<Guard> fences,
+      List<Guard> extraGuards,
       List<Change> audit) {
-    List<Guard> guards = new ArrayList<>(fences);
-    guards.add(unchanged(namespace, request));
+    List<Guard> guards = new ArrayList<>(extraGuards);
+    guards.add(unchangedGuard(namespace, request));
     List<Change> changes = new ArrayList<>();
     Rejected.throwIfPresent(findBlocker(state, namespace, request));
     new RequestPublication(publisher, state, namespace, request).addTo(guards, changes);

@@ -40,7 +40,7 @@ public class ChangeReviews {
         (state, request) -> {
           checkReviewer(request, version, actor, "approve");
           if (!request.approvals().containsKey(actor.name())) {
-            Limits.atMost(
+            Limits.requireAtMost(
                 "request.approvals",
                 request.approvals().size() + 1L,
                 ConfigLimits.APPROVALS_MAX,
@@ -102,9 +102,10 @@ public class ChangeReviews {
         actor,
         (state, request) -> {
           Bytes all = newComment(request, actor, "comment", message).appendedTo(request.node());
-          Limits.atMost("request.comments", all.length(), ReviewComment.TOTAL_BYTES_MAX, "bytes");
+          Limits.requireAtMost(
+              "request.comments", all.length(), ReviewComment.TOTAL_BYTES_MAX, "bytes");
           List<Guard> guards = new ArrayList<>();
-          guards.add(ChangeRequests.unchanged(namespace, request));
+          guards.add(ChangeRequests.unchangedGuard(namespace, request));
           NamespaceQuota.checkQuota(state, namespace, 0, guards);
           Change append = new Change.SetData(ChangeRequest.path(namespace, number), all);
           return ChangeRequests.planUpdate(number, guards, List.of(append));

@@ -39,7 +39,7 @@ final class RequestContents {
   /** Returns what prevents publishing the item, or null. */
   @Nullable Rejected findBlocker(State state, String namespace, Item item) {
     if (item.isOutdated(state, namespace)) {
-      return baseMoved(
+      return outdatedBaseRejection(
           state,
           namespace,
           item.name(),
@@ -55,7 +55,8 @@ final class RequestContents {
         : rejection;
   }
 
-  private static Rejected baseMoved(State state, String namespace, String item, String since) {
+  private static Rejected outdatedBaseRejection(
+      State state, String namespace, String item, String since) {
     return new Rejected(
         ErrorCode.BASE_MOVED,
         "Item '%s' has changed since %s".formatted(item, since),
@@ -107,11 +108,11 @@ final class RequestContents {
       Content content = proposal.content();
       PropertyEdit property = proposal.property();
       if (property != null) {
-        content = edit(state, namespace, proposal, property, current).content();
+        content = applyPropertyEdit(state, namespace, proposal, property, current).content();
       }
       bytes += content == null ? 0 : content.data().length();
-      Limits.atMost("request.bytes", bytes, ConfigLimits.REQUEST_BYTES_MAX, "bytes");
-      Item item = item(proposal, content, current);
+      Limits.requireAtMost("request.bytes", bytes, ConfigLimits.REQUEST_BYTES_MAX, "bytes");
+      Item item = toItem(proposal, content, current);
       Rejected rejection = checkContent(state, namespace, item);
       if (rejection == null && current != null) {
         rejection = checkRolloutMetadata(item, ItemMetadata.of(current.attributes()));
@@ -127,13 +128,13 @@ final class RequestContents {
       }
       changes.add(
           new Change.Put(
-              request.child(Segments.of(item.name())),
+              request.child(Segments.encode(item.name())),
               content == null ? Bytes.EMPTY : content.data(),
               item.attributes()));
     }
   }
 
-  private ItemEdit.NewVersion edit(
+  private ItemEdit.NewVersion applyPropertyEdit(
       State state,
       String namespace,
       Proposal proposal,
@@ -141,7 +142,8 @@ final class RequestContents {
       @Nullable Node current) {
     Long base = proposal.base();
     if (base != null && current != null && base != current.stat().modifiedRevision()) {
-      throw baseMoved(state, namespace, proposal.item(), "revision " + base + ". Reload it.")
+      throw outdatedBaseRejection(
+              state, namespace, proposal.item(), "revision " + base + ". Reload it.")
           .toException();
     }
     Publisher reader = property.mayReveal() ? publisher.withRevealPermission() : publisher;
@@ -163,7 +165,7 @@ final class RequestContents {
       Item item,
       List<Guard> guards,
       List<Change> changes) {
-    Path path = request.child(Segments.of(item.name()));
+    Path path = request.child(Segments.encode(item.name()));
     Node current = Configs.find(state, namespace, item.name());
     Content content = item.content();
     if (content != null && item.becameSecret(state, namespace)) {
@@ -191,7 +193,7 @@ final class RequestContents {
             "A rollout can only change the content. Change the metadata in a separate request.");
   }
 
-  private static Item item(Proposal proposal, @Nullable Content content, @Nullable Node current) {
+  private static Item toItem(Proposal proposal, @Nullable Content content, @Nullable Node current) {
     ItemMetadata metadata =
         current == null ? ItemMetadata.NONE : ItemMetadata.of(current.attributes());
     long newest = current == null ? 0 : current.stat().modifiedRevision();
@@ -206,22 +208,22 @@ final class RequestContents {
   }
 
   /** Evicts expired and surplus closed requests, and enforces the limit on open ones. */
-  static void evictClosed(State state, Path all, Node existing, List<Change> changes) {
+  static void evictClosed(State state, Path requestsPath, Node requestsNode, List<Change> changes) {
     long cutoffMillis =
         state.timeMillis() - TimeUnit.DAYS.toMillis(ConfigLimits.REQUEST_RETENTION_DAYS);
-    int surplus = existing.children().size() + 1 - ConfigLimits.RETAINED_REQUESTS_MAX;
+    int surplus = requestsNode.children().size() + 1 - ConfigLimits.RETAINED_REQUESTS_MAX;
     int open = 1;
     int evicted = 0;
-    for (Map.Entry<String, Node> entry : existing.children().entrySet()) {
+    for (Map.Entry<String, Node> entry : requestsNode.children().entrySet()) {
       Node node = entry.getValue();
       if (ChangeRequest.read(entry.getKey(), node).resolution() == null) {
         open++;
       } else if (evicted < ConfigLimits.REQUEST_EVICTION_BATCH_MAX
           && (evicted < surplus || node.stat().modifiedMillis() < cutoffMillis)) {
-        changes.add(new Change.DeleteSubtree(all.child(entry.getKey())));
+        changes.add(new Change.DeleteSubtree(requestsPath.child(entry.getKey())));
         evicted++;
       }
     }
-    Limits.atMost("requests.open", open, ConfigLimits.REQUESTS_OPEN_MAX, "in a namespace");
+    Limits.requireAtMost("requests.open", open, ConfigLimits.REQUESTS_OPEN_MAX, "in a namespace");
   }
 }

@@ -41,7 +41,7 @@ record RequestPublication(
     for (Item item : items) {
       Path path = Configs.path(namespace, item.name());
       Node current = Configs.asItem(state.tree().find(path));
-      Rollouts.addEnd(state, namespace, item.name(), guards, changes);
+      Rollouts.addHaltedRolloutRemoval(state, namespace, item.name(), guards, changes);
       if (item.content() == null && current != null) {
         ItemWriter.addDeletion(state, path, current, publication, guards, changes);
       }
@@ -64,7 +64,7 @@ record RequestPublication(
           created += Configs.asItem(current) == null ? 1 : 0;
           put(path, current, content, item.metadata(), changes);
         } else {
-          RolloutPlan approved = plan.approvedBy(request.approvals().size());
+          RolloutPlan approved = plan.withApprovals(request.approvals().size());
           Rollouts.add(namespace, item.name(), content, approved, publication, changes);
         }
       }

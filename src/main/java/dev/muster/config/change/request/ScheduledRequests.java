@@ -124,9 +124,10 @@ public final class ScheduledRequests implements LeaderTask {
                       .forEach(
                           (name, node) -> {
                             ChangeRequest request = ChangeRequest.read(name, node);
-                            if (request.atMillis() != 0) {
+                            if (request.scheduledAtMillis() != 0) {
                               found.add(
-                                  new Scheduled(namespace, request.number(), request.atMillis()));
+                                  new Scheduled(
+                                      namespace, request.number(), request.scheduledAtMillis()));
                             }
                           }));
     }
@@ -196,7 +197,7 @@ public final class ScheduledRequests implements LeaderTask {
         new Change.SetAttributes(
             ChangeRequest.path(due.namespace, due.number), request.withScheduleFailure(reason)));
     return ChangeRequests.planUpdate(
-        due.number, List.of(fence, ChangeRequests.unchanged(due.namespace, request)), changes);
+        due.number, List.of(fence, ChangeRequests.unchangedGuard(due.namespace, request)), changes);
   }
 
   /** Runs the operation unless the request was rescheduled. */
@@ -207,7 +208,7 @@ public final class ScheduledRequests implements LeaderTask {
         due.number,
         SCHEDULER,
         (state, request) -> {
-          if (request.atMillis() != due.atMillis) {
+          if (request.scheduledAtMillis() != due.atMillis) {
             throw new Rejected(
                     ErrorCode.CHANGE_REQUEST_CHANGED, "The change request was rescheduled.")
                 .toException();
@@ -222,7 +223,7 @@ public final class ScheduledRequests implements LeaderTask {
     facts.put("scheduled", Instant.ofEpochMilli(due.atMillis).toString());
     return new AuditedOperation(
         "change-request.publish",
-        ChangeRequests.subject(due.namespace, due.number),
+        ChangeRequests.auditSubject(due.namespace, due.number),
         request.publication().author(),
         request.publication().message(),
         "",

@@ -13,7 +13,7 @@ final class StableClock {
   /** The most that the wall clock can gain between two readings without counting as a jump. */
   private static final long DRIFT_MILLIS_MAX = 500;
 
-  private final LongSupplier clockMillis;
+  private final LongSupplier wallClockMillis;
   private final LongSupplier monotonicMillis;
 
   /** The accepted offset of the wall clock from the monotonic clock. */
@@ -22,20 +22,20 @@ final class StableClock {
   /** The monotonic time at which a pending jump was first seen, or -1 if there is none. */
   private long jumpSeenMillis = -1;
 
-  StableClock(LongSupplier clockMillis, LongSupplier monotonicMillis) {
-    this.clockMillis = clockMillis;
+  StableClock(LongSupplier wallClockMillis, LongSupplier monotonicMillis) {
+    this.wallClockMillis = wallClockMillis;
     this.monotonicMillis = monotonicMillis;
   }
 
   /** Accepts the wall clock's current time. */
   void reset() {
-    offsetMillis = clockMillis.getAsLong() - monotonicMillis.getAsLong();
+    offsetMillis = wallClockMillis.getAsLong() - monotonicMillis.getAsLong();
     jumpSeenMillis = -1;
   }
 
   long millis() {
     long monotonic = monotonicMillis.getAsLong();
-    long offset = clockMillis.getAsLong() - monotonic;
+    long offset = wallClockMillis.getAsLong() - monotonic;
     if (offset > offsetMillis + DRIFT_MILLIS_MAX) {
       if (jumpSeenMillis < 0) {
         jumpSeenMillis = monotonic;

@@ -79,12 +79,12 @@ public final class Merge {
                     .with("item", layer.item())
                     .with("line", property.line());
               }
-              String unit = outermostList(key);
+              String keyOrList = outermostList(key);
               int rank = layer.prefixRank();
               // In SmallRye, %later.key wins over %earlier.key even from a lower layer.
-              if (rank < 0 || rank == prefixRanks.merge(unit, rank, Math::max)) {
+              if (rank < 0 || rank == prefixRanks.merge(keyOrList, rank, Math::max)) {
                 added.put(key, new Definition(layer, property, merged.get(key)));
-                replaced.add(unit);
+                replaced.add(keyOrList);
               }
             });
     for (String key : replaced) {

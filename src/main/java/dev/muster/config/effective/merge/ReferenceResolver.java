@@ -42,7 +42,7 @@ public final class ReferenceResolver {
   private final Map<String, Resolved> resolved = new HashMap<>();
 
   /** The keys that are being resolved, outermost first. */
-  private final Set<String> path = new LinkedHashSet<>();
+  private final Set<String> resolving = new LinkedHashSet<>();
 
   private long references;
   private long chars;
@@ -74,16 +74,16 @@ public final class ReferenceResolver {
     if (template == null) {
       result = Resolved.literal(definition);
     } else {
-      if (!path.add(key)) {
+      if (!resolving.add(key)) {
         throw cycle(key);
       }
       EffectiveException.checkLimit(
-          "chained references", path.size(), EffectiveLimits.REFERENCE_DEPTH_MAX);
+          "chained references", resolving.size(), EffectiveLimits.REFERENCE_DEPTH_MAX);
       Set<String> keys = new LinkedHashSet<>();
       Set<String> unresolved = new LinkedHashSet<>();
       StringBuilder out = new StringBuilder();
       expand(template, out, keys, unresolved);
-      path.remove(key);
+      resolving.remove(key);
       result =
           new Resolved(
               out.toString(),
@@ -160,7 +160,7 @@ public final class ReferenceResolver {
   }
 
   private EffectiveException cycle(String key) {
-    List<String> keys = new ArrayList<>(path);
+    List<String> keys = new ArrayList<>(resolving);
     List<String> cycle = new ArrayList<>(keys.subList(keys.indexOf(key), keys.size()));
     List<ItemLine> locations = new ArrayList<>();
     for (String step : cycle) {

@@ -81,7 +81,7 @@ public final class ParsedItemCache {
   }
 
   /** Returns a view of the same cache that parses by the client's rules. */
-  public ParsedItemCache of(ClientSpec client) {
+  public ParsedItemCache forClient(ClientSpec client) {
     return new ParsedItemCache(cache, client.configServer() != null);
   }
 

@@ -51,12 +51,12 @@ final class SpringSearch {
   private final Viewer viewer;
   private final Folders folders;
   private final LayerLoader loader;
-  private final List<String> searched;
-  private final List<String> names;
+  private final List<String> searchFolders;
+  private final List<String> baseNames;
   private final Source root = new Source(null, Section.EMPTY, List.of(), false);
   private final Set<String> loaded = new HashSet<>();
-  private int documents;
-  private int locations;
+  private int documentCount;
+  private int locationCount;
   private int importedFolders;
 
   /** The active profiles; empty during the first expansion. */
@@ -113,8 +113,8 @@ final class SpringSearch {
     this.viewer = viewer;
     folders = new Folders(state, client.namespace());
     loader = new LayerLoader(state, client.namespace(), viewer, reader);
-    searched = folders.search(rules.searchPaths());
-    names =
+    searchFolders = folders.search(rules.searchPaths());
+    baseNames =
         Stream.concat(Stream.of(LayerName.DEFAULTS), client.apps().stream()).distinct().toList();
   }
 
@@ -168,7 +168,7 @@ final class SpringSearch {
     checkLimit("nested imports and includes", depth, EffectiveLimits.INCLUDE_DEPTH_MAX);
     source.imported.forEach(child -> expand(child, depth + 1));
     List<Source> added =
-        load(source.item == null ? resolve(searched) : imports(source, source.item));
+        load(source.item == null ? resolve(searchFolders) : imports(source, source.item));
     if (profiles.isEmpty()) {
       source.imported.addAll(added);
     } else {
@@ -201,19 +201,19 @@ final class SpringSearch {
       File file = lowestFirst.get(i);
       if (loaded.add(file.item())) {
         viewer.checkRead(file.item());
-        sources.addAll(documents(file, List.of()));
+        sources.addAll(documentCount(file, List.of()));
       }
     }
     return sources;
   }
 
-  private List<Source> documents(File file, List<ItemLine> including) {
+  private List<Source> documentCount(File file, List<ItemLine> including) {
     LoadedItem item = loader.load(file.item(), file.node(), including);
     List<Source> sources = new ArrayList<>();
     if (item != null) {
       for (Section section : item.parsed().sections()) {
         sources.add(0, new Source(item, section, including, file.isProfileSpecific()));
-        checkLimit("documents", ++documents, EffectiveLimits.SPRING_DOCUMENTS_MAX);
+        checkLimit("documents", ++documentCount, EffectiveLimits.SPRING_DOCUMENTS_MAX);
       }
     }
     return sources;
@@ -225,7 +225,7 @@ final class SpringSearch {
     if (node != null) {
       List<ItemLine> including =
           Stream.concat(source.including.stream(), Stream.of(origin)).toList();
-      source.included.addAll(0, documents(new File(include.item(), node, false), including));
+      source.included.addAll(0, documentCount(new File(include.item(), node, false), including));
     } else if (!include.optional()) {
       throw EffectiveException.missing(include.item(), origin);
     }
@@ -239,7 +239,7 @@ final class SpringSearch {
     for (String key : keys) {
       Property property = Objects.requireNonNull(properties.get(key));
       for (String group : ListProperty.split(resolvePlaceholders(property.value()))) {
-        files.addAll(resolve(locations(group, new ItemLine(item.item(), property.line()))));
+        files.addAll(resolve(locationCount(group, new ItemLine(item.item(), property.line()))));
       }
     }
     return files;
@@ -254,10 +254,10 @@ final class SpringSearch {
   }
 
   /** Returns the folder prefixes and item names that an import stands for. */
-  private List<String> locations(String group, ItemLine origin) {
+  private List<String> locationCount(String group, ItemLine origin) {
     List<String> found = new ArrayList<>();
     for (String written : group.split(";", -1)) {
-      checkLimit("imports", ++locations, EffectiveLimits.SPRING_DOCUMENTS_MAX);
+      checkLimit("imports", ++locationCount, EffectiveLimits.SPRING_DOCUMENTS_MAX);
       String location = written.strip().replaceFirst("^optional:", "");
       if (location.isEmpty() || ABSOLUTE.matcher(location).lookingAt()) {
         continue;
@@ -288,7 +288,7 @@ final class SpringSearch {
       String suffix = profile.isEmpty() ? "" : "-" + profile;
       for (String location : group) {
         if (location.isEmpty() || location.endsWith("/")) {
-          names.forEach(name -> addFiles(location + name + suffix, EXTENSIONS, profile, files));
+          baseNames.forEach(name -> addFiles(location + name + suffix, EXTENSIONS, profile, files));
         } else {
           int dot = location.lastIndexOf('.');
           List<String> extension = List.of(location.substring(dot + 1));

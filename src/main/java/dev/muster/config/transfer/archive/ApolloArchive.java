@@ -73,7 +73,7 @@ final class ApolloArchive {
             String file = ApolloNames.file(parts[1].replace(DEFINITION, ""));
             bundle.add(
                 path,
-                ApolloNames.owner(file),
+                ApolloNames.ownerItem(file),
                 "text/plain",
                 parts[0].getBytes(StandardCharsets.UTF_8));
           } else if (isMetadata(path)) {

@@ -23,14 +23,14 @@ public final class ApolloNames {
   }
 
   /** Returns the item that makes a file public. Its content is the owner's application id. */
-  public static String owner(String file) {
+  public static String ownerItem(String file) {
     return "apollo-public/" + file + ".owner";
   }
 
   /**
    * Returns the secret with an application's access keys. No Apollo namespace maps to this name.
    */
-  public static String accessKeys(String app) {
+  public static String accessKeysItem(String app) {
     return app + "/access-keys";
   }
 }

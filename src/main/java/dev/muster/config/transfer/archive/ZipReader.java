@@ -25,13 +25,13 @@ import java.util.zip.Inflater;
  * entries.
  */
 final class ZipReader {
-  private static final int END = 0x06054B50;
+  private static final int END_SIGNATURE = 0x06054B50;
   private static final int END_BYTES = 22;
   private static final int COMMENT_BYTES_MAX = 0xFFFF;
-  private static final int ENTRY = 0x02014B50;
+  private static final int ENTRY_SIGNATURE = 0x02014B50;
   private static final int ENTRY_BYTES = 46;
-  private static final int LOCAL = 0x04034B50;
-  private static final int LOCAL_BYTES = 30;
+  private static final int LOCAL_HEADER_SIGNATURE = 0x04034B50;
+  private static final int LOCAL_HEADER_BYTES = 30;
   private static final int STORED = 0;
   private static final int DEFLATED = 8;
   private static final int ENCRYPTED = 1;
@@ -45,7 +45,7 @@ final class ZipReader {
   private final Inflater inflater = new Inflater(true);
 
   /** The offset of the central directory. All file data must lie before it. */
-  private int directory;
+  private int directoryOffset;
 
   private long compressedBytesLeft;
   private int unpackedBytesLeft = TransferLimits.CONTENTS_BYTES_MAX;
@@ -92,13 +92,13 @@ final class ZipReader {
     if (begin + length > end) {
       throw damaged("its directory has an invalid offset");
     }
-    directory = (int) begin;
-    compressedBytesLeft = directory;
-    int entry = directory;
+    directoryOffset = (int) begin;
+    compressedBytesLeft = directoryOffset;
+    int entry = directoryOffset;
     for (int i = 0; i < entries; i++) {
       entry = readEntry(entry);
     }
-    if (entry != begin + length || (entries == 0 && directory > 0)) {
+    if (entry != begin + length || (entries == 0 && directoryOffset > 0)) {
       throw damaged("its directory is incomplete");
     }
     String comment = utf8("its comment", end + END_BYTES, commentBytes(end));
@@ -111,7 +111,7 @@ final class ZipReader {
   private int findEndRecord() {
     int last = zip.limit() - END_BYTES;
     for (int end = last; end >= Math.max(0, last - COMMENT_BYTES_MAX); end--) {
-      if (zip.getInt(end) == END && end + END_BYTES + commentBytes(end) == zip.limit()) {
+      if (zip.getInt(end) == END_SIGNATURE && end + END_BYTES + commentBytes(end) == zip.limit()) {
         return end;
       }
     }
@@ -124,7 +124,7 @@ final class ZipReader {
 
   /** Reads a directory entry and returns the offset of the next one. */
   private int readEntry(int entry) {
-    if (zip.getInt(entry) != ENTRY) {
+    if (zip.getInt(entry) != ENTRY_SIGNATURE) {
       throw damaged("its directory cannot be read");
     }
     int nameBytes = unsigned16(entry + 28);
@@ -164,12 +164,14 @@ final class ZipReader {
               + " bytes in total.");
     }
     long local = unsigned32(entry + 42);
-    if (local > directory - LOCAL_BYTES || zip.getInt((int) local) != LOCAL) {
+    if (local > directoryOffset - LOCAL_HEADER_BYTES
+        || zip.getInt((int) local) != LOCAL_HEADER_SIGNATURE) {
       throw damaged(name + " has an invalid offset");
     }
-    long start = local + LOCAL_BYTES + unsigned16((int) local + 26) + unsigned16((int) local + 28);
+    long start =
+        local + LOCAL_HEADER_BYTES + unsigned16((int) local + 26) + unsigned16((int) local + 28);
     compressedBytesLeft -= compressedSize;
-    if (start + compressedSize > directory || compressedBytesLeft < 0) {
+    if (start + compressedSize > directoryOffset || compressedBytesLeft < 0) {
       throw damaged(name + " has an invalid offset");
     }
     unpackedBytesLeft -= (int) length;

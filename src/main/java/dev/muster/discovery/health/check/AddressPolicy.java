@@ -78,10 +78,10 @@ public final class AddressPolicy {
           Embedding.of("::/96", 12)); // IPv4-compatible, RFC 4291
 
   private final List<AddressRange> allowed;
-  private final boolean local;
+  private final boolean thisMachineOnly;
 
-  private AddressPolicy(List<AddressRange> allowed, boolean local) {
-    this.local = local;
+  private AddressPolicy(List<AddressRange> allowed, boolean thisMachineOnly) {
+    this.thisMachineOnly = thisMachineOnly;
     this.allowed = List.copyOf(allowed);
   }
 
@@ -108,15 +108,16 @@ public final class AddressPolicy {
 
   /** Returns whether active checks are disabled. */
   public boolean isDisabled() {
-    return allowed.isEmpty() && !local;
+    return allowed.isEmpty() && !thisMachineOnly;
   }
 
   public boolean allows(InetAddress address) {
-    return (local ? isOwn(address) : isIn(allowed, address)) && !isAlwaysDenied(address);
+    return (thisMachineOnly ? isLocalAddress(address) : isIn(allowed, address))
+        && !isAlwaysDenied(address);
   }
 
   /** Returns whether this machine has the address. Not cached: a laptop's addresses change. */
-  private static boolean isOwn(InetAddress address) {
+  private static boolean isLocalAddress(InetAddress address) {
     try {
       return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
     } catch (SocketException unreadable) {
@@ -196,7 +197,7 @@ public final class AddressPolicy {
    * @throws AddressRejectedException if an address is not allowed
    */
   public InetAddress selectAddress(List<InetAddress> resolved) throws AddressRejectedException {
-    if (local) {
+    if (thisMachineOnly) {
       // A machine's own name often resolves to its link-local addresses too.
       Optional<InetAddress> own = resolved.stream().filter(this::allows).findFirst();
       if (own.isPresent()) {

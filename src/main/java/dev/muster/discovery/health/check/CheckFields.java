@@ -24,7 +24,7 @@ final class CheckFields {
   }
 
   static void checkPrintable(String field, String text, int min, int max) {
-    TextRules.checkPlain(field, text);
+    TextRules.checkPrintable(field, text);
     checkUtf8Length(field, text, min, max);
   }
 

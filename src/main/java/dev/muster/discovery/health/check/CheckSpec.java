@@ -30,7 +30,7 @@ public sealed interface CheckSpec {
    * Returns whether a member without {@link dev.muster.store.core.Feature#EXTENDED_CATALOG} cannot
    * read this check.
    */
-  default boolean isExtended() {
+  default boolean requiresExtendedCatalog() {
     return settings().timeoutMillis() > settings().intervalMillis()
         || (this instanceof Http http
             && (http.body != null

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GrpcProbe {
   private static final ServiceName HEALTH = ServiceName.create("grpc.health.v1.Health");
-  private static final int FIELD = 1;
+  private static final int FIELD_NUMBER = 1;
   private static final int SERVING = 1;
   private static final String[] STATUSES = {"UNKNOWN", "SERVING", "NOT_SERVING", "SERVICE_UNKNOWN"};
 
@@ -45,7 +45,7 @@ final class GrpcProbe {
     this.spec = spec;
   }
 
-  void run(InetAddress approved) {
+  void run(InetAddress allowedAddress) {
     GrpcClient client =
         GrpcClient.client(
             probe.vertx(),
@@ -54,7 +54,7 @@ final class GrpcProbe {
                 .setTransportOptions(transport()));
     probe.onFinish(() -> client.close());
     client
-        .request(probe.socketAddress(approved, probe.serverName()))
+        .request(probe.socketAddress(allowedAddress, probe.serverName()))
         .onSuccess(this::send)
         .onFailure(probe::fail);
   }
@@ -129,7 +129,7 @@ final class GrpcProbe {
     try {
       CodedOutputStream message = CodedOutputStream.newInstance(bytes);
       if (!service.isEmpty()) {
-        message.writeString(FIELD, service);
+        message.writeString(FIELD_NUMBER, service);
       }
       message.flush();
     } catch (IOException impossible) {
@@ -143,7 +143,7 @@ final class GrpcProbe {
     CodedInputStream message = CodedInputStream.newInstance(bytes);
     int status = 0;
     for (int tag = message.readTag(); tag != 0; tag = message.readTag()) {
-      if (tag == (FIELD << 3 | WireFormat.WIRETYPE_VARINT)) {
+      if (tag == (FIELD_NUMBER << 3 | WireFormat.WIRETYPE_VARINT)) {
         status = message.readEnum();
       } else if (!message.skipField(tag)) {
         throw new IOException("Invalid protobuf field.");

@@ -36,7 +36,7 @@ final class HttpProbe {
 
   private final RunningProbe probe;
   private final CheckSpec.Http spec;
-  private final InetAddress approved;
+  private final InetAddress allowedAddress;
   private final String method;
   private final String path;
   private final int redirects;
@@ -44,20 +44,20 @@ final class HttpProbe {
   private HttpProbe(
       RunningProbe probe,
       CheckSpec.Http spec,
-      InetAddress approved,
+      InetAddress allowedAddress,
       String method,
       String path,
       int redirects) {
     this.probe = probe;
     this.spec = spec;
-    this.approved = approved;
+    this.allowedAddress = allowedAddress;
     this.method = method;
     this.path = path;
     this.redirects = redirects;
   }
 
-  static void run(RunningProbe probe, CheckSpec.Http spec, InetAddress approved) {
-    new HttpProbe(probe, spec, approved, spec.method(), spec.path(), 0).run();
+  static void run(RunningProbe probe, CheckSpec.Http spec, InetAddress allowedAddress) {
+    new HttpProbe(probe, spec, allowedAddress, spec.method(), spec.path(), 0).run();
   }
 
   private void run() {
@@ -65,7 +65,7 @@ final class HttpProbe {
     probe.onFinish(() -> client.close());
     RequestOptions request =
         new RequestOptions()
-            .setServer(probe.socketAddress(approved, probe.serverName()))
+            .setServer(probe.socketAddress(allowedAddress, probe.serverName()))
             .setHost(probe.serverName())
             .setPort(probe.target().port())
             .setMethod(HttpMethod.valueOf(method))
@@ -113,7 +113,7 @@ final class HttpProbe {
     String next = redirectedPath(response);
     if (next != null) {
       String nextMethod = status >= 307 || method.equals("HEAD") ? method : "GET";
-      new HttpProbe(probe, spec, approved, nextMethod, next, redirects + 1).run();
+      new HttpProbe(probe, spec, allowedAddress, nextMethod, next, redirects + 1).run();
     } else if (!spec.expectedStatus().contains(status)) {
       Health health = status == TOO_MANY_REQUESTS ? Health.WARNING : Health.CRITICAL;
       finishWithExcerpt(response, health, statusLine);
@@ -186,7 +186,7 @@ final class HttpProbe {
         chunk -> {
           if (search.feed(chunk.getBytes(), CheckLimits.BODY_BYTES_MAX)) {
             probe.finish(ProbeResult.passing(statusLine));
-          } else if (search.searched() >= CheckLimits.BODY_BYTES_MAX) {
+          } else if (search.bytesSearched() >= CheckLimits.BODY_BYTES_MAX) {
             probe.finish(
                 ProbeResult.critical(
                     statusLine

@@ -120,9 +120,9 @@ final class RunningProbe {
    *
    * @param name the server name for the request and for TLS
    */
-  SocketAddress socketAddress(InetAddress approved, String name) {
+  SocketAddress socketAddress(InetAddress allowedAddress, String name) {
     try {
-      InetAddress named = InetAddress.getByAddress(name, approved.getAddress());
+      InetAddress named = InetAddress.getByAddress(name, allowedAddress.getAddress());
       return SocketAddress.inetSocketAddress(new InetSocketAddress(named, target.port()));
     } catch (UnknownHostException impossible) {
       throw new IllegalStateException("The IP address has an invalid length.", impossible);

@@ -8,14 +8,14 @@ import java.net.InetAddress;
 final class TcpProbe {
   private TcpProbe() {}
 
-  static void run(RunningProbe probe, InetAddress approved) {
+  static void run(RunningProbe probe, InetAddress allowedAddress) {
     NetClient client =
         probe
             .vertx()
             .createNetClient(new NetClientOptions().setConnectTimeout(probe.timeoutMillis()));
     probe.onFinish(() -> client.close());
     client
-        .connect(probe.socketAddress(approved, probe.target().address()))
+        .connect(probe.socketAddress(allowedAddress, probe.target().address()))
         .onSuccess(socket -> probe.finish(ProbeResult.passing("connected")))
         .onFailure(probe::fail);
   }

@@ -11,7 +11,7 @@ final class TextSearch {
   private final int[] borders;
 
   private int matched;
-  private long searched;
+  private long bytesSearched;
 
   /** Creates a search. The text must not be empty. */
   TextSearch(byte[] text) {
@@ -34,10 +34,10 @@ final class TextSearch {
    */
   boolean feed(byte[] chunk, long bytesMax) {
     for (byte next : chunk) {
-      if (searched >= bytesMax) {
+      if (bytesSearched >= bytesMax) {
         return false;
       }
-      searched++;
+      bytesSearched++;
       while (matched > 0 && next != text[matched]) {
         matched = borders[matched - 1];
       }
@@ -51,7 +51,7 @@ final class TextSearch {
     return false;
   }
 
-  long searched() {
-    return searched;
+  long bytesSearched() {
+    return bytesSearched;
   }
 }

@@ -88,11 +88,11 @@ public final class VertxProber implements Prober, AutoCloseable {
     probe.setFallback(new ProbeResult.Skipped("the DNS lookup of " + name + " timed out"));
     try {
       List<InetAddress> resolved = nameResolver.resolve(name);
-      InetAddress approved = policy.selectAddress(resolved);
+      InetAddress allowedAddress = policy.selectAddress(resolved);
       if (!probe.isDone()) {
         probe.markStarted(
-            "connecting to " + approved.getHostAddress() + ":" + probe.target().port());
-        start(probe, approved);
+            "connecting to " + allowedAddress.getHostAddress() + ":" + probe.target().port());
+        start(probe, allowedAddress);
       }
     } catch (UnknownHostException unknown) {
       probe.finish(
@@ -119,14 +119,14 @@ public final class VertxProber implements Prober, AutoCloseable {
         || message.endsWith("Try again");
   }
 
-  private static void start(RunningProbe probe, InetAddress approved) {
+  private static void start(RunningProbe probe, InetAddress allowedAddress) {
     CheckSpec spec = probe.spec();
     if (spec instanceof CheckSpec.Http http) {
-      HttpProbe.run(probe, http, approved);
+      HttpProbe.run(probe, http, allowedAddress);
     } else if (spec instanceof CheckSpec.Grpc grpc) {
-      new GrpcProbe(probe, grpc).run(approved);
+      new GrpcProbe(probe, grpc).run(allowedAddress);
     } else {
-      TcpProbe.run(probe, approved);
+      TcpProbe.run(probe, allowedAddress);
     }
   }
 

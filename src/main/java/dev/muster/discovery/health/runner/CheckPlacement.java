@@ -18,20 +18,21 @@ final class CheckPlacement {
   }
 
   /** Returns the node that runs a check, or null if there are no nodes. */
-  static @Nullable String owner(Collection<String> nodes, long check) {
-    return best(nodes, check, null);
+  static @Nullable String owner(Collection<String> nodes, long checkHash) {
+    return highestScoring(nodes, checkHash, null);
   }
 
   /** Returns the node that would run the check if its owner were gone, if any. */
-  static @Nullable String backup(Collection<String> nodes, long check) {
-    return best(nodes, check, owner(nodes, check));
+  static @Nullable String backup(Collection<String> nodes, long checkHash) {
+    return highestScoring(nodes, checkHash, owner(nodes, checkHash));
   }
 
-  private static @Nullable String best(
-      Collection<String> nodes, long check, @Nullable String excluded) {
+  private static @Nullable String highestScoring(
+      Collection<String> nodes, long checkHash, @Nullable String excluded) {
     Comparator<String> byScore =
         Comparator.comparing(
-            node -> RendezvousHash.pair(check, RendezvousHash.hash(node)), Long::compareUnsigned);
+            node -> RendezvousHash.combine(checkHash, RendezvousHash.hash(node)),
+            Long::compareUnsigned);
     return nodes.stream()
         .filter(node -> !node.equals(excluded))
         .max(byScore.thenComparing(Comparator.naturalOrder()))

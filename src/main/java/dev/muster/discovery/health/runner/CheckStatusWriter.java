@@ -37,7 +37,7 @@ final class CheckStatusWriter {
   private final Set<OwnedCheck> damped = new LinkedHashSet<>();
   private Set<String> reachableNodes = Set.of();
   private long nowMillis;
-  private long retryMillis;
+  private long nextRetryMillis;
 
   /** Creates a writer. {@code runnerThread} accepts tasks from any thread. */
   CheckStatusWriter(
@@ -210,10 +210,10 @@ final class CheckStatusWriter {
 
   /** Retries failed writes and delayed recoveries. */
   void retry() {
-    if (nowMillis < retryMillis || (failedWrites.isEmpty() && damped.isEmpty())) {
+    if (nowMillis < nextRetryMillis || (failedWrites.isEmpty() && damped.isEmpty())) {
       return;
     }
-    retryMillis = nowMillis + RETRY_MILLIS;
+    nextRetryMillis = nowMillis + RETRY_MILLIS;
     List<OwnedCheck> checks = new ArrayList<>(failedWrites);
     checks.addAll(damped);
     failedWrites.clear();

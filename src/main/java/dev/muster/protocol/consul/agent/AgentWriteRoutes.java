@@ -90,12 +90,12 @@ class AgentWriteRoutes implements ConsulRoutes {
   private Uni<?> register(Exchange exchange, ServiceDefinition service) {
     boolean replace =
         exchange.has(REPLACE_CHECKS)
-            && GoFields.bool(REPLACE_CHECKS, exchange.parameter(REPLACE_CHECKS, "true"));
+            && GoFields.parseBoolean(REPLACE_CHECKS, exchange.parameter(REPLACE_CHECKS, "true"));
     var checks =
         CheckDefinition.all(service.check(), service.checks()).stream()
             .filter(check -> !check.isBlank())
             .toList();
-    Limits.atMost("instance.checks", checks.size(), CheckLimits.CHECKS_MAX, "checks");
+    Limits.requireAtMost("instance.checks", checks.size(), CheckLimits.CHECKS_MAX, "checks");
     Map<String, CheckDefinition> byId = new LinkedHashMap<>();
     for (int i = 0; i < checks.size(); i++) {
       byId.put(
@@ -206,7 +206,7 @@ class AgentWriteRoutes implements ConsulRoutes {
 
   /** Returns the reason for enabling maintenance, or an empty string to disable it. */
   private static String maintenanceReason(Exchange exchange) {
-    return GoFields.bool("enable", exchange.required("enable"))
+    return GoFields.parseBoolean("enable", exchange.required("enable"))
         ? exchange.parameter("reason", NO_REASON)
         : "";
   }

@@ -81,7 +81,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
     ServiceDefinition service = body.service;
     Optional<String> existingAddress = view.address().filter(any -> body.skipNodeUpdate);
     String address = existingAddress.orElseGet(() -> GoFields.required("Address", body.address));
-    Consumer<Extras> describeNode =
+    Consumer<Extras> putNodeFields =
         extras -> {
           extras.put(Extras.Key.NODE_ADDRESS, address);
           extras.put(Extras.Key.NODE_ID, or(body.id, ""));
@@ -101,13 +101,13 @@ class CatalogWriteRoutes implements ConsulRoutes {
 
     Uni<Void> writes = Uni.createFrom().voidItem();
     if (existingAddress.isEmpty() && (storesNode || (service == null && checks.isEmpty()))) {
-      writes = writes.chain(() -> agent.putNode(view, address, describeNode));
+      writes = writes.chain(() -> agent.putNode(view, address, putNodeFields));
     }
     if (service != null) {
       var serviceChecks =
           new CheckBatch(
               Objects.requireNonNullElse(checks.remove(serviceId), Map.of()), true, false);
-      writes = writes.chain(() -> agent.register(service, address, describeNode, serviceChecks));
+      writes = writes.chain(() -> agent.register(service, address, putNodeFields, serviceChecks));
     }
     for (var ownerChecks : checks.entrySet()) {
       var batch = new CheckBatch(ownerChecks.getValue(), true, false);
@@ -125,7 +125,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
   private static Map<String, Map<String, CheckDefinition>> groupChecksByService(
       Register body, String defaultServiceId) {
     List<CheckDefinition> all = CheckDefinition.all(body.check, body.checks);
-    Limits.atMost("node.checks", all.size(), NodeRecords.PER_NODE_MAX, "checks");
+    Limits.requireAtMost("node.checks", all.size(), NodeRecords.PER_NODE_MAX, "checks");
     Map<String, Map<String, CheckDefinition>> checks = new TreeMap<>();
     for (CheckDefinition check : all) {
       check.initialStatus(); // Rejects an invalid status before anything is written.

@@ -122,7 +122,7 @@ record CheckDefinition(
       throw MusterException.invalidField(
           "Check", "must target an http or https URL, a path, or host:port");
     }
-    CheckSettings settings = settings(specId, port(target, address), extended);
+    CheckSettings settings = settings(specId, targetPort(target, address), extended);
     String path = or(target.group("path"), "/");
     if (GoFields.isSet(tcp)) {
       return new CheckSpec.Tcp(settings);
@@ -146,7 +146,7 @@ record CheckDefinition(
     return "https".equalsIgnoreCase(target.group("scheme"));
   }
 
-  private static TargetPort port(Matcher target, String address) {
+  private static TargetPort targetPort(Matcher target, String address) {
     String host = or(target.group("ipv6"), or(target.group("host"), "")).toLowerCase(Locale.ROOT);
     if (target.group("port") == null && target.group("scheme") == null) {
       if (!host.isEmpty()) {

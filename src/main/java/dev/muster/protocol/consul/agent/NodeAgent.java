@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeAgent {
   private static final String DEFAULT_CHECK_PREFIX = "service:";
 
-  private final Factory services;
+  private final Factory dependencies;
   private final Call call;
   private final String namespace;
   private final String node;
@@ -64,8 +64,8 @@ final class NodeAgent {
     }
   }
 
-  private NodeAgent(Factory services, Exchange exchange, String node) {
-    this.services = services;
+  private NodeAgent(Factory dependencies, Exchange exchange, String node) {
+    this.dependencies = dependencies;
     this.call = exchange.call();
     this.namespace = exchange.namespace();
     this.node = node;
@@ -110,7 +110,7 @@ final class NodeAgent {
     Function<NamespaceView, Optional<ServiceEntry>> search =
         view ->
             ServiceEntry.registeredOn(view, node, likelyService)
-                .filter(entry -> entry.holds(checkId))
+                .filter(entry -> entry.storesCheck(checkId))
                 .findFirst()
                 .or(() -> NodeView.of(view, node).holdersOf(checkId).findFirst());
     return locate(ReadOptions.LOCAL, search)
@@ -123,18 +123,18 @@ final class NodeAgent {
   }
 
   boolean mayRegisterNodes() {
-    return services.agents.mayRegisterNodes(call, namespace);
+    return dependencies.agents.mayRegisterNodes(call, namespace);
   }
 
   /**
    * Registers a service, replacing any with the same ID, even under another name.
    *
-   * @param describeNode stores the node's fields, if the node has no agent
+   * @param putNodeFields stores the node's fields, if the node has no agent
    */
   Uni<Void> register(
       ServiceDefinition service,
       String nodeAddress,
-      Consumer<Extras> describeNode,
+      Consumer<Extras> putNodeFields,
       CheckBatch checks) {
     String id = service.serviceId();
     var key =
@@ -146,8 +146,8 @@ final class NodeAgent {
             id,
             new Registration(instance, new Presence.Persistent()),
             editor -> {
-              editor.define(instance, nodeAddress);
-              describeNode.accept(editor.extras());
+              editor.replaceDefinition(instance, nodeAddress);
+              putNodeFields.accept(editor.extras());
             },
             checks)
         .chain(() -> localView(id))
@@ -178,11 +178,11 @@ final class NodeAgent {
       Consumer<RegistrationEditor> edit,
       CheckBatch checks) {
     Map<String, CheckDefinition> standalone = new ConcurrentSkipListMap<>();
-    Map<String, InstanceKey> added = new ConcurrentSkipListMap<>();
+    Map<String, InstanceKey> newHolders = new ConcurrentSkipListMap<>();
     return localView(id)
         .chain(
             before ->
-                services.agents.upsert(
+                dependencies.agents.upsert(
                     call,
                     key,
                     current -> {
@@ -200,10 +200,11 @@ final class NodeAgent {
                         // IDs, which no other service can have.
                         if (before.holdersOf(check).allMatch(ServiceEntry::belongsToNode)
                             && !check.startsWith(DEFAULT_CHECK_PREFIX + id)) {
-                          added.put(check, standalone.containsKey(check) ? checkKey(check) : key);
+                          newHolders.put(
+                              check, standalone.containsKey(check) ? checkKey(check) : key);
                         }
                       }
-                      return editor.build().with(services.config.safeguards());
+                      return editor.build().with(dependencies.config.safeguards());
                     }))
         .chain(
             written ->
@@ -215,7 +216,7 @@ final class NodeAgent {
                                 key,
                                 written.created(),
                                 new CheckBatch(standalone, checks.catalog(), checks.replace()))))
-        .chain(() -> removeDuplicates(added));
+        .chain(() -> removeDuplicates(newHolders));
   }
 
   /**
@@ -236,7 +237,7 @@ final class NodeAgent {
                 record ->
                     created
                         || (checks.replace()
-                            && checks.byId().keySet().stream().noneMatch(record::holds)))
+                            && checks.byId().keySet().stream().noneMatch(record::storesCheck)))
             .toList();
     return inSequence(obsolete, this::remove).chain(() -> putRecords(view, owner, checks));
   }
@@ -256,8 +257,9 @@ final class NodeAgent {
               // A check that already has a record stays there, because moving it would lose its
               // status.
               boolean hasRecord = node.holdersOf(id).anyMatch(ServiceEntry::isRecord);
-              if (hasRecord || (node.extended() && !editor.fits(id, check, checks.catalog()))) {
-                editor.expectStandalone(id, check, checks.catalog());
+              if (hasRecord
+                  || (node.extended() && !editor.canStoreCheck(id, check, checks.catalog()))) {
+                editor.prepareStandaloneCheck(id, check, checks.catalog());
                 standalone.put(id, check);
               } else {
                 checks.put(editor, id, check);
@@ -299,10 +301,10 @@ final class NodeAgent {
   /**
    * Stores the record of a node that has no agent, and updates the node address of its services.
    */
-  Uni<Void> putNode(NodeView view, String address, Consumer<Extras> describeNode) {
+  Uni<Void> putNode(NodeView view, String address, Consumer<Extras> putNodeFields) {
     Uni<Void> stored =
         putRecord(
-            view, NodeRecords.NODE_ID, address, editor -> describeNode.accept(editor.extras()));
+            view, NodeRecords.NODE_ID, address, editor -> putNodeFields.accept(editor.extras()));
     if (view.records().stream()
         .anyMatch(
             record ->
@@ -322,7 +324,7 @@ final class NodeAgent {
                                     .text(Extras.Key.NODE_ADDRESS, address)
                                     .equals(address))
                         .toList(),
-                    moved -> update(moved, editor -> editor.moveNode(address))));
+                    moved -> update(moved, editor -> editor.setNodeAddress(address))));
   }
 
   private Uni<Void> putRecord(
@@ -346,14 +348,14 @@ final class NodeAgent {
             null,
             Collections.emptySortedSet(),
             extras.metadata());
-    return services
+    return dependencies
         .agents
         .upsertRecord(
             call,
             NodeRecords.key(namespace, node, id),
             current -> {
               if (current == null) {
-                Limits.atMost(
+                Limits.requireAtMost(
                     "node.checks", view.recordCount() + 1L, NodeRecords.PER_NODE_MAX, "checks");
               }
               var editor =
@@ -364,9 +366,9 @@ final class NodeAgent {
                           ? new Registration(instance, new Presence.Persistent())
                           : current,
                       true);
-              editor.define(instance, address);
+              editor.replaceDefinition(instance, address);
               edit.accept(editor);
-              return editor.build().with(new Safeguards(services.config.flapDamping(), false));
+              return editor.build().with(new Safeguards(dependencies.config.flapDamping(), false));
             })
         .replaceWithVoid();
   }
@@ -398,7 +400,7 @@ final class NodeAgent {
   }
 
   Uni<Void> renew(ServiceEntry holder, HealthReports.@Nullable HealthReport report) {
-    return services.agents.renew(call, holder, report).replaceWithVoid();
+    return dependencies.agents.renew(call, holder, report).replaceWithVoid();
   }
 
   /** Removes a service and its standalone checks. */
@@ -413,7 +415,7 @@ final class NodeAgent {
 
   /** Removes the node with its sessions, services and checks. */
   Uni<Void> deregisterNode(NodeView view) {
-    return services
+    return dependencies
         .sessions
         .destroyAllOn(call, namespace, node)
         .chain(() -> inSequence(view.services(), this::remove))
@@ -421,7 +423,7 @@ final class NodeAgent {
   }
 
   private Uni<Void> remove(ServiceEntry entry) {
-    return services.agents.remove(call, entry).replaceWithVoid();
+    return dependencies.agents.remove(call, entry).replaceWithVoid();
   }
 
   /**
@@ -430,10 +432,10 @@ final class NodeAgent {
    * later.
    */
   Uni<Void> propagateChecks() {
-    return services
+    return dependencies
         .sessions
         .endFailedOn(namespace, node)
-        .chain(() -> services.agents.applyNodeChecks(namespace, node))
+        .chain(() -> dependencies.agents.applyNodeChecks(namespace, node))
         .onFailure()
         .recoverWithNull();
   }
@@ -448,6 +450,6 @@ final class NodeAgent {
   }
 
   private <T> Uni<T> locate(ReadOptions options, Function<NamespaceView, T> search) {
-    return services.agents.locate(call, namespace, options, search).map(Versioned::get);
+    return dependencies.agents.locate(call, namespace, options, search).map(Versioned::get);
   }
 }

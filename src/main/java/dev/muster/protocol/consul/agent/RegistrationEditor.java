@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 final class RegistrationEditor {
   private final String service;
   private final String serviceId;
-  private final boolean extended;
+  private final boolean supportsExtendedChecks;
   private final Set<String> storedTtlChecks;
   private final SortedMap<String, CheckLabel> labels = new TreeMap<>();
 
@@ -50,10 +50,12 @@ final class RegistrationEditor {
   /**
    * Creates an editor for an existing registration.
    *
-   * @param extended whether every cluster member supports node records and extended checks
+   * @param supportsExtendedChecks whether every cluster member supports node records and extended
+   *     checks
    */
-  RegistrationEditor(String service, String serviceId, Registration current, boolean extended) {
-    this.extended = extended;
+  RegistrationEditor(
+      String service, String serviceId, Registration current, boolean supportsExtendedChecks) {
+    this.supportsExtendedChecks = supportsExtendedChecks;
     this.service = ForeignNames.unescape(service);
     this.serviceId = serviceId;
     this.instance = current.instance();
@@ -78,7 +80,7 @@ final class RegistrationEditor {
   }
 
   /** Replaces the service's definition, and keeps its checks and maintenance mode. */
-  void define(Instance definition, String nodeAddress) {
+  void replaceDefinition(Instance definition, String nodeAddress) {
     String maintenance = extras.text(Extras.Key.MAINTENANCE, "");
     instance = definition;
     host = nodeAddress;
@@ -86,7 +88,7 @@ final class RegistrationEditor {
     extras.put(Extras.Key.MAINTENANCE, maintenance);
   }
 
-  void moveNode(String address) {
+  void setNodeAddress(String address) {
     host = address;
     extras.put(Extras.Key.NODE_ADDRESS, address);
   }
@@ -96,7 +98,7 @@ final class RegistrationEditor {
    * belongs either to one TTL check or to its catalog checks. One check must not inherit that
    * status from another.
    */
-  boolean fits(String id, CheckDefinition check, boolean catalog) {
+  boolean canStoreCheck(String id, CheckDefinition check, boolean catalog) {
     Stream<CheckLabel> others = labels.values().stream().filter(label -> !label.id().equals(id));
     if (catalog) {
       return others.noneMatch(CheckLabel::hasTtl);
@@ -109,7 +111,7 @@ final class RegistrationEditor {
   /**
    * Prepares for a check that is stored in its own record, but can still deregister this instance.
    */
-  void expectStandalone(String id, CheckDefinition check, boolean catalog) {
+  void prepareStandaloneCheck(String id, CheckDefinition check, boolean catalog) {
     removeCheck(id);
     if (!catalog) {
       check.requireSupported();
@@ -128,7 +130,9 @@ final class RegistrationEditor {
       component = InstanceStatus.HEARTBEAT;
       setLease(check);
     } else {
-      CheckSpec spec = check.toSpec("consul-" + InstanceIds.hash(id), instance.address(), extended);
+      CheckSpec spec =
+          check.toSpec(
+              "consul-" + InstanceIds.hash(id), instance.address(), supportsExtendedChecks);
       component = InstanceStatus.CHECK + spec.id();
       specs.put(component, spec);
     }
@@ -206,7 +210,7 @@ final class RegistrationEditor {
     return new Registration(
         new Instance(
             extras.has(Extras.Key.NO_ADDRESS) ? host : instance.address(),
-            extended && extras.has(Extras.Key.NO_PORT) ? 0 : instance.port(),
+            supportsExtendedChecks && extras.has(Extras.Key.NO_PORT) ? 0 : instance.port(),
             instance.ports(),
             instance.weight(),
             instance.zone(),

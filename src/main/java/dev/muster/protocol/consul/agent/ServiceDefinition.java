@@ -79,7 +79,8 @@ record ServiceDefinition(
     }
     SortedSet<String> plainTags =
         GoFields.list(tags).stream()
-            .filter(tag -> fits(tag, DiscoveryLimits.TAG_BYTES_MAX) && !tag.contains(","))
+            .filter(
+                tag -> isNonEmptyWithin(tag, DiscoveryLimits.TAG_BYTES_MAX) && !tag.contains(","))
             .limit(DiscoveryLimits.TAGS_MAX)
             .collect(Collectors.toCollection(TreeSet::new));
 
@@ -101,12 +102,12 @@ record ServiceDefinition(
         effective.passing,
         validLocality(userMeta.get("zone")),
         validLocality(userMeta.get("region")),
-        fits(version, DiscoveryLimits.VERSION_BYTES_MAX) ? version : null,
+        isNonEmptyWithin(version, DiscoveryLimits.VERSION_BYTES_MAX) ? version : null,
         plainTags,
         extras.metadata());
   }
 
-  private static boolean fits(String text, int bytesMax) {
+  private static boolean isNonEmptyWithin(String text, int bytesMax) {
     return !text.isEmpty() && text.getBytes(StandardCharsets.UTF_8).length <= bytesMax;
   }
 

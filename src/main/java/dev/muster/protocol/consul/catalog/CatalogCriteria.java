@@ -25,7 +25,8 @@ record CatalogCriteria(
     return new CatalogCriteria(
         exchange.parameters("tag").stream().filter(tag -> !tag.isEmpty()).toList(),
         exchange.parameters("node-meta"),
-        exchange.has("passing") && GoFields.bool("passing", exchange.parameter("passing", "true")),
+        exchange.has("passing")
+            && GoFields.parseBoolean("passing", exchange.parameter("passing", "true")),
         near.equals("_agent") || near.equals("_ip") ? exchange.call().caller().address() : near,
         exchange.parameter("filter", ""));
   }

@@ -53,7 +53,7 @@ class CatalogQueries {
    *
    * @param tracked whether a drain waits until this blocking client has seen it
    */
-  Uni<HttpResult> service(
+  Uni<HttpResult> queryService(
       Exchange exchange,
       boolean tracked,
       BiFunction<Stream<ServiceEntry>, CatalogCriteria, Stream<ObjectNode>> render) {
@@ -111,11 +111,12 @@ class CatalogQueries {
         };
     return run(
         exchange,
-        options -> agents.browseFor(exchange.call(), exchange.namespace(), name, options, observe));
+        options ->
+            agents.browseService(exchange.call(), exchange.namespace(), name, options, observe));
   }
 
   /** Queries all readable services. The index is the latest change to any service. */
-  Uni<HttpResult> namespace(
+  Uni<HttpResult> queryNamespace(
       Exchange exchange, BiFunction<NamespaceView, CatalogCriteria, Object> render) {
     CatalogCriteria criteria = CatalogCriteria.of(exchange);
     String key = cacheKey(exchange, criteria);
@@ -124,7 +125,7 @@ class CatalogQueries {
             observe(
                 view,
                 view.version(),
-                view.isComplete() ? key : null,
+                view.isFullyVisible() ? key : null,
                 criteria,
                 () -> render.apply(view, criteria));
     return run(

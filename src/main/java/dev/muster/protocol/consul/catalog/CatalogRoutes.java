@@ -63,9 +63,12 @@ class CatalogRoutes implements ConsulRoutes {
         .get(
             "catalog/services",
             Action.BROWSE,
-            exchange -> queries.namespace(exchange, this::services))
+            exchange -> queries.queryNamespace(exchange, this::services))
         .get("catalog/service/{service}", Action.READ, this::service)
-        .get("catalog/nodes", Action.BROWSE, exchange -> queries.namespace(exchange, this::nodes))
+        .get(
+            "catalog/nodes",
+            Action.BROWSE,
+            exchange -> queries.queryNamespace(exchange, this::nodes))
         .get("catalog/node/{node}", Action.BROWSE, exchange -> node(exchange, true))
         .get("catalog/node-services/{node}", Action.BROWSE, exchange -> node(exchange, false));
   }
@@ -102,7 +105,7 @@ class CatalogRoutes implements ConsulRoutes {
   }
 
   private Uni<HttpResult> service(Exchange exchange) {
-    return queries.service(
+    return queries.queryService(
         exchange, false, (entries, criteria) -> entries.map(documents::catalogService));
   }
 
@@ -116,7 +119,7 @@ class CatalogRoutes implements ConsulRoutes {
 
   private Uni<HttpResult> node(Exchange exchange, boolean keyedById) {
     String node = exchange.path("node");
-    return queries.namespace(
+    return queries.queryNamespace(
         exchange,
         (namespace, criteria) -> {
           var entries =

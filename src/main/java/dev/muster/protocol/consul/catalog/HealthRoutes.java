@@ -39,7 +39,7 @@ class HealthRoutes implements ConsulRoutes {
   }
 
   private Uni<HttpResult> service(Exchange exchange) {
-    return queries.service(
+    return queries.queryService(
         exchange,
         true,
         (entries, criteria) ->
@@ -49,7 +49,7 @@ class HealthRoutes implements ConsulRoutes {
   }
 
   private Uni<HttpResult> serviceChecks(Exchange exchange) {
-    return queries.service(
+    return queries.queryService(
         exchange,
         false,
         (entries, criteria) -> entries.flatMap(documents::serviceChecks).sorted(BY_NODE_AND_ID));
@@ -57,7 +57,7 @@ class HealthRoutes implements ConsulRoutes {
 
   private Uni<HttpResult> node(Exchange exchange) {
     String node = exchange.path("node");
-    return queries.namespace(
+    return queries.queryNamespace(
         exchange,
         (namespace, criteria) ->
             criteria.filter(
@@ -71,7 +71,7 @@ class HealthRoutes implements ConsulRoutes {
     String state = exchange.path("state");
     Predicate<ObjectNode> inState =
         check -> state.equals("any") || state.equals(check.path("Status").asText());
-    return queries.namespace(
+    return queries.queryNamespace(
         exchange,
         (namespace, criteria) ->
             criteria.filter(checks(criteria.select(namespace)).filter(inState)));

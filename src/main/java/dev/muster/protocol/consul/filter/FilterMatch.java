@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 record FilterMatch(List<String> selector, boolean negated, Predicate<JsonNode> operator)
     implements Predicate<JsonNode> {
   /** String fields that Consul omits when they are empty. */
-  private static final List<String> OPTIONAL =
+  private static final List<String> OMITTED_IF_EMPTY =
       List.of("Kind", "Namespace", "Partition", "PeerName");
 
   /** The name suffixes of objects in which any key may be missing. */
@@ -69,7 +69,7 @@ record FilterMatch(List<String> selector, boolean negated, Predicate<JsonNode> o
         .anyMatch(part -> MAP_SUFFIXES.stream().anyMatch(part::endsWith))) {
       return negated;
     }
-    if (OPTIONAL.contains(name)) {
+    if (OMITTED_IF_EMPTY.contains(name)) {
       return test(TextNode.valueOf(""), depth + 1);
     }
     throw FilterParser.invalid("there is no selector '" + String.join(".", selector) + "'");

@@ -34,7 +34,7 @@ public final class FilterParser {
   private static final Pattern WORD = Pattern.compile("[\\w/-]+");
 
   private final Deque<String> tokens = new ArrayDeque<>();
-  private int patterns;
+  private int patternCount;
 
   private FilterParser(String expression) {
     TOKEN.matcher(expression).results().forEach(token -> tokens.add(token.group()));
@@ -121,7 +121,7 @@ public final class FilterParser {
   }
 
   private Patterns.Compiled pattern() {
-    if (++patterns > PATTERNS_MAX) {
+    if (++patternCount > PATTERNS_MAX) {
       throw invalid("it has more than " + PATTERNS_MAX + " regular expressions");
     }
     try {

@@ -27,7 +27,7 @@ import java.util.Map;
 /** The endpoints under {@code /v1/kv}. */
 @Singleton
 class KvRoutes implements ConsulRoutes {
-  private static final String KEY = "kv/{*key}";
+  private static final String KEY_ROUTE = "kv/{*key}";
 
   private final KvService kv;
   private final ReplicaStatus replica;
@@ -40,9 +40,9 @@ class KvRoutes implements ConsulRoutes {
   @Override
   public void addTo(Routes routes) {
     routes
-        .get(KEY, Action.READ, this::get)
-        .put(KEY, Action.CONFIG_PUT, this::put)
-        .delete(KEY, Action.CONFIG_DELETE, this::delete);
+        .get(KEY_ROUTE, Action.READ, this::get)
+        .put(KEY_ROUTE, Action.CONFIG_PUT, this::put)
+        .delete(KEY_ROUTE, Action.CONFIG_DELETE, this::delete);
   }
 
   /** Identifies the client by its address, so that percentage rollouts can include it. */

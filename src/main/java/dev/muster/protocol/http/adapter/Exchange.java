@@ -146,7 +146,7 @@ public final class Exchange {
     return match.route();
   }
 
-  void select(String selected) {
+  void selectNamespace(String selected) {
     namespace = NamespaceChecks.requireName(selected);
   }
 

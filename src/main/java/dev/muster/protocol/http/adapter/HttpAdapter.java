@@ -126,7 +126,7 @@ public abstract class HttpAdapter implements HttpProtocol {
   @Override
   public final void dispatch(RoutingContext context) {
     Exchange exchange = context.get(EXCHANGE);
-    exchange.select(namespace(exchange));
+    exchange.selectNamespace(namespace(exchange));
     exchange.call().fromClient(ClientHeaders.name(context), ClientHeaders.labels(context));
     RequestGate.tagMetrics(basePath + exchange.route().template());
     Uni<Void> prepared =

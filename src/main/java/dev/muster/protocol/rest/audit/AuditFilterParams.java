@@ -71,8 +71,8 @@ public record AuditFilterParams(
     add(fields, AuditFilter.OUTCOME, oneOf(OUTCOMES, AuditFilter.OUTCOME, outcome));
     Query query = RequestBinder.query(context());
     return new AuditFilter(
-        since == null || since.isEmpty() ? 0 : query.millis("since"),
-        until == null || until.isEmpty() ? Long.MAX_VALUE : query.millis("until"),
+        since == null || since.isEmpty() ? 0 : query.epochMillis("since"),
+        until == null || until.isEmpty() ? Long.MAX_VALUE : query.epochMillis("until"),
         fields);
   }
 

@@ -31,7 +31,7 @@ import org.jboss.resteasy.reactive.RestQuery;
 @Tag(name = "Cluster")
 public class BackupResource {
   /** Further downloads wait, so that slow clients cannot occupy the shared workers. */
-  private static final int DOWNLOADS_MAX = 2;
+  private static final int CONCURRENT_DOWNLOADS_MAX = 2;
 
   private final BackupService backups;
   private final WorkerExecutor workers;
@@ -40,7 +40,7 @@ public class BackupResource {
     this.backups = backups;
     this.workers =
         vertx.createSharedWorkerExecutor(
-            "muster-backup-download", DOWNLOADS_MAX, 1, TimeUnit.HOURS);
+            "muster-backup-download", CONCURRENT_DOWNLOADS_MAX, 1, TimeUnit.HOURS);
   }
 
   @GET
@@ -62,10 +62,10 @@ public class BackupResource {
           String consistency) {
     return backups
         .take(call(), new ReadParams(consistency).options())
-        .map(result -> HttpResult.from(result, this::attach));
+        .map(result -> HttpResult.from(result, this::withAttachment));
   }
 
-  private HttpResult attach(HttpResult head, Backup backup) {
+  private HttpResult withAttachment(HttpResult head, Backup backup) {
     return head.withHeader("Cache-Control", "no-store")
         .withHeader(
             "Content-Disposition", "attachment; filename=\"muster-" + head.revision() + ".backup\"")

@@ -97,15 +97,15 @@ public final class Endpoint {
   }
 
   /** Returns where the multi-segment variable starts in the path, or -1 if there is none. */
-  int hierarchyStart(String rawPath) {
+  int multiSegmentStart(String rawPath) {
     Matcher matcher = path.matcher(rawPath);
     return matcher.groupCount() > 0 && matcher.matches() ? matcher.start(1) : -1;
   }
 
   public String template() {
-    Path below = method.getAnnotation(Path.class);
+    Path methodPath = method.getAnnotation(Path.class);
     return (method.getDeclaringClass().getAnnotation(Path.class).value()
-            + (below == null ? "" : "/" + below.value()))
+            + (methodPath == null ? "" : "/" + methodPath.value()))
         .replace("//", "/");
   }
 

@@ -55,13 +55,13 @@ public class Endpoints {
     return byMethod.get(method);
   }
 
-  private Stream<Endpoint> at(String rawPath) {
+  private Stream<Endpoint> matching(String rawPath) {
     return all().stream().filter(endpoint -> endpoint.matches(rawPath));
   }
 
   public Optional<Endpoint> find(HttpServerRequest request) {
     String method = method(request);
-    return at(String.valueOf(request.path()))
+    return matching(String.valueOf(request.path()))
         .filter(endpoint -> endpoint.httpMethod().equals(method))
         .findAny();
   }
@@ -74,7 +74,8 @@ public class Endpoints {
   /** Returns the methods at a path in alphabetical order, or none if there is no such resource. */
   public Set<String> methodsAt(String rawPath) {
     Set<String> methods = new TreeSet<>();
-    at(rawPath).forEach(endpoint -> Collections.addAll(methods, endpoint.httpMethod(), "OPTIONS"));
+    matching(rawPath)
+        .forEach(endpoint -> Collections.addAll(methods, endpoint.httpMethod(), "OPTIONS"));
     if (methods.contains("GET")) {
       methods.add("HEAD");
     }
@@ -87,17 +88,17 @@ public class Endpoints {
     boolean inName =
         slash.find()
             && all().stream()
-                .mapToInt(endpoint -> endpoint.hierarchyStart(rawPath))
+                .mapToInt(endpoint -> endpoint.multiSegmentStart(rawPath))
                 .anyMatch(start -> start >= 0 && start <= slash.start());
     return RequestPath.parse(inName ? slash.replaceAll("/") : rawPath);
   }
 
   /** Returns the action to audit for a request that did not reach its service. */
-  public Action action(HttpServerRequest request) {
+  public Action auditAction(HttpServerRequest request) {
     boolean read = Set.of("GET", "OPTIONS").contains(method(request));
     return find(request)
         .map(endpoint -> endpoint.method().getAnnotation(Performs.class))
-        .map(performs -> select(performs, Query.ifReadable(request.query())))
+        .map(performs -> select(performs, Query.nullIfMalformed(request.query())))
         .orElse(read ? Action.READ : Action.UNKNOWN);
   }
 

@@ -33,13 +33,13 @@ final class FenceHeader {
                   + CoordinationLimits.FENCES_PER_WRITE_MAX
                   + " fencing tokens.");
         }
-        fences.add(fence(each.trim(), namespace));
+        fences.add(parseFence(each.trim(), namespace));
       }
     }
     return fences;
   }
 
-  private static Fence fence(String text, @Nullable String namespace) {
+  private static Fence parseFence(String text, @Nullable String namespace) {
     int equals = text.indexOf('=');
     long token = equals < 0 ? -1 : Numbers.parseNonNegative(text.substring(equals + 1));
     if (token < 0) {

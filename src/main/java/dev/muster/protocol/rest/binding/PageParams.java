@@ -36,11 +36,11 @@ public record PageParams(
   /** Returns the cursor for a list that is filtered by name prefix. */
   public Cursor cursor(String prefix) {
     return new Cursor(
-        listing(RequestPath.of(context()), RequestBinder.query(context())), token, prefix, limit);
+        listId(RequestPath.of(context()), RequestBinder.query(context())), token, prefix, limit);
   }
 
   /** Identifies the list that a cursor belongs to. Values are length-prefixed to be unambiguous. */
-  private static String listing(RequestPath path, Query query) {
+  private static String listId(RequestPath path, Query query) {
     StringBuilder text = new StringBuilder(String.join("/", path.segments()));
     for (Map.Entry<String, String> parameter : new TreeMap<>(query.all()).entrySet()) {
       if (!PER_PAGE.contains(parameter.getKey())) {

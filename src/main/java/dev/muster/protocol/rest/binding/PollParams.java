@@ -38,7 +38,7 @@ public record PollParams(
   }
 
   /** Returns the normalized query, which distinguishes a client's subscriptions to one resource. */
-  public String view() {
+  public String normalizedQuery() {
     String query = context().request().query();
     return query == null
         ? ""

@@ -39,7 +39,7 @@ public record StreamParams(
   }
 
   /** Returns the revision to resume after, or -1 to start now. */
-  public long after() {
+  public long resumeRevision() {
     long lastEventId = Headers.revision(context(), Headers.LAST_EVENT_ID);
     return lastEventId >= 0 || from == null ? lastEventId : from;
   }

@@ -21,14 +21,14 @@ public final class ConfigHttp {
   private ConfigHttp() {}
 
   public static Tracking tracking(PollParams poll) {
-    return new Tracking(poll.view(), context().request().method() != HttpMethod.HEAD);
+    return new Tracking(poll.normalizedQuery(), context().request().method() != HttpMethod.HEAD);
   }
 
   public static HttpResult markCanary(HttpResult response, boolean canary) {
     return canary ? response.withHeader("Muster-Rollout", "true") : response;
   }
 
-  public static @Nullable String searchText(String parameter, @Nullable String text) {
+  public static @Nullable String checkSearchLength(String parameter, @Nullable String text) {
     if (text != null && (text.isEmpty() || text.length() > RequestLimits.SEARCH_CHARS_MAX)) {
       throw MusterException.invalidParameter(
           parameter, "must be 1 to " + RequestLimits.SEARCH_CHARS_MAX + " characters");
@@ -40,9 +40,9 @@ public final class ConfigHttp {
       PollParams poll, StreamParams stream, boolean withContent, ResponseCache cache) {
     return new StreamOptions(
         new ReadParams(poll.consistency()).options(),
-        stream.after(),
+        stream.resumeRevision(),
         withContent,
-        poll.view(),
+        poll.normalizedQuery(),
         CachingRenderer.json(cache));
   }
 

@@ -170,7 +170,7 @@ public class ConfigItemResource {
     return (release != null
             ? configs.release(call(), path.key(), release, options)
             : configs.releaseAt(
-                call(), path.key(), RequestBinder.query(context()).millis("at"), options))
+                call(), path.key(), RequestBinder.query(context()).epochMillis("at"), options))
         .map(ConfigItemResource::releaseResponse);
   }
 
@@ -201,8 +201,10 @@ public class ConfigItemResource {
   @RawBody({MediaTypes.DEFAULT, "application/yaml", "text/x-java-properties", "text/plain"})
   @Statuses({201, 422})
   public Uni<Versioned<ItemWritten>> put(
-      @BeanParam ItemPath path, @BeanParam MetadataParams metadata, @BeanParam Attribution by) {
-    Call call = by.call();
+      @BeanParam ItemPath path,
+      @BeanParam MetadataParams metadata,
+      @BeanParam Attribution attribution) {
+    Call call = attribution.call();
     ItemKey key = path.key();
     MetadataChange change = metadata.change();
     Precondition precondition = precondition();
@@ -226,20 +228,23 @@ public class ConfigItemResource {
       content = @Content(mediaType = MERGE_PATCH, schema = @Schema(type = SchemaType.OBJECT)))
   @Statuses(422)
   public Uni<Versioned<ItemWritten>> patch(
-      @BeanParam ItemPath path, @BeanParam DocumentParam document, @BeanParam Attribution by) {
-    Call call = by.call();
+      @BeanParam ItemPath path,
+      @BeanParam DocumentParam document,
+      @BeanParam Attribution attribution) {
+    Call call = attribution.call();
     ItemKey key = path.key();
     Precondition precondition = precondition();
     MediaTypes.require(ConfigHttp.contentType(), "Accept-Patch", MERGE_PATCH);
     return Bodies.bytes(context(), Limits.NODE_DATA_BYTES_MAX)
-        .flatMap(body -> publisher.patch(call, key, body, document.selected(), precondition));
+        .flatMap(body -> publisher.patch(call, key, body, document.selectedLine(), precondition));
   }
 
   @DELETE
   @Operation(operationId = "deleteConfig", summary = "Delete an item")
   @Performs(Action.CONFIG_DELETE)
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
-  public Uni<Versioned<Deleted>> delete(@BeanParam ItemPath path, @BeanParam Attribution by) {
-    return publisher.delete(by.call(), path.key(), precondition());
+  public Uni<Versioned<Deleted>> delete(
+      @BeanParam ItemPath path, @BeanParam Attribution attribution) {
+    return publisher.delete(attribution.call(), path.key(), precondition());
   }
 }

@@ -80,33 +80,33 @@ public class ConfigsResource {
       @BeanParam PageParams page,
       @BeanParam PollParams poll,
       @BeanParam StreamParams stream) {
-    String start = prefix == null ? "" : prefix;
+    String namePrefix = prefix == null ? "" : prefix;
     if (stream.isRequested("prefix", "content")) {
       return streams
           .watchPrefix(
-              call(), namespace, start, ConfigHttp.streamOptions(poll, stream, content, cache))
+              call(), namespace, namePrefix, ConfigHttp.streamOptions(poll, stream, content, cache))
           .map(HttpResult::events);
     }
     ItemFilter filter =
         new ItemFilter(
-            start,
-            labels(label),
-            ConfigHttp.searchText("search", search),
-            ConfigHttp.searchText("searchContent", searchContent));
+            namePrefix,
+            parseLabelFilter(label),
+            ConfigHttp.checkSearchLength("search", search),
+            ConfigHttp.checkSearchLength("searchContent", searchContent));
     return configs
         .list(
             call(),
             namespace,
             filter,
             content,
-            page.cursor(start),
+            page.cursor(namePrefix),
             poll.options(),
-            poll.view(),
+            poll.normalizedQuery(),
             CachingRenderer.json(cache))
         .map(result -> HttpResult.from(result, HttpResult::withJson));
   }
 
-  private static Map<String, @Nullable String> labels(@Nullable String text) {
+  private static Map<String, @Nullable String> parseLabelFilter(@Nullable String text) {
     Map<String, @Nullable String> labels = new TreeMap<>();
     for (String label : text == null ? new String[0] : text.split(",", -1)) {
       String[] parts = label.split("=", 2);

@@ -14,7 +14,7 @@ public record DocumentParam(
         @RestQuery
         @Min(1)
         @Nullable Integer line) {
-  int selected() {
+  int selectedLine() {
     return line == null ? Documents.NO_LINE : line;
   }
 }

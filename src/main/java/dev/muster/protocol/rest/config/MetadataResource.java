@@ -84,7 +84,7 @@ public class MetadataResource {
   @Performs(Action.METADATA_PUT)
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
   public Uni<Versioned<ItemWritten>> put(
-      @BeanParam ItemPath path, @BeanParam Attribution by, MetadataBody body) {
-    return publisher.setMetadata(by.call(), path.key(), body.metadata(), precondition());
+      @BeanParam ItemPath path, @BeanParam Attribution attribution, MetadataBody body) {
+    return publisher.setMetadata(attribution.call(), path.key(), body.metadata(), precondition());
   }
 }

@@ -26,14 +26,14 @@ public record PollBody(
   }
 
   /** Validates the items and returns their revisions by path. */
-  SortedMap<Path, Long> known() {
+  SortedMap<Path, Long> revisionsByPath() {
     JsonBodyReader.requireFields(this, "");
     if (items.isEmpty()) {
       throw new MusterException(
               ErrorCode.MISSING_FIELD, "The field 'items' must list at least one item to poll.")
           .with("field", "items");
     }
-    Limits.atMost("poll.items", items.size(), Watchlist.ITEMS_MAX, "items");
+    Limits.requireAtMost("poll.items", items.size(), Watchlist.ITEMS_MAX, "items");
     SortedMap<Path, Long> known = new TreeMap<>();
     for (int i = 0; i < items.size(); i++) {
       String field = "items[" + i + "]";

@@ -20,8 +20,8 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.BatchPollService;
 import dev.muster.service.config.BatchPollService.Batch;
-import dev.muster.service.watch.Handoff;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.ReleasingFlatten;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
@@ -79,7 +79,7 @@ public class PollResource {
     ReadOptions options =
         read.options().waitingFor(List.of(), Duration.ofSeconds(Headers.waitSeconds(context())));
     // Reads the body here: a method parameter would stay in memory for as long as the poll waits.
-    return Handoff.run(
+    return ReleasingFlatten.flatten(
             Bodies.json(context, PollBody.class, RequestLimits.POLL_BODY_BYTES_MAX)
                 .flatMap(body -> prepare(call, body, options))
                 .invoke(() -> BodyBudget.release(context)))
@@ -91,12 +91,12 @@ public class PollResource {
   private Uni<Uni<Versioned<Batch<byte[]>>>> prepare(
       Call call, PollBody body, ReadOptions options) {
     boolean large = body.items() != null && body.items().size() > RequestLimits.PAGE_ITEMS_DEFAULT;
-    return Workers.run(large, body::known)
+    return Workers.run(large, body::revisionsByPath)
         .map(
-            known ->
+            knownRevisions ->
                 polls.await(
                     call,
-                    known,
+                    knownRevisions,
                     Objects.requireNonNullElse(body.content(), false),
                     options.atLeast(body.minRevision()),
                     CachingRenderer.json(cache)));

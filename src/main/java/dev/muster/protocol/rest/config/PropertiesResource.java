@@ -83,7 +83,7 @@ public class PropertiesResource {
       @BeanParam DocumentParam document,
       @BeanParam ReadParams read) {
     return configs.property(
-        call(), path.key(), property.name(), document.selected(), read.options());
+        call(), path.key(), property.name(), document.selectedLine(), read.options());
   }
 
   @PUT
@@ -103,8 +103,8 @@ public class PropertiesResource {
       @BeanParam ItemPath path,
       @BeanParam KeyParam property,
       @BeanParam DocumentParam document,
-      @BeanParam Attribution by) {
-    Call call = by.call();
+      @BeanParam Attribution attribution) {
+    Call call = attribution.call();
     ItemKey key = path.key();
     String name = property.name();
     Precondition precondition = precondition();
@@ -114,7 +114,7 @@ public class PropertiesResource {
         .flatMap(
             body ->
                 publisher.setProperty(
-                    call, key, name, text(type, body), document.selected(), precondition));
+                    call, key, name, text(type, body), document.selectedLine(), precondition));
   }
 
   @DELETE
@@ -129,9 +129,9 @@ public class PropertiesResource {
       @BeanParam ItemPath path,
       @BeanParam KeyParam property,
       @BeanParam DocumentParam document,
-      @BeanParam Attribution by) {
+      @BeanParam Attribution attribution) {
     return publisher.removeProperty(
-        by.call(), path.key(), property.name(), document.selected(), precondition());
+        attribution.call(), path.key(), property.name(), document.selectedLine(), precondition());
   }
 
   private static String text(String type, byte[] body) {

@@ -111,11 +111,11 @@ public class SchemaResource {
     Call call = call();
     ItemKey key = path.key();
     Precondition precondition = precondition();
-    var covers = "prefix".equals(scope) ? Schemas.Scope.PREFIX : Schemas.Scope.ITEM;
+    var schemaScope = "prefix".equals(scope) ? Schemas.Scope.PREFIX : Schemas.Scope.ITEM;
     MediaTypes.requireUnlessDefault(
         Headers.single(context(), "Content-Type"), SCHEMA_JSON, HttpResult.JSON);
     return Bodies.bytes(context(), ConfigLimits.SCHEMA_BYTES_MAX)
-        .map(json -> new SchemaDocument(covers, Bytes.wrap(json)))
+        .map(json -> new SchemaDocument(schemaScope, Bytes.wrap(json)))
         .flatMap(schema -> schemas.put(call, key, schema, "allow".equals(existing), precondition));
   }
 

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The parameters and responses that the coordination resources share. */
 public final class CoordinationHttp {
-  static final String TOKEN = "Requires that the claim is held with this fencing token or term";
+  static final String TOKEN_DESCRIPTION =
+      "Requires that the claim is held with this fencing token or term";
   static final String DELAY_SECONDS_MAX = "" + CoordinationLimits.LOCK_DELAY_MILLIS_MAX / 1000;
 
   private CoordinationHttp() {}
@@ -55,7 +56,7 @@ public final class CoordinationHttp {
   @Accepts(ApiHeader.SESSION_SECRET_UNLESS_FORCED)
   public record ReleaseParams(
       @RestPath String session,
-      @Parameter(description = TOKEN) @RestQuery @Nullable Long token,
+      @Parameter(description = TOKEN_DESCRIPTION) @RestQuery @Nullable Long token,
       @Parameter(description = "Releases without the session's secret. Requires `admin`") @RestQuery
           boolean force) {
     Uni<Versioned<ClaimsReleased>> release(
@@ -85,7 +86,7 @@ public final class CoordinationHttp {
   }
 
   /** Responds with 200 if the request was granted, or 202 while the session is queued. */
-  static HttpResult okIf(boolean granted, Versioned<?> result) {
+  static HttpResult okOrAccepted(boolean granted, Versioned<?> result) {
     return HttpResult.of(granted ? 200 : 202)
         .withRevision(result.revision())
         .withJson(result.get());
@@ -96,7 +97,7 @@ public final class CoordinationHttp {
     return claim.tokens().size() == 1 ? claim.tokens().get(claim.tokens().firstKey()) : null;
   }
 
-  static @Nullable Long position(ClaimStatus claim) {
+  static @Nullable Long queuePosition(ClaimStatus claim) {
     return claim.isHeld() ? null : Long.valueOf(claim.position());
   }
 }

@@ -1,7 +1,7 @@
 package dev.muster.protocol.rest.coordination;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
-import static dev.muster.protocol.rest.coordination.CoordinationHttp.okIf;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.okOrAccepted;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.participant;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.timeout;
 
@@ -96,7 +96,7 @@ public class DoubleBarriersResource {
       @BeanParam DoubleBarrierPath path, @RestPath String session, EnterBody body) {
     return barriers
         .enter(call(), path.key(), participant(session), body.members(), timeout())
-        .map(result -> okIf(result.get().open(), result));
+        .map(result -> okOrAccepted(result.get().open(), result));
   }
 
   @DELETE

@@ -1,9 +1,9 @@
 package dev.muster.protocol.rest.coordination;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
-import static dev.muster.protocol.rest.coordination.CoordinationHttp.okIf;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.okOrAccepted;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.participant;
-import static dev.muster.protocol.rest.coordination.CoordinationHttp.position;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.queuePosition;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.token;
 
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -119,7 +119,11 @@ public class ElectionsResource {
       @BeanParam ElectionPath path, @BeanParam PollParams poll, @BeanParam StreamParams stream) {
     return stream.isRequested()
         ? elections
-            .watch(call(), path.key(), new ReadParams(poll.consistency()).options(), stream.after())
+            .watch(
+                call(),
+                path.key(),
+                new ReadParams(poll.consistency()).options(),
+                stream.resumeRevision())
             .map(HttpResult::events)
         : elections.getElection(call(), path.key(), poll.options()).flatMap(HttpResult::json);
   }
@@ -201,7 +205,7 @@ public class ElectionsResource {
   public Uni<Versioned<Proclaimed>> proclaim(
       @BeanParam ElectionPath path,
       @RestPath String session,
-      @Parameter(description = CoordinationHttp.TOKEN) @RestQuery @Nullable Long token,
+      @Parameter(description = CoordinationHttp.TOKEN_DESCRIPTION) @RestQuery @Nullable Long token,
       Proclamation body) {
     return claims.proclaim(call(), path.key(), participant(session), token, body.claim());
   }
@@ -210,7 +214,7 @@ public class ElectionsResource {
     ClaimStatus claim = result.get();
     var status =
         new CandidateStatus(
-            session, claim.isHeld(), token(claim), position(claim), claim.revision());
-    return okIf(claim.isHeld(), Versioned.at(result.revision(), status));
+            session, claim.isHeld(), token(claim), queuePosition(claim), claim.revision());
+    return okOrAccepted(claim.isHeld(), Versioned.at(result.revision(), status));
   }
 }

@@ -91,7 +91,11 @@ public class GroupsResource {
       @BeanParam StreamParams stream) {
     return stream.isRequested()
         ? groups
-            .watch(call(), path.key(), new ReadParams(poll.consistency()).options(), stream.after())
+            .watch(
+                call(),
+                path.key(),
+                new ReadParams(poll.consistency()).options(),
+                stream.resumeRevision())
             .map(HttpResult::events)
         : groups
             .get(call(), path.key(), page.cursor(), poll.strictOptions())

@@ -1,8 +1,8 @@
 package dev.muster.protocol.rest.coordination;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
-import static dev.muster.protocol.rest.coordination.CoordinationHttp.okIf;
-import static dev.muster.protocol.rest.coordination.CoordinationHttp.position;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.okOrAccepted;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.queuePosition;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.token;
 
 import dev.muster.coordination.CoordinationLimits;
@@ -149,7 +149,11 @@ public class LocksResource {
       @BeanParam LockPath path, @BeanParam PollParams poll, @BeanParam StreamParams stream) {
     return stream.isRequested()
         ? locks
-            .watch(call(), path.key(), new ReadParams(poll.consistency()).options(), stream.after())
+            .watch(
+                call(),
+                path.key(),
+                new ReadParams(poll.consistency()).options(),
+                stream.resumeRevision())
             .map(HttpResult::events)
         : locks.getLock(call(), path.key(), poll.options()).flatMap(HttpResult::json);
   }
@@ -236,8 +240,8 @@ public class LocksResource {
             claim.isHeld(),
             token(claim),
             claim.isHeld() ? tokens : null,
-            position(claim),
+            queuePosition(claim),
             claim.revision());
-    return okIf(claim.isHeld(), Versioned.at(result.revision(), status));
+    return okOrAccepted(claim.isHeld(), Versioned.at(result.revision(), status));
   }
 }

@@ -1,8 +1,8 @@
 package dev.muster.protocol.rest.coordination;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
-import static dev.muster.protocol.rest.coordination.CoordinationHttp.okIf;
-import static dev.muster.protocol.rest.coordination.CoordinationHttp.position;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.okOrAccepted;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.queuePosition;
 import static dev.muster.protocol.rest.coordination.CoordinationHttp.token;
 
 import dev.muster.coordination.CoordinationLimits;
@@ -107,7 +107,11 @@ public class SemaphoresResource {
       @BeanParam SemaphorePath path, @BeanParam PollParams poll, @BeanParam StreamParams stream) {
     return stream.isRequested()
         ? semaphores
-            .watch(call(), path.key(), new ReadParams(poll.consistency()).options(), stream.after())
+            .watch(
+                call(),
+                path.key(),
+                new ReadParams(poll.consistency()).options(),
+                stream.resumeRevision())
             .map(HttpResult::events)
         : semaphores.getSemaphore(call(), path.key(), poll.options()).flatMap(HttpResult::json);
   }
@@ -180,7 +184,8 @@ public class SemaphoresResource {
   private static HttpResult respond(String session, Versioned<ClaimStatus> result) {
     ClaimStatus claim = result.get();
     var status =
-        new PermitStatus(session, claim.isHeld(), token(claim), position(claim), claim.revision());
-    return okIf(claim.isHeld(), Versioned.at(result.revision(), status));
+        new PermitStatus(
+            session, claim.isHeld(), token(claim), queuePosition(claim), claim.revision());
+    return okOrAccepted(claim.isHeld(), Versioned.at(result.revision(), status));
   }
 }

@@ -36,7 +36,7 @@ public class AllServicesResource {
   @Operation(
       operationId = "listAllServices",
       summary = "List the services of all namespaces",
-      description = ServiceSearch.PAGING)
+      description = ServiceSearch.PAGING_DESCRIPTION)
   @Produces(HttpResult.JSON)
   @APIResponseSchema(AllServicesPage.class)
   public Uni<HttpResult> list(

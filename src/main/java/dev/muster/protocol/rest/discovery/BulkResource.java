@@ -159,9 +159,11 @@ public class BulkResource {
 
   private static BulkEntry renew(JsonNode json) {
     var entry = decode(json, BulkRenew.class);
-    boolean reports = entry.status != null || entry.output != null;
+    boolean hasHealthReport = entry.status != null || entry.output != null;
     return new BulkEntry.Renew(
-        entry.service, entry.id, reports ? HealthReport.of(entry.status, entry.output) : null);
+        entry.service,
+        entry.id,
+        hasHealthReport ? HealthReport.of(entry.status, entry.output) : null);
   }
 
   private static BulkEntry deregister(JsonNode json) {

@@ -62,18 +62,20 @@ public record InstanceBody(
   }
 
   Registration toRegistration(RoutingContext context) {
-    List<Port> named = withoutNulls("ports", ports).stream().map(PortBody::toPort).toList();
+    List<Port> namedPorts = withoutNulls("ports", ports).stream().map(PortBody::toPort).toList();
     List<String> sentTags = withoutNulls("tags", tags);
     // Duplicates count towards the limit.
-    Limits.between("instance.tags", sentTags.size(), 0, DiscoveryLimits.TAGS_MAX, "");
-    int main = port == null && !named.isEmpty() ? named.get(0).number() : required("port", port);
+    Limits.requireBetween("instance.tags", sentTags.size(), 0, DiscoveryLimits.TAGS_MAX, "");
+    int mainPort =
+        port == null && !namedPorts.isEmpty() ? namedPorts.get(0).number() : required("port", port);
     // Only the adapters for other products allow an instance without a port.
-    Limits.between("instance.port", main, DiscoveryLimits.PORT_MIN, DiscoveryLimits.PORT_MAX, "");
+    Limits.requireBetween(
+        "instance.port", mainPort, DiscoveryLimits.PORT_MIN, DiscoveryLimits.PORT_MAX, "");
     var instance =
         new Instance(
             address,
-            main,
-            named,
+            mainPort,
+            namedPorts,
             weight == null ? DiscoveryLimits.WEIGHT_DEFAULT : wholeWeight("weight", weight),
             zone,
             region,

@@ -30,21 +30,21 @@ final class InstanceJson {
 
   static byte[] detail(RegisteredInstance instance) {
     var json = new InstanceJson();
-    json.begin(instance.view());
+    json.writeServerFields(instance.view());
     InstanceStatus status = instance.view().status();
     if (FlapDamping.isFlapping(status.history(), System.currentTimeMillis())) {
       json.field("flapping", true);
     }
     json.field("components", status.components());
     json.field("history", status.history());
-    json.end(instance.json());
+    json.writeRegistration(instance.json());
     return json.out.toByteArray();
   }
 
   static byte[] event(InstanceView instance) {
     var json = new InstanceJson();
-    json.begin(instance);
-    json.end(instance.json());
+    json.writeServerFields(instance);
+    json.writeRegistration(instance.json());
     return json.out.toByteArray();
   }
 
@@ -57,8 +57,8 @@ final class InstanceJson {
         service.select(selection, cursor.after()).limit(cursor.limit() + 1L).toList();
     for (int i = 0; i < Math.min(found.size(), cursor.limit()); i++) {
       json.raw(i == 0 ? "" : ",");
-      json.begin(found.get(i));
-      json.end(found.get(i).json());
+      json.writeServerFields(found.get(i));
+      json.writeRegistration(found.get(i).json());
     }
     json.raw("]");
     json.field("next", cursor.next(found, cursor.limit(), InstanceView::position));
@@ -80,7 +80,7 @@ final class InstanceJson {
   }
 
   /** Opens an object and writes the fields that the server maintains. */
-  private void begin(InstanceView instance) {
+  private void writeServerFields(InstanceView instance) {
     raw("{\"id\":\"" + instance.id() + "\",\"revision\":" + instance.stat().modifiedRevision());
     raw(",\"createdRevision\":" + instance.stat().createdRevision());
     Long session = instance.session();
@@ -107,7 +107,7 @@ final class InstanceJson {
   }
 
   /** Copies the registration's fields and its closing brace. */
-  private void end(Bytes stored) {
+  private void writeRegistration(Bytes stored) {
     int start = StoredInstance.fieldsOffset(stored);
     out.write(',');
     out.write(stored.array(), start, stored.length() - start);

@@ -137,8 +137,8 @@ public class InstancesResource {
               path.key(),
               filter.selection(),
               new ReadParams(poll.consistency()).options(),
-              stream.after(),
-              poll.view(),
+              stream.resumeRevision(),
+              poll.normalizedQuery(),
               InstanceJson::event)
           .map(HttpResult::events);
     }
@@ -169,7 +169,11 @@ public class InstancesResource {
             || context().request().headers().contains("Prefer");
     return catalog
         .instances(
-            call(), path.key(), options, subscribes && firstPage ? poll.view() : null, render)
+            call(),
+            path.key(),
+            options,
+            subscribes && firstPage ? poll.normalizedQuery() : null,
+            render)
         .map(SharedJson::respond);
   }
 

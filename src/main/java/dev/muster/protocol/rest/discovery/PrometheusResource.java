@@ -54,7 +54,7 @@ public class PrometheusResource {
     Selection selection = filter.selection();
     var json =
         new SharedJson<ServiceSet>(
-            cache, "prometheus?" + poll.view(), all -> encode(all, selection));
+            cache, "prometheus?" + poll.normalizedQuery(), all -> encode(all, selection));
     return catalog
         .services(call(), namespace, service, poll.options(), json)
         .map(SharedJson::respond);

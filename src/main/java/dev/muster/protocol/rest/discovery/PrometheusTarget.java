@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 @Schema
 public record PrometheusTarget(List<String> targets, Map<String, String> labels) {
   /** Prometheus drops the whole list if a label name has one of these characters. */
-  private static final Pattern INVALID = Pattern.compile("[^A-Za-z0-9_]");
+  private static final Pattern INVALID_LABEL_CHARACTER = Pattern.compile("[^A-Za-z0-9_]");
 
   /**
    * Uses the requested port, else the one named {@code metrics}, else the main port. Returns null
@@ -57,7 +57,9 @@ public record PrometheusTarget(List<String> targets, Map<String, String> labels)
     if (value != null) {
       labels.put(
           "__meta_muster_"
-              + INVALID.matcher(name).replaceAll(match -> "_".repeat(match.group().length())),
+              + INVALID_LABEL_CHARACTER
+                  .matcher(name)
+                  .replaceAll(match -> "_".repeat(match.group().length())),
           value.toString());
     }
   }

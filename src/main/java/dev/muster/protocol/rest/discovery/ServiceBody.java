@@ -57,7 +57,8 @@ public record ServiceBody(
   }
 
   static List<WeightRule> rules(List<Weight> weights) {
-    Limits.atMost("service.weights", weights.size(), DiscoveryLimits.WEIGHT_RULES_MAX, "rules");
+    Limits.requireAtMost(
+        "service.weights", weights.size(), DiscoveryLimits.WEIGHT_RULES_MAX, "rules");
     List<WeightRule> rules = new ArrayList<>();
     for (Weight rule : InstanceBody.withoutNulls("weights", weights)) {
       String field = "weights[" + rules.size() + "].";

@@ -16,7 +16,7 @@ public record ServiceSearch(
         @RestQuery
         @Schema(minLength = 1, maxLength = RequestLimits.SEARCH_CHARS_MAX)
         @Nullable String search) {
-  static final String PAGING =
+  static final String PAGING_DESCRIPTION =
       "With `failing` or `search`, a page ends after scanning 10,000 services. "
           + "Follow `next` even if the page is empty.";
 

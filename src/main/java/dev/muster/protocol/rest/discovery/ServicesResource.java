@@ -120,7 +120,7 @@ public class ServicesResource {
   @Operation(
       operationId = "listServices",
       summary = "List or watch services and their instance counts",
-      description = ServiceSearch.PAGING)
+      description = ServiceSearch.PAGING_DESCRIPTION)
   @Produces(HttpResult.JSON)
   @APIResponseSchema(ServicePage.class)
   @Events("`created`, `deleted` (`name`, `revision`)")
@@ -133,7 +133,7 @@ public class ServicesResource {
     if (stream.isRequested()) {
       ReadOptions options = new ReadParams(poll.consistency()).options();
       return catalog
-          .watchServices(call(), namespace, options, stream.after())
+          .watchServices(call(), namespace, options, stream.resumeRevision())
           .map(HttpResult::events);
     }
     ServiceFilter filter = search.filter();

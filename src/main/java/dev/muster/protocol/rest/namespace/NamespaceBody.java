@@ -67,7 +67,7 @@ public record NamespaceBody(
       throw MusterException.invalidField("history.days", "must be an integer or null");
     }
     long number = days.canConvertToLong() ? days.longValue() : Long.MAX_VALUE;
-    Limits.between("history.days", number, 1, ConfigLimits.HISTORY_DAYS_MAX, "days");
+    Limits.requireBetween("history.days", number, 1, ConfigLimits.HISTORY_DAYS_MAX, "days");
     return (int) number;
   }
 

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/namespaces")
 @Tag(name = "Namespaces")
 public class NamespacesResource {
-  private static final String COUNTS =
+  private static final String COUNTS_DESCRIPTION =
       "Includes usage counts. The response has no ETag and cannot be long-polled";
 
   private final NamespaceService namespaces;
@@ -47,7 +47,7 @@ public class NamespacesResource {
   @GET
   @Operation(operationId = "listNamespaces", summary = "List namespaces")
   public Uni<Versioned<NamespacePage>> list(
-      @Parameter(description = COUNTS) @RestQuery boolean counts,
+      @Parameter(description = COUNTS_DESCRIPTION) @RestQuery boolean counts,
       @BeanParam PageParams page,
       @BeanParam PollParams poll) {
     return namespaces.list(call(), page.cursor(), counts, options(poll, counts));
@@ -58,7 +58,7 @@ public class NamespacesResource {
   @Operation(operationId = "getNamespace", summary = "Get a namespace")
   public Uni<Versioned<Namespace>> get(
       @RestPath String namespace,
-      @Parameter(description = COUNTS) @RestQuery boolean counts,
+      @Parameter(description = COUNTS_DESCRIPTION) @RestQuery boolean counts,
       @BeanParam PollParams poll) {
     return namespaces.get(call(), namespace, counts, options(poll, counts));
   }

@@ -26,7 +26,7 @@ final class KeepAliveStream {
   private final Context loop;
   private final KeepAlive session;
   private final boolean endOnClose;
-  private final long renewMillis;
+  private final long renewIntervalMillis;
   private WaitingCalls.@Nullable Ticket ticket;
   private long timer = -1;
   private long renewDueMillis;
@@ -38,27 +38,29 @@ final class KeepAliveStream {
     this.loop = routing.vertx().getOrCreateContext();
     this.session = session;
     this.endOnClose = endOnClose;
-    this.renewMillis = Math.min(RequestLimits.STREAM_BOOKMARK_MILLIS, session.ttlMillis() / 3);
-    this.renewDueMillis = nowMillis() + renewMillis; // Opening the stream renewed the session.
+    this.renewIntervalMillis =
+        Math.min(RequestLimits.STREAM_BOOKMARK_MILLIS, session.ttlMillis() / 3);
+    this.renewDueMillis =
+        nowMillis() + renewIntervalMillis; // Opening the stream renewed the session.
   }
 
   void begin() {
     if (response.closed()) {
-      disconnected();
+      onDisconnect();
       return;
     }
     response.setChunked(true);
-    response.closeHandler(ignored -> disconnected());
-    response.exceptionHandler(failure -> disconnected());
+    response.closeHandler(ignored -> onDisconnect());
+    response.exceptionHandler(failure -> onDisconnect());
     try {
       ticket = session.enter();
-    } catch (MusterException full) {
-      finish("problem", ProblemDetails.json(full));
+    } catch (MusterException overloaded) {
+      finish("problem", ProblemDetails.json(overloaded));
       return;
     }
     ticket.whenAccessChanges(() -> loop.runOnContext(ignored -> reauthorize()));
     if (reauthorize()) {
-      timer = loop.owner().setPeriodic(Math.min(TICK_MILLIS, renewMillis), fired -> tick());
+      timer = loop.owner().setPeriodic(Math.min(TICK_MILLIS, renewIntervalMillis), fired -> tick());
       send(
           "kept",
           Map.of(
@@ -76,20 +78,20 @@ final class KeepAliveStream {
     if (response.writeQueueFull()) {
       // Comments are tiny, so a buffer that is full for a whole TTL means a dead client.
       if (now - writableAtMillis > session.ttlMillis()) {
-        disconnected();
+        onDisconnect();
         response.reset();
       }
       return;
     }
     writableAtMillis = now;
     if (now >= renewDueMillis && reauthorize()) {
-      renewDueMillis = now + renewMillis;
+      renewDueMillis = now + renewIntervalMillis;
       var unused =
-          session.renew().thenAccept(recorded -> loop.runOnContext(ignored -> renewed(recorded)));
+          session.renew().thenAccept(recorded -> loop.runOnContext(ignored -> onRenewal(recorded)));
     }
   }
 
-  private void renewed(boolean recorded) {
+  private void onRenewal(boolean recorded) {
     if (!recorded) {
       finish(session.hasEnded() ? "ended" : "moved");
     } else if (!closed) {
@@ -109,7 +111,7 @@ final class KeepAliveStream {
     return !closed;
   }
 
-  private void disconnected() {
+  private void onDisconnect() {
     if (close() && endOnClose) {
       session.endAfterDisconnect();
     }

@@ -150,7 +150,8 @@ public class TreeResource {
       Scope scope =
           Boolean.TRUE.equals(recursive) ? Scope.SUBTREE : children ? Scope.CHILDREN : Scope.NODE;
       ReadOptions options = new ReadParams(poll.consistency()).options();
-      return tree.watch(call(), new WatchPoint(scope, path.parse()), options, stream.after())
+      return tree.watch(
+              call(), new WatchPoint(scope, path.parse()), options, stream.resumeRevision())
           .map(HttpResult::events);
     }
     if (recursive != null) {

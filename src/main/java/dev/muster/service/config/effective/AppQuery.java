@@ -18,7 +18,7 @@ public record AppQuery(ClientSpec client, boolean resolve, boolean partial) {
     NamespaceChecks.requireName(client.namespace());
   }
 
-  Layers requireComplete(Layers layers) {
+  Layers requireNoWithheldSecrets(Layers layers) {
     if (!partial && !layers.withheld().isEmpty()) {
       throw new MusterException(
               ErrorCode.NOT_ALLOWED,

@@ -38,7 +38,7 @@ public record Configuration(
     static EffectiveLayer of(Layer layer, long published) {
       return new EffectiveLayer(
           layer.item(),
-          unlessPreviewed(layer.revision(), published),
+          zeroIfPreviewed(layer.revision(), published),
           layer.contentType(),
           layer.reason(),
           layer.isSecret() ? true : null,
@@ -64,7 +64,7 @@ public record Configuration(
           setting.property().value(),
           setting.property().kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
           setting.layer().item(),
-          unlessPreviewed(setting.layer().revision(), published),
+          zeroIfPreviewed(setting.layer().revision(), published),
           setting.property().line(),
           setting.raw(),
           setting.references(),
@@ -107,7 +107,7 @@ public record Configuration(
         client.profiles(),
         layers.profiles(),
         client.labels(),
-        unlessPreviewed(layers.revision(), published),
+        zeroIfPreviewed(layers.revision(), published),
         layers.layers().stream().map(layer -> EffectiveLayer.of(layer, published)).toList(),
         layers.ignored(),
         effective.properties().values().stream()
@@ -120,7 +120,7 @@ public record Configuration(
         problemBefore);
   }
 
-  private static long unlessPreviewed(long revision, long published) {
+  private static long zeroIfPreviewed(long revision, long published) {
     return revision > published ? 0 : revision;
   }
 }

@@ -125,9 +125,9 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   public Observation<Resolved<R>> observe(State state) {
     begin(state);
     try {
-      Layers layers = query.requireComplete(configs.layers(state, query.client(), this));
+      Layers layers = query.requireNoWithheldSecrets(configs.layers(state, query.client(), this));
       if (!layers.withheld().isEmpty()) {
-        reportCanaries(state, ErrorCode.NOT_ALLOWED);
+        reportFailingCanaries(state, ErrorCode.NOT_ALLOWED);
       }
       return observation(state, layers);
     } catch (SecretException keyFailure) {
@@ -178,7 +178,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   }
 
   private MusterException failure(State state, MusterException problem) {
-    reportCanaries(state, problem.code());
+    reportFailingCanaries(state, problem.code());
     return problem;
   }
 
@@ -186,7 +186,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
    * Records a failed delivery for each canary that breaks the configuration, since the client never
    * receives it. If only their combination fails, all of them are recorded.
    */
-  private void reportCanaries(State state, ErrorCode code) {
+  private void reportFailingCanaries(State state, ErrorCode code) {
     if (!tracked || canaries.isEmpty() || failsWith(state, null)) {
       return;
     }

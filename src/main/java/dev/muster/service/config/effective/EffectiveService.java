@@ -209,7 +209,8 @@ public class EffectiveService {
     try {
       after =
           EffectiveConfig.of(
-              query.requireComplete(configs.layersUncached(edited, query.client(), viewer)),
+              query.requireNoWithheldSecrets(
+                  configs.layersUncached(edited, query.client(), viewer)),
               query.resolve());
     } catch (EffectiveException e) {
       throw e.at(state.revision());

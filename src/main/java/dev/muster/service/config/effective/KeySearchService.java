@@ -88,7 +88,7 @@ public class KeySearchService {
           return Workers.run(
               true,
               () ->
-                  Versioned.at(state.revision(), finder.apply(configs.keys(state, namespace)))
+                  Versioned.at(state.revision(), finder.apply(configs.keySearch(state, namespace)))
                       .largeIf(true));
         };
     return call.perform(Action.READ, Addresses.configs(NamespaceChecks.requireName(namespace)))

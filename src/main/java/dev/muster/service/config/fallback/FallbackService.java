@@ -15,9 +15,9 @@ import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.SecretAccess;
 import dev.muster.service.watch.BlockingQueries;
-import dev.muster.service.watch.Handoff;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.ReleasingFlatten;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
@@ -109,7 +109,7 @@ public class FallbackService {
     return call.perform(Action.BROWSE, Addresses.configs(namespace))
         .run(
             () ->
-                Handoff.run(
+                ReleasingFlatten.flatten(
                         state(call, ReadOptions.LOCAL.atLeast(latestSeen))
                             .map(
                                 caughtUp ->
@@ -147,7 +147,8 @@ public class FallbackService {
               Node node =
                   Rollouts.select(state, namespace, name, published, call.caller().recipient());
               Content content =
-                  secrets.open(call, state, new ItemKey(namespace, name), Content.of(node));
+                  secrets.decryptIfSecret(
+                      call, state, new ItemKey(namespace, name), Content.of(node));
               items.add(new SelectedItem(name, node.stat().modifiedRevision(), content));
             });
     return Versioned.at(state.revision(), items)

@@ -110,8 +110,8 @@ public class DiffService {
     ContentDiff diff =
         ContentDiff.between(
             key.name(),
-            from.content == null ? null : secrets.open(call, state, key, from.content),
-            to.content == null ? null : secrets.open(call, state, key, to.content));
+            from.content == null ? null : secrets.decryptIfSecret(call, state, key, from.content),
+            to.content == null ? null : secrets.decryptIfSecret(call, state, key, to.content));
     TextDiff lines = diff.lines();
     var keys = diff.keys();
     return new Diff(

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 @Singleton
 public class ChangeRequestService {
   /** The prefix of a name that is declared by the caller instead of authenticated. */
-  private static final String UNVERIFIED = "said:";
+  private static final String UNVERIFIED_NAME_PREFIX = "said:";
 
   private static final Duration SCHEDULE_AHEAD_MAX = Duration.ofDays(366);
 
@@ -74,11 +74,14 @@ public class ChangeRequestService {
         .submit(
             () ->
                 requests.create(
-                    namespace, authorize(call, namespace, changes), name(call), call.publication()),
+                    namespace,
+                    authorize(call, namespace, changes),
+                    actorName(call),
+                    call.publication()),
             writeResult -> {
               Versioned<RequestWritten> result = written(namespace, writeResult);
               call.recordAuditDetails(
-                  action, ChangeRequests.subject(namespace, result.get().number), Map.of());
+                  action, ChangeRequests.auditSubject(namespace, result.get().number), Map.of());
               return result.createdIf(true);
             });
   }
@@ -160,7 +163,7 @@ public class ChangeRequestService {
     if (message.isBlank() && (review == Review.COMMENT || review == Review.REJECT)) {
       throw MusterException.invalidParameter("message", "is required to comment or reject");
     }
-    if (name(call).equals(UNVERIFIED)) {
+    if (actorName(call).equals(UNVERIFIED_NAME_PREFIX)) {
       throw MusterException.invalidParameter(
           "author", "is required when you are not authenticated");
     }
@@ -193,12 +196,14 @@ public class ChangeRequestService {
   }
 
   private static String subject(RequestRef ref) {
-    return ChangeRequests.subject(ref.namespace, ref.number);
+    return ChangeRequests.auditSubject(ref.namespace, ref.number);
   }
 
-  private static String name(Call call) {
+  private static String actorName(Call call) {
     Identity identity = call.caller().identity();
-    return identity == Identity.ANYONE ? UNVERIFIED + call.declaredAuthor() : identity.name();
+    return identity == Identity.ANYONE
+        ? UNVERIFIED_NAME_PREFIX + call.declaredAuthor()
+        : identity.name();
   }
 
   private static Actor publisher(Call call, RequestRef ref) {
@@ -208,7 +213,7 @@ public class ChangeRequestService {
   /** Returns an actor that needs one of the verbs on each item, and the expected version. */
   private static Actor actor(Call call, RequestRef ref, Verb... anyOf) {
     return new Actor(
-        name(call),
+        actorName(call),
         request -> {
           for (ChangeRequest.Item item : request.items()) {
             Address address = Addresses.item(ref.namespace, item.name());

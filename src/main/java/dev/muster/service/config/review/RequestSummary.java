@@ -41,7 +41,9 @@ public record RequestSummary(
                 each ->
                     new Approval(each.getKey(), Instant.ofEpochMilli(each.getValue()).toString()))
             .toList(),
-        request.atMillis() == 0 ? null : Instant.ofEpochMilli(request.atMillis()).toString(),
+        request.scheduledAtMillis() == 0
+            ? null
+            : Instant.ofEpochMilli(request.scheduledAtMillis()).toString(),
         request.scheduleFailure().isEmpty() ? null : request.scheduleFailure(),
         Instant.ofEpochMilli(request.node().stat().createdMillis()).toString(),
         Instant.ofEpochMilli(request.node().stat().modifiedMillis()).toString(),

@@ -181,7 +181,7 @@ public class RolloutService {
         spec.count() != null,
         watchers ->
             fenced(call)
-                .change(
+                .updatePlan(
                     key.namespace(),
                     key.name(),
                     plan -> spec.applyTo(plan, watchers, message),
@@ -249,7 +249,7 @@ public class RolloutService {
     Payload payload =
         stored.isEncrypted() && !SecretAccess.tryReveal(call, key)
             ? Payload.NONE
-            : Payload.of(secrets.open(call, state, key, stored).data());
+            : Payload.of(secrets.decryptIfSecret(call, state, key, stored).data());
     var results =
         Deliveries.of(state, key.namespace(), key.name(), rollout.revision()).stream()
             .map(Deliveries.DeliveryRecord::result)

@@ -55,7 +55,7 @@ public record RolloutSpec(
 
   /** Returns the plan of a new rollout. A selector alone targets all clients that match it. */
   RolloutPlan initialPlan(List<String> watchers, String message) {
-    Integer firstStep = steps == null ? null : steps.after(0);
+    Integer firstStep = steps == null ? null : steps.nextPercentAfter(0);
     int defaultPercent = firstStep != null ? firstStep : where == null ? 0 : 100;
     var audience = new Audience(defaultPercent, Selector.all(), new TreeSet<>(), List.of());
     return applyTo(RolloutPlan.of(audience, RolloutSteps.NONE, 0), watchers, message);

@@ -89,7 +89,7 @@ public record Transfer(
         Collections.frequency(actions, TransferPlan.Action.UNCHANGED),
         steps,
         bundle.skipped(),
-        Stream.of(bundle.warnings(), plan.warnings(), misplaced(plan), publishWarnings)
+        Stream.of(bundle.warnings(), plan.warnings(), misplacedFileWarnings(plan), publishWarnings)
             .flatMap(List::stream)
             .toList());
   }
@@ -103,7 +103,7 @@ public record Transfer(
     return ContentDiff.unified(step.name(), before, step.name(), after);
   }
 
-  private static List<String> misplaced(TransferPlan plan) {
+  private static List<String> misplacedFileWarnings(TransferPlan plan) {
     return plan.steps().stream()
         .filter(step -> step.action() == TransferPlan.Action.CREATE)
         .map(TransferPlan.Step::name)

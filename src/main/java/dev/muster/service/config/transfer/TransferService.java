@@ -90,7 +90,7 @@ public class TransferService {
       Configs.path(namespace, folder); // Rejects an invalid name before the source is read.
     }
     Uni<Versioned<Transfer>> work =
-        source.flatMap(bundle -> job.run(state -> bundle.under(folder), state -> 0));
+        source.flatMap(bundle -> job.run(state -> bundle.inFolder(folder), state -> 0));
     return job.operation(Action.CONFIG_IMPORT).run(() -> limit.run(() -> work));
   }
 

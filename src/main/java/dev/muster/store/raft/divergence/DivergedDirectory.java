@@ -55,7 +55,7 @@ public final class DivergedDirectory {
     }
   }
 
-  public static void moveAside(Path directory) throws IOException {
+  public static void moveAsideIfMarked(Path directory) throws IOException {
     if (!Files.exists(directory.resolve(MARKER))) {
       return;
     }

@@ -89,7 +89,7 @@ public final class DivergenceDetector {
     return position > 0 && positions[slot] == position ? new Report(position, hashes[slot]) : null;
   }
 
-  synchronized OptionalLong disputed() {
+  synchronized OptionalLong disputedPosition() {
     return dispute == null ? OptionalLong.empty() : OptionalLong.of(dispute.position());
   }
 

@@ -14,17 +14,17 @@ public final class HashExchange {
   private final DivergenceDetector detector;
   private final ChannelPeers peers;
   private final Supplier<Collection<Address>> reachable;
-  private final Function<Address, @Nullable String> names;
+  private final Function<Address, @Nullable String> memberNameOf;
 
   public HashExchange(
       DivergenceDetector detector,
       ChannelPeers peers,
       Supplier<Collection<Address>> reachable,
-      Function<Address, @Nullable String> names) {
+      Function<Address, @Nullable String> memberNameOf) {
     this.detector = detector;
     this.peers = peers;
     this.reachable = reachable;
-    this.names = names;
+    this.memberNameOf = memberNameOf;
   }
 
   public void listen() {
@@ -40,7 +40,7 @@ public final class HashExchange {
     if (newest != null) {
       peers.sendToOthers(others, ChannelPeers.CHECKPOINT, encode(newest));
     }
-    OptionalLong disputed = detector.disputed();
+    OptionalLong disputed = detector.disputedPosition();
     if (disputed.isPresent()) {
       byte[] position = ByteBuffer.allocate(Long.BYTES).putLong(disputed.getAsLong()).array();
       peers.sendToOthers(others, ChannelPeers.CHECKPOINT_REQUEST, position);
@@ -48,7 +48,7 @@ public final class HashExchange {
   }
 
   private void onReport(Address sender, byte[] content) {
-    String member = names.apply(sender);
+    String member = memberNameOf.apply(sender);
     if (member != null) {
       detector.onReport(member, decode(content), System.nanoTime());
     }

@@ -86,7 +86,7 @@ final class LogDirectory {
     Files.delete(path);
   }
 
-  void write(Path file, ByteBuffer content) throws IOException {
+  void writeAtomically(Path file, ByteBuffer content) throws IOException {
     Path staged = staged(file);
     try (LogFile out = LogFile.create(staged)) {
       out.write(content, 0);

@@ -68,18 +68,18 @@ record LogFiles(
     SnapshotFile snapshot = snapshots.newest();
     long snapshotIndex = snapshots.newestIndex();
     if (segments.isEmpty()) {
-      if (snapshots.damage() != null) {
-        throw snapshots.damage();
+      if (snapshots.newestDamageError() != null) {
+        throw snapshots.newestDamageError();
       }
       if (commit.index() > snapshotIndex) {
         throw DamagedLogException.in(
             Segment.path(directory, snapshotIndex + 1),
             "entries up to %d were committed, but there is no segment".formatted(commit.index()));
       }
-      segments.begin(snapshotIndex + 1, snapshot == null ? 0 : snapshot.term());
+      segments.createFirstSegment(snapshotIndex + 1, snapshot == null ? 0 : snapshot.term());
       return;
     }
-    DamagedLogException damage = snapshots.damage();
+    DamagedLogException damage = snapshots.newestDamageError();
     boolean covered = segments.firstIndex() <= snapshotIndex + 1;
     if (damage != null && !(covered && segments.lastIndex() >= snapshots.newestFileIndex())) {
       throw damage;
@@ -97,7 +97,7 @@ record LogFiles(
               .formatted(vote.term(), segments.lastTerm()));
     }
     segments.repair();
-    snapshots.setDamagedAside();
+    snapshots.moveDamagedAside();
     if (snapshot != null && !contains(snapshot)) {
       LOG.infof(
           "%s: the log ends before the snapshot or conflicts with it; resetting the log after"
@@ -118,7 +118,7 @@ record LogFiles(
   /** Deletes all entries, so that the next one follows the snapshot. */
   void restartAfter(SnapshotFile snapshot) throws IOException {
     segments.deleteAll();
-    segments.begin(snapshot.index() + 1, snapshot.term());
+    segments.createFirstSegment(snapshot.index() + 1, snapshot.term());
   }
 
   void requireSpaceFor(LogEntries entries) throws IOException {

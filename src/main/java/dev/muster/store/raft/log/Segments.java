@@ -241,7 +241,7 @@ final class Segments implements Closeable {
     return next;
   }
 
-  void begin(long firstIndex, long previousTerm) throws IOException {
+  void createFirstSegment(long firstIndex, long previousTerm) throws IOException {
     ByteBuffer origin =
         ByteBuffer.allocate(2 * Long.BYTES).putLong(firstIndex).putLong(previousTerm);
     int seed = Checksum.of(origin, 0, 2 * Long.BYTES);

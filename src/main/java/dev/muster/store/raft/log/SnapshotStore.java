@@ -62,7 +62,7 @@ final class SnapshotStore {
     return file == null ? 0 : file.index();
   }
 
-  @Nullable DamagedLogException damage() {
+  @Nullable DamagedLogException newestDamageError() {
     return damaged.isEmpty() ? null : damaged.get(0);
   }
 
@@ -72,7 +72,7 @@ final class SnapshotStore {
   }
 
   /** Renames the damaged files for inspection. Call only if the log can replace them. */
-  void setDamagedAside() throws IOException {
+  void moveDamagedAside() throws IOException {
     for (int i = 0; i < damagedFiles.size(); i++) {
       Path file = damagedFiles.get(i);
       Path aside = directory.file(file.getFileName() + DAMAGED_SUFFIX);

@@ -24,7 +24,8 @@ final class TruncationMarker {
   static void begin(LogDirectory directory, long fromIndex) throws IOException {
     ByteBuffer marker = ByteBuffer.allocate(BYTES);
     marker.putLong(MAGIC).putInt(FORMAT_VERSION).putLong(fromIndex);
-    directory.write(directory.file(NAME), marker.putInt(Checksum.of(marker, 0, CRC_AT)).flip());
+    directory.writeAtomically(
+        directory.file(NAME), marker.putInt(Checksum.of(marker, 0, CRC_AT)).flip());
   }
 
   static void end(LogDirectory directory) throws IOException {

@@ -42,7 +42,7 @@ final class TwoSlotFile implements Closeable {
       throws IOException {
     ByteBuffer content = ByteBuffer.allocate(2 * SLOT_BYTES);
     content.put(encodeSlot(magic, 2, value)).position(SLOT_BYTES).put(encodeSlot(magic, 1, value));
-    directory.write(path, content.rewind());
+    directory.writeAtomically(path, content.rewind());
     return new TwoSlotFile(directory, LogFile.open(path), magic, 2, value);
   }
 

@@ -53,7 +53,7 @@ public final class ChannelPeers implements Peers, Receiver {
   private final Map<Integer, BiConsumer<Address, byte[]>> handlers = new ConcurrentHashMap<>();
   private final Executor executor;
   private final String self;
-  private final Function<Address, @Nullable String> names;
+  private final Function<Address, @Nullable String> memberNameOf;
   private final PeerRequests requests;
   private volatile SortedMap<String, Address> addressesInView = new TreeMap<>();
   private volatile Predicate<String> isMember = name -> true;
@@ -61,10 +61,11 @@ public final class ChannelPeers implements Peers, Receiver {
   private volatile RaftListener.@Nullable Leader leader;
 
   /** The executor handles responses, and messages that this node sends to itself. */
-  public ChannelPeers(Executor executor, String self, Function<Address, @Nullable String> names) {
+  public ChannelPeers(
+      Executor executor, String self, Function<Address, @Nullable String> memberNameOf) {
     this.executor = executor;
     this.self = self;
-    this.names = names;
+    this.memberNameOf = memberNameOf;
     this.requests = new PeerRequests(this::send, executor);
     register(REQUEST, requests::onRequest);
     register(RESPONSE, requests::onResponse);
@@ -127,7 +128,7 @@ public final class ChannelPeers implements Peers, Receiver {
   public void viewAccepted(View view) {
     SortedMap<String, Address> byName = new TreeMap<>();
     for (Address member : view.getMembers()) {
-      String name = names.apply(member);
+      String name = memberNameOf.apply(member);
       if (name != null) {
         byName.put(name, member);
       }

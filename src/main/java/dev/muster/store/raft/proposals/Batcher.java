@@ -38,7 +38,7 @@ final class Batcher {
     int consumed = 0;
     while (consumed < queued.size()
         && encoder.count() < Limits.ENTRY_COMMANDS_MAX
-        && encoder.bytes() < Limits.ENTRY_BYTES_MAX) {
+        && encoder.encodedBytes() < Limits.ENTRY_BYTES_MAX) {
       PendingProposal pending = queued.get(consumed++);
       try {
         if (pending.command != null) {

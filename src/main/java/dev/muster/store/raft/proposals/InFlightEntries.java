@@ -96,16 +96,16 @@ final class InFlightEntries {
    * Returns whether the state rejects all further entries of this incarnation: it knows a later
    * one, or has evicted this one and would accept only its first entry.
    */
-  boolean isIncarnationObsolete(Entry entry, ApplyResult step) {
-    if (step.verdict() == Proposer.Verdict.STALE) {
+  boolean isIncarnationObsolete(Entry entry, ApplyResult result) {
+    if (result.verdict() == Proposer.Verdict.STALE) {
       return true;
     }
     ProposalBatch head = batches.peekFirst();
-    return step.verdict() == Proposer.Verdict.OUT_OF_ORDER
+    return result.verdict() == Proposer.Verdict.OUT_OF_ORDER
         && entry.sequence() > 1
         && head != null
         && head.id.sequence() == entry.sequence()
-        && !isKnown(step.state());
+        && !isKnown(result.state());
   }
 
   private boolean isKnown(State state) {

@@ -216,7 +216,7 @@ public final class Proposals implements AutoCloseable {
   }
 
   /** Completes an entry's proposals. Called on the Raft thread after the state is published. */
-  public void onApplied(Entry entry, ApplyResult step) {
+  public void onApplied(Entry entry, ApplyResult result) {
     if (!entry.proposer().equals(proposer)) {
       return;
     }
@@ -226,15 +226,15 @@ public final class Proposals implements AutoCloseable {
       if (entry.incarnation() != inFlight.nextId().incarnation()) {
         return;
       }
-      if (inFlight.isIncarnationObsolete(entry, step)) {
-        abandoned = inFlight.startNewIncarnation(step.state());
+      if (inFlight.isIncarnationObsolete(entry, result)) {
+        abandoned = inFlight.startNewIncarnation(result.state());
       } else {
-        done = inFlight.onApplied(entry, step.verdict());
+        done = inFlight.onApplied(entry, result.verdict());
       }
       lock.notifyAll();
     }
     if (done != null) {
-      completer.complete(done, step.replies(), step.states());
+      completer.complete(done, result.replies(), result.states());
     }
     completer.failUnavailable(
         abandoned,

@@ -65,11 +65,11 @@ public final class ClusterNodes {
     boolean withDigest = PeerCodec.read(VERSION, request, in -> in.readBoolean());
     CompletableFuture<NodeReport> report =
         CompletableFuture.supplyAsync(this::localReport, executor);
-    return (withDigest ? report.thenCompose(this::withChecks) : report)
+    return (withDigest ? report.thenCompose(this::withDigestAndMissingKeys) : report)
         .thenApply(result -> PeerCodec.write(VERSION, result::write));
   }
 
-  private CompletableFuture<NodeReport> withChecks(NodeReport report) {
+  private CompletableFuture<NodeReport> withDigestAndMissingKeys(NodeReport report) {
     return digests.get().thenCombine(missingMasterKeys.get(), report::with);
   }
 

@@ -72,7 +72,7 @@ public final class OptimisticWriter {
 
   private <T> CompletableFuture<@Nullable T> attempt(
       Executor executor, Function<State, WriteDecision<T>> decide) {
-    Function<State, CompletableFuture<WriteDecision<T>>> catching =
+    Function<State, CompletableFuture<WriteDecision<T>>> decideOrFail =
         state ->
             CompletableFuture.supplyAsync(
                 () -> {
@@ -83,7 +83,7 @@ public final class OptimisticWriter {
                   }
                 },
                 executor);
-    return RetryLoop.decide(store, catching, WriteDecision.Submit.class::isInstance)
+    return RetryLoop.decide(store, decideOrFail, WriteDecision.Submit.class::isInstance)
         .thenCompose(
             decision -> {
               if (decision instanceof WriteDecision.Fail<T> fail) {

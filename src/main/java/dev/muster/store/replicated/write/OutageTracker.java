@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutageTracker {
   private final LongSupplier nanos;
-  private volatile @Nullable Timeout last;
+  private volatile @Nullable Timeout lastTimeout;
 
   private record Timeout(long beganNanos, long endedNanos) {
     /** Returns whether a write was queued for at least half of this timeout. */
-    boolean covers(long sinceNanos) {
-      return endedNanos - sinceNanos >= (endedNanos - beganNanos) / 2 && endedNanos > sinceNanos;
+    boolean covers(long queuedNanos) {
+      return endedNanos - queuedNanos >= (endedNanos - beganNanos) / 2 && endedNanos > queuedNanos;
     }
   }
 
@@ -31,9 +31,10 @@ final class OutageTracker {
   }
 
   /** Runs the work, unless it was queued for at least half of the latest timeout. */
-  <T> CompletableFuture<T> runUnlessTimedOut(long sinceNanos, Supplier<CompletableFuture<T>> work) {
-    Timeout timeout = last;
-    if (timeout != null && timeout.covers(sinceNanos)) {
+  <T> CompletableFuture<T> runUnlessTimedOut(
+      long queuedNanos, Supplier<CompletableFuture<T>> work) {
+    Timeout timeout = lastTimeout;
+    if (timeout != null && timeout.covers(queuedNanos)) {
       return CompletableFuture.failedFuture(
           new UnavailableException(
               UnavailableException.Outcome.NOT_DONE,
@@ -44,7 +45,7 @@ final class OutageTracker {
     return work.get()
         .whenComplete(
             (value, failure) ->
-                last = isUnavailable(failure) ? new Timeout(beganNanos, now()) : null);
+                lastTimeout = isUnavailable(failure) ? new Timeout(beganNanos, now()) : null);
   }
 
   private static boolean isUnavailable(@Nullable Throwable failure) {

@@ -68,7 +68,7 @@ public final class WriteQueues {
     return first[0];
   }
 
-  int activePaths() {
+  int activePathCount() {
     return queues.size();
   }
 

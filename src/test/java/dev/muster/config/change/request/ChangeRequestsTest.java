@@ -86,7 +86,7 @@ class ChangeRequestsTest {
     store.close();
   }
 
-  private void setRule(int approvals, Freeze... freezes) {
+  private void setReviewPolicy(int approvals, Freeze... freezes) {
     ChangeRule.Update rule = new ChangeRule.Update(approvals, List.of(freezes));
     WriteResult result =
         namespaces
@@ -158,7 +158,7 @@ class ChangeRequestsTest {
   void publishesAllItemsInOneRevisionAfterApproval() {
     put(configs, "a/old", "1").join();
     put(configs, "a/kept/x", "1").join();
-    setRule(2);
+    setReviewPolicy(2);
     long number =
         createRequest(proposal("a/old", null), proposal("a/new", "2"), proposal("a/kept/x", "2"));
     assertRejected(ErrorCode.REVIEW_NEEDED, publish(number));
@@ -181,7 +181,7 @@ class ChangeRequestsTest {
 
   @Test
   void editorsCannotApprove() {
-    setRule(1);
+    setReviewPolicy(1);
     long number = createRequest(proposal("x", "1"));
     assertRejected(
         ErrorCode.OWN_CHANGE_REQUEST, reviews.approve("n", number, 1, actor("ann"), "").join());
@@ -311,7 +311,8 @@ class ChangeRequestsTest {
     writes.put("deletion", () -> writer.delete("n", "x.json", ANN, NONE));
     writes.put(
         "rollout", () -> rolloutWriter.put("n", "x.json", content("{}"), plan(all), 0, ANN, NONE));
-    writes.put("wider rollout", () -> rolloutWriter.change("n", "rolled", any -> plan(all), NONE));
+    writes.put(
+        "wider rollout", () -> rolloutWriter.updatePlan("n", "rolled", any -> plan(all), NONE));
     writes.put("promotion", () -> rolloutWriter.promote("n", "rolled", ANN, NONE));
     writes.put("namespace", () -> new Namespaces(target).delete("n", true, NONE));
     return writes;
@@ -340,11 +341,11 @@ class ChangeRequestsTest {
   @Test
   void rejectsDirectWritesWhenReviewIsRequired() {
     createItemsAndRollout();
-    setRule(1);
+    setReviewPolicy(1);
     assertInstanceOf(
         WriteResult.Written.class,
         rollouts
-            .change(
+            .updatePlan(
                 "n", "rolled", plan -> plan.withStatus(RolloutPlan.RolloutStatus.PAUSED, ""), NONE)
             .join(),
         "pausing needs no review");
@@ -360,27 +361,27 @@ class ChangeRequestsTest {
 
   /** The review policy is reported before "not empty", whose advice to use force would not help. */
   @Test
-  void ruleBlocksNamespaceDeletionEvenWithForce() {
+  void reviewPolicyBlocksNamespaceDeletionEvenWithForce() {
     createItemsAndRollout();
-    setRule(1);
+    setReviewPolicy(1);
     for (boolean force : new boolean[] {false, true}) {
       assertRejected(ErrorCode.REVIEW_NEEDED, namespaces.delete("n", force, NONE).join());
     }
-    setRule(0);
+    setReviewPolicy(0);
     assertRejected(ErrorCode.NAMESPACE_NOT_EMPTY, namespaces.delete("n", false, NONE).join());
     assertInstanceOf(WriteResult.Deleted.class, namespaces.delete("n", true, NONE).join());
   }
 
   /** Each write is planned before the review policy is set, and submitted afterwards. */
   @Test
-  void newRuleRejectsWritesInFlight() {
+  void newReviewPolicyRejectsWritesInFlight() {
     createItemsAndRollout();
     List<String> names = new ArrayList<>(directWrites(interleaving).keySet());
     for (Freeze[] freezes : new Freeze[][] {{}, {currentFreeze()}}) {
       for (String name : names) {
-        setRule(0);
+        setReviewPolicy(0);
         long servedRevision = servedRevision();
-        concurrentWrites.add(() -> setRule(freezes.length == 0 ? 1 : 0, freezes));
+        concurrentWrites.add(() -> setReviewPolicy(freezes.length == 0 ? 1 : 0, freezes));
         WriteResult result = directWrites(interleaving).get(name).get().join();
         assertTrue(concurrentWrites.isEmpty(), name);
         assertRejected(freezes.length == 0 ? ErrorCode.REVIEW_NEEDED : ErrorCode.FROZEN, result);
@@ -391,10 +392,10 @@ class ChangeRequestsTest {
 
   @Test
   void checksRequiredApprovalsAtCommit() {
-    setRule(1);
+    setReviewPolicy(1);
     long number = createRequest(proposal("x", "1"));
     approve(number, "bob");
-    concurrentWrites.add(() -> setRule(2));
+    concurrentWrites.add(() -> setReviewPolicy(2));
     assertRejected(
         ErrorCode.REVIEW_NEEDED,
         new ChangeRequests(interleaving).publish("n", number, actor("ann"), null).join());
@@ -404,7 +405,7 @@ class ChangeRequestsTest {
   /** Another user replaces the contents while the approved version is being published. */
   @Test
   void concurrentEditBlocksPublication() {
-    setRule(1);
+    setReviewPolicy(1);
     long number = createRequest(proposal("x", "good"));
     approve(number, "bob");
     concurrentWrites.add(
@@ -418,7 +419,7 @@ class ChangeRequestsTest {
 
   @Test
   void freezeAllowsOnlyForcedPublication() {
-    setRule(1, currentFreeze());
+    setReviewPolicy(1, currentFreeze());
     long number = createRequest(proposal("x", "1"));
     approve(number, "bob");
     assertRejected(ErrorCode.FROZEN, publish(number));
@@ -436,10 +437,10 @@ class ChangeRequestsTest {
   @Test
   void freezeAllowsHaltingARollout() {
     createItemsAndRollout();
-    setRule(1, currentFreeze());
+    setReviewPolicy(1, currentFreeze());
     WriteResult halted =
         rollouts
-            .change(
+            .updatePlan(
                 "n",
                 "rolled",
                 plan -> plan.withStatus(RolloutPlan.RolloutStatus.HALTED, "bad"),
@@ -538,14 +539,14 @@ class ChangeRequestsTest {
     ChangeRequest rejected = find(number);
     assertEquals("rejected", rejected.state());
     assertEquals("withdrawn", rejected.node().attributes().get("ended"));
-    assertEquals(0, rejected.atMillis());
+    assertEquals(0, rejected.scheduledAtMillis());
     assertEquals(List.of("x"), List.copyOf(rejected.node().children().keySet()));
     assertNull(rejected.items().get(0).content());
   }
 
   @Test
   void aReviewerStopsAPublicationInFlight() {
-    setRule(1);
+    setReviewPolicy(1);
     long number = createRequest(proposal("x", "1"));
     ChangeRequests racing = new ChangeRequests(interleaving);
     approve(number, "bob");

@@ -123,7 +123,7 @@ class RequestedRolloutsTest {
   }
 
   private WriteResult setStatus(RolloutStatus status) {
-    return rollouts.change("n", "x", plan -> plan.withStatus(status, ""), NONE).join();
+    return rollouts.updatePlan("n", "x", plan -> plan.withStatus(status, ""), NONE).join();
   }
 
   private static void assertRejected(ErrorCode code, WriteResult result) {
@@ -167,7 +167,7 @@ class RequestedRolloutsTest {
     assertRejected(
         ErrorCode.REVIEW_NEEDED,
         rollouts
-            .change("n", "x", plan -> plan.withAudience(plan.audience().withPercent(50)), NONE)
+            .updatePlan("n", "x", plan -> plan.withAudience(plan.audience().withPercent(50)), NONE)
             .join());
     assertRejected(ErrorCode.REVIEW_NEEDED, rollouts.promote("n", "x", ANN, NONE).join());
     assertEquals(5, plan().audience().percent());
@@ -215,7 +215,7 @@ class RequestedRolloutsTest {
     startApprovedRollout();
     requireApprovals(0);
     rollouts
-        .change("n", "x", plan -> plan.withAudience(plan.audience().withPercent(10)), NONE)
+        .updatePlan("n", "x", plan -> plan.withAudience(plan.audience().withPercent(10)), NONE)
         .join();
     requireApprovals(1);
     advanceTime(10 * MINUTE);

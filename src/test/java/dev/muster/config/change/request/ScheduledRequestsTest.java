@@ -44,8 +44,8 @@ class ScheduledRequestsTest {
   private static final long HOUR = 3_600_000;
 
   private final long start = System.currentTimeMillis();
-  private long elapsed;
-  private long jumped;
+  private long elapsedMillis;
+  private long clockJumpMillis;
   private final LocalStore store = new LocalStore(this::clock, Runnable::run);
   private final ChangeRequests requests = new ChangeRequests(store);
   private final ItemWriter configs = new ItemWriter(store);
@@ -60,12 +60,13 @@ class ScheduledRequestsTest {
           });
 
   private long clock() {
-    return start + elapsed + jumped;
+    return start + elapsedMillis + clockJumpMillis;
   }
 
   private ScheduledRequests startLeader() {
     ScheduledRequests leader =
-        new ScheduledRequests(store, new Secrets(MasterKeys.NONE), this::clock, () -> elapsed);
+        new ScheduledRequests(
+            store, new Secrets(MasterKeys.NONE), this::clock, () -> elapsedMillis);
     LeaderTerm leaderTerm = new LeaderTerm(claimLeadership());
     leader.begin(leaderTerm);
     outbox.begin(leaderTerm);
@@ -127,7 +128,7 @@ class ScheduledRequestsTest {
         Duration.ofSeconds(30),
         () -> {
           while (!condition.getAsBoolean()) {
-            leader.tick(elapsed);
+            leader.tick(elapsedMillis);
             Thread.sleep(1);
           }
         });
@@ -137,16 +138,16 @@ class ScheduledRequestsTest {
   void publishesOnceAtScheduledTime() {
     ScheduledRequests leader = startLeader();
     long number = schedule("x", start + HOUR);
-    elapsed = HOUR - 1;
-    leader.tick(elapsed);
+    elapsedMillis = HOUR - 1;
+    leader.tick(elapsedMillis);
     assertEquals("scheduled", find(number).state());
-    elapsed = HOUR;
+    elapsedMillis = HOUR;
     // A new leader takes over, and the old one has not noticed yet.
     ScheduledRequests next = startLeader();
-    leader.tick(elapsed);
+    leader.tick(elapsedMillis);
     tickUntil(next, () -> find(number).state().equals("published"));
-    leader.tick(elapsed + 2 * ScheduledRequests.RETRY_MILLIS);
-    next.tick(elapsed + 2 * ScheduledRequests.RETRY_MILLIS);
+    leader.tick(elapsedMillis + 2 * ScheduledRequests.RETRY_MILLIS);
+    next.tick(elapsedMillis + 2 * ScheduledRequests.RETRY_MILLIS);
     assertEquals(1, releases("x"));
     var events = AuditEvents.newest(store.local(), "", 9);
     assertEquals(1, events.size());
@@ -160,15 +161,15 @@ class ScheduledRequestsTest {
     ScheduledRequests leader = startLeader();
     long number = schedule("x", start + HOUR);
     configs.put("n", "x", "text/plain", Bytes.utf8("other"), ANN, NONE).join();
-    elapsed = HOUR;
+    elapsedMillis = HOUR;
     tickUntil(leader, () -> !find(number).scheduleFailure().isEmpty());
     assertTrue(
         find(number).scheduleFailure().contains("has changed since"),
         find(number).scheduleFailure());
     assertEquals("open", find(number).state());
     long revision = store.local().revision();
-    elapsed += HOUR;
-    leader.tick(elapsed);
+    elapsedMillis += HOUR;
+    leader.tick(elapsedMillis);
     assertEquals(revision, store.local().revision());
     assertEquals(1, releases("x"));
     assertEquals(1, flushAuditEvents().size());
@@ -179,11 +180,11 @@ class ScheduledRequestsTest {
   void retriesAfterUnknownOutcome() {
     ScheduledRequests leader = startLeader();
     long number = schedule("x", start + HOUR);
-    elapsed = HOUR;
+    elapsedMillis = HOUR;
     store.stall();
     tickUntil(leader, () -> store.stalledCount() > 0);
     store.failStalled(UnavailableException.Outcome.UNKNOWN);
-    elapsed += ScheduledRequests.RETRY_MILLIS;
+    elapsedMillis += ScheduledRequests.RETRY_MILLIS;
     tickUntil(leader, () -> store.stalledCount() > 0);
     store.resume(); // Both attempts reach the log.
     tickUntil(leader, () -> find(number).state().equals("published"));
@@ -194,19 +195,19 @@ class ScheduledRequestsTest {
   void ignoresForwardClockJumpUntilItPersists() {
     ScheduledRequests leader = startLeader();
     long number = schedule("x", start + HOUR);
-    jumped = 2 * HOUR;
+    clockJumpMillis = 2 * HOUR;
     for (int i = 0; i < 50; i++) {
-      elapsed += 1_000;
-      leader.tick(elapsed);
+      elapsedMillis += 1_000;
+      leader.tick(elapsedMillis);
     }
     assertEquals("scheduled", find(number).state());
-    jumped = 0;
-    elapsed += 1_000;
-    leader.tick(elapsed);
-    jumped = 2 * HOUR;
-    leader.tick(elapsed);
+    clockJumpMillis = 0;
+    elapsedMillis += 1_000;
+    leader.tick(elapsedMillis);
+    clockJumpMillis = 2 * HOUR;
+    leader.tick(elapsedMillis);
     assertEquals("scheduled", find(number).state());
-    elapsed += StableClock.JUMP_DELAY_MILLIS;
+    elapsedMillis += StableClock.JUMP_DELAY_MILLIS;
     tickUntil(leader, () -> find(number).state().equals("published"));
   }
 }

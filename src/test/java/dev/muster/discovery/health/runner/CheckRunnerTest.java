@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 class CheckRunnerTest {
   private static final long INTERVAL = 10_000;
 
-  private final LocalStore log = new LocalStore();
+  private final LocalStore sharedStore = new LocalStore();
   private final Set<String> reachable = new TreeSet<>(Set.of("n1"));
   private final List<String> members = new ArrayList<>(List.of("n1"));
   private final List<NodeUnderTest> nodes = new ArrayList<>();
@@ -54,7 +54,7 @@ class CheckRunnerTest {
   private final Map<String, ProbeResult> results = new HashMap<>();
 
   /** Whether probes stay in flight until the test completes them. */
-  private boolean slow;
+  private boolean holdProbes;
 
   /** A node with its own view of the cluster, its runner and a record of its probes. */
   private final class NodeUnderTest extends ForwardingStore
@@ -73,7 +73,7 @@ class CheckRunnerTest {
     @Nullable Queue<Runnable> delayedWrites;
 
     NodeUnderTest(String name) {
-      super(log);
+      super(sharedStore);
       this.name = name;
       this.reachableNodes = reachable;
       InstanceStatusWriter statusWriter = new InstanceStatusWriter(this, () -> nowMillis);
@@ -87,7 +87,7 @@ class CheckRunnerTest {
       probed.add(target.address() + ":" + target.port());
       CompletableFuture<ProbeResult> result = new CompletableFuture<>();
       inFlight.add(result);
-      if (!slow) {
+      if (!holdProbes) {
         completeProbe(results.getOrDefault(target.address(), ProbeResult.passing("fine")));
       }
       return result;
@@ -124,7 +124,8 @@ class CheckRunnerTest {
 
     @Override
     public ClusterStatus status() {
-      String leader = log.status().leader() == null ? null : reachableNodes.iterator().next();
+      String leader =
+          sharedStore.status().leader() == null ? null : reachableNodes.iterator().next();
       return new ClusterStatus(
           name,
           leader,
@@ -158,7 +159,7 @@ class CheckRunnerTest {
             null);
     InstanceKey key = key(id);
     Reply reply =
-        log.submitFromOtherNode(
+        sharedStore.submitFromOtherNode(
             new Command.Transact(
                 List.of(),
                 List.of(
@@ -168,7 +169,7 @@ class CheckRunnerTest {
   }
 
   private void deregister(String id) {
-    log.submitFromOtherNode(
+    sharedStore.submitFromOtherNode(
         new Command.Transact(List.of(), List.of(new Change.Delete(key(id).path()))));
   }
 
@@ -184,12 +185,12 @@ class CheckRunnerTest {
   }
 
   private InstanceStatus status(String id) {
-    Node node = log.local().tree().find(key(id).path());
+    Node node = sharedStore.local().tree().find(key(id).path());
     return InstanceStatus.of(node);
   }
 
   private long revision() {
-    return log.local().revision();
+    return sharedStore.local().revision();
   }
 
   @Test
@@ -282,10 +283,10 @@ class CheckRunnerTest {
     advance(INTERVAL);
     assertEquals(List.of("10.0.0.1:80"), node.probed);
     // A snapshot replaces the changes that this node has not seen.
-    log.holdBack();
+    sharedStore.holdBack();
     deregister("a");
     register("c", "10.0.0.3", tcp("port"));
-    log.restoreFromSnapshot();
+    sharedStore.restoreFromSnapshot();
     advance(2_000);
     node.probed.clear();
     advance(2 * INTERVAL);
@@ -296,7 +297,7 @@ class CheckRunnerTest {
   @Test
   void ignoresProbeOfReplacedRegistration() {
     NodeUnderTest node = new NodeUnderTest("n1");
-    slow = true;
+    holdProbes = true;
     register("a", "10.0.0.1", tcp("port"));
     advance(INTERVAL);
     assertEquals(1, node.runner.inFlight());
@@ -315,7 +316,7 @@ class CheckRunnerTest {
   @Test
   void probesDoNotOverlapOrExceedLimit() {
     NodeUnderTest node = new NodeUnderTest("n1");
-    slow = true;
+    holdProbes = true;
     for (int i = 0; i < CheckLimits.PROBES_IN_FLIGHT_MAX + 10; i++) {
       register("i" + i, "10.0.0.1", tcp("port"));
     }
@@ -331,7 +332,7 @@ class CheckRunnerTest {
 
   // Several nodes
 
-  private void threeNodes() {
+  private void startThreeNodes() {
     members.clear();
     members.addAll(List.of("n1", "n2", "n3"));
     reachable.addAll(members);
@@ -345,7 +346,7 @@ class CheckRunnerTest {
 
   @Test
   void runsEachCheckOnOneNodeAndFailsOver() {
-    threeNodes();
+    startThreeNodes();
     for (int i = 0; i < 60; i++) {
       register("i" + i, "10.0.0." + i, tcp("port"));
     }
@@ -372,7 +373,7 @@ class CheckRunnerTest {
 
   @Test
   void partitionedNodeStopsProbingAndDiscardsResults() {
-    threeNodes();
+    startThreeNodes();
     register("a", "10.0.0.1", tcp("port"));
     advance(INTERVAL);
     NodeUnderTest owner = owner("a", "port");
@@ -439,9 +440,9 @@ class CheckRunnerTest {
     advance(INTERVAL);
     assertEquals("refused", status("a").components().get("check:port").output());
     assertEquals(Health.CRITICAL, health("a", "port"));
-    long revision = log.local().revision();
+    long revision = sharedStore.local().revision();
     advance(4 * INTERVAL);
-    assertEquals(revision, log.local().revision(), "the output is written once");
+    assertEquals(revision, sharedStore.local().revision(), "the output is written once");
     assertEquals(List.of(), node.peerRequests);
   }
 
@@ -451,9 +452,9 @@ class CheckRunnerTest {
     results.put("10.0.0.1", ProbeResult.critical(""));
     register("a", "10.0.0.1", tcp("port"));
     advance(INTERVAL);
-    long revision = log.local().revision();
+    long revision = sharedStore.local().revision();
     advance(4 * INTERVAL);
-    assertEquals(revision, log.local().revision());
+    assertEquals(revision, sharedStore.local().revision());
     assertEquals(Health.CRITICAL, health("a", "port"));
   }
 
@@ -461,7 +462,7 @@ class CheckRunnerTest {
 
   @Test
   void confirmsFailureWithAnotherNode() {
-    threeNodes();
+    startThreeNodes();
     CheckSettings settings =
         new CheckSettings(
             "port",

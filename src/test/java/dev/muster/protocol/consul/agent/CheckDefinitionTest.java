@@ -52,13 +52,13 @@ class CheckDefinitionTest {
 
   @Test
   void convertsGrpcChecks() {
-    CheckSettings terms =
+    CheckSettings settings =
         CheckSettings.of("c")
             .withPort(new TargetPort.Numbered(90))
             .withTiming(2_000, 10_000)
             .withThresholds(1, 4);
     assertEquals(
-        new CheckSpec.Grpc(terms, "shop.Cart", new CheckTlsSettings(false, null, null)),
+        new CheckSpec.Grpc(settings, "shop.Cart", new CheckTlsSettings(false, null, null)),
         spec(
             "'GRPC':'app:90/shop.Cart','GRPCUseTLS':true,'tls_skip_verify':true,'FailuresBeforeCritical':4"));
   }
@@ -76,6 +76,6 @@ class CheckDefinitionTest {
   void capsTheTimeoutUntilAllMembersAreUpgraded() {
     CheckDefinition check = parse("'TCP':'app:90','Interval':'1s','Timeout':'5s'");
     assertEquals(5_000, check.toSpec("c", "app", true).settings().timeoutMillis());
-    assertFalse(check.toSpec("c", "app", false).isExtended());
+    assertFalse(check.toSpec("c", "app", false).requiresExtendedCatalog());
   }
 }

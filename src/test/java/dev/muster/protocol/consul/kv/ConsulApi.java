@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 /** A client of one namespace. In JSON bodies, single quotes stand for double quotes. */
 record ConsulApi(String namespace, String token) {
   static ConsulApi inNewNamespace() {
-    return new ConsulApi(Http.namespace(), "");
+    return new ConsulApi(Http.createNamespace(), "");
   }
 
   HttpResponse<String> send(String method, String endpoint, String body) {
-    return later(method, "/ns/" + namespace + "/v1/" + endpoint, body).join();
+    return sendAsync(method, "/ns/" + namespace + "/v1/" + endpoint, body).join();
   }
 
   String put(String endpoint, String body) {
@@ -51,7 +51,7 @@ record ConsulApi(String namespace, String token) {
     return response.headers().firstValueAsLong("X-Consul-Index").orElseThrow();
   }
 
-  String session(String body) {
+  String createSession(String body) {
     return JsonPath.from(put("session/create", body)).getString("ID");
   }
 
@@ -66,30 +66,30 @@ record ConsulApi(String namespace, String token) {
   }
 
   /** Starts a query for the next change, and returns once the server is waiting. */
-  CompletableFuture<HttpResponse<String>> block(String endpoint) {
+  CompletableFuture<HttpResponse<String>> startBlockingQuery(String endpoint) {
     WaitingCalls waiting = Arc.container().instance(WaitingCalls.class).get();
     Http.await("earlier queries have ended", () -> waiting.count() == 0);
     String query = endpoint + (endpoint.contains("?") ? "&" : "?") + "index=" + index(endpoint);
-    var response = later("GET", "/ns/" + namespace + "/v1/" + query, "");
+    var response = sendAsync("GET", "/ns/" + namespace + "/v1/" + query, "");
     Http.await("the query waits", () -> waiting.count() == 1);
     return response;
   }
 
   /** Calls Muster's own API below the namespace, and expects success. */
   String rest(String method, String path, String body) {
-    var response = later(method, Http.API + "/namespaces/" + namespace + path, body).join();
+    var response = sendAsync(method, Http.API + "/namespaces/" + namespace + path, body).join();
     assertEquals(2, response.statusCode() / 100, response.body());
     return response.body();
   }
 
-  CompletableFuture<HttpResponse<String>> later(String method, String path, String body) {
+  CompletableFuture<HttpResponse<String>> sendAsync(String method, String path, String body) {
     List<String> headers =
         new ArrayList<>(
             List.of("Content-Type", body.startsWith("{") ? "application/json" : "text/plain"));
     if (!token.isEmpty()) {
       Collections.addAll(headers, "Authorization", "Bearer " + token);
     }
-    return Http.later(method, path, body.replace('\'', '"'), headers.toArray(String[]::new));
+    return Http.sendAsync(method, path, body.replace('\'', '"'), headers.toArray(String[]::new));
   }
 
   static String expect(int status, HttpResponse<String> response) {

@@ -22,7 +22,7 @@ class ConsulEventTest {
 
   @Test
   void theIndexIsDerivedFromTheLatestMatchingId() {
-    var next = api.block("event/list?name=deploy");
+    var next = api.startBlockingQuery("event/list?name=deploy");
     api.put("event/fire/other", "");
     UUID id = UUID.fromString(JsonPath.from(api.put("event/fire/deploy", "v2")).getString("ID"));
     assertEquals(List.of("djI="), JsonPath.from(next.join().body()).getList("Payload"));

@@ -31,7 +31,7 @@ class ConsulKvAccessTest {
   @ConfigProperty(name = "muster.data.dir")
   Path data;
 
-  @Inject AuditLog journal;
+  @Inject AuditLog auditLog;
 
   private ConsulApi admin;
 
@@ -47,7 +47,7 @@ class ConsulKvAccessTest {
 
   @AfterEach
   void resetDenialBudget() {
-    DenialBudget.reset(journal);
+    DenialBudget.reset(auditLog);
   }
 
   @Test
@@ -94,7 +94,7 @@ class ConsulKvAccessTest {
   void auditsEveryKeyOfATransaction() {
     ConsulApi web = client("'publish'", "configs/web");
     expect(200, web.txn(List.of("'Verb':'set','Key':'web/b'", "'Verb':'delete','Key':'web/a'")));
-    JsonPath audit = access(200, "GET", "/audit?who=" + namespace, "");
+    JsonPath audit = sendAsAdmin(200, "GET", "/audit?who=" + namespace, "");
     assertEquals(List.of("config.put"), audit.getList("records.action"));
     assertEquals("web/b web/a", audit.getString("records[0].facts.keys"));
   }
@@ -114,7 +114,7 @@ class ConsulKvAccessTest {
         403,
         web.send("PUT", "agent/check/register", "{'Name':'disk','ServiceID':'web','TTL':'5m'}"));
     expect(403, web.send("PUT", "catalog/register", "{'Node':'db','Address':'127.0.0.9'}"));
-    admin.session("");
+    admin.createSession("");
     expect(403, web.send("PUT", "catalog/deregister", "{'Node':'127.0.0.1'}"));
 
     web.put("agent/service/deregister/web", "");
@@ -124,17 +124,17 @@ class ConsulKvAccessTest {
   }
 
   private ConsulApi client(String verbs, String on) {
-    access(
+    sendAsAdmin(
         201,
         "PUT",
         "/access/roles/" + namespace,
         "{'grants':[{'verbs':[%s],'on':'/namespaces/%s/%s'}]}".formatted(verbs, namespace, on));
     String request = "{'name':'%s','roles':['%<s']}".formatted(namespace);
     return new ConsulApi(
-        namespace, access(201, "POST", "/access/tokens", request).getString("token"));
+        namespace, sendAsAdmin(201, "POST", "/access/tokens", request).getString("token"));
   }
 
-  private JsonPath access(int status, String method, String path, String body) {
-    return JsonPath.from(expect(status, admin.later(method, Http.API + path, body).join()));
+  private JsonPath sendAsAdmin(int status, String method, String path, String body) {
+    return JsonPath.from(expect(status, admin.sendAsync(method, Http.API + path, body).join()));
   }
 }

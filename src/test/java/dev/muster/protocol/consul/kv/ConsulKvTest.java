@@ -97,22 +97,22 @@ class ConsulKvTest {
 
   @Test
   void concurrentWritersAllSucceedButOnlyOneWinsACas() {
-    assertEquals(50, race("kv/k"));
-    assertEquals(1, race("kv/k?cas=" + api.index("kv/k")));
-    assertEquals(1, race("kv/new?cas=0"));
+    assertEquals(50, countSuccessfulConcurrentPuts("kv/k"));
+    assertEquals(1, countSuccessfulConcurrentPuts("kv/k?cas=" + api.index("kv/k")));
+    assertEquals(1, countSuccessfulConcurrentPuts("kv/new?cas=0"));
   }
 
-  private long race(String endpoint) {
+  private long countSuccessfulConcurrentPuts(String endpoint) {
     String path = "/ns/" + api.namespace() + "/v1/" + endpoint;
     var writes =
-        IntStream.range(0, 50).mapToObj(i -> api.later("PUT", path, endpoint + i)).toList();
+        IntStream.range(0, 50).mapToObj(i -> api.sendAsync("PUT", path, endpoint + i)).toList();
     return writes.stream().filter(write -> expect(200, write.join()).equals("true")).count();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"kv/app/k", "kv/app/?recurse", "kv/app/k?keys", "kv/ap?recurse"})
   void indexTracksOnlyItsKeysAndNeverDecreases(String query) {
-    var created = api.block(query);
+    var created = api.startBlockingQuery(query);
     api.put("kv/other", "1");
     api.put("kv/app/k", "1");
     long index = ConsulApi.index(created.join());
@@ -120,7 +120,7 @@ class ConsulKvTest {
     api.put("kv/other", "2");
     api.put("kv/app/k", "1");
     assertEquals(index, api.index(query));
-    var deleted = api.block(query);
+    var deleted = api.startBlockingQuery(query);
     api.rest("DELETE", "/configs/app/k", "");
     assertEquals("", expect(404, deleted.join()));
     assertTrue(ConsulApi.index(deleted.join()) > index);
@@ -139,12 +139,12 @@ class ConsulKvTest {
   @ValueSource(strings = {"kv/k?raw", "kv/?recurse"})
   void anAbortedCanaryMovesTheIndexForward(String query) {
     api.put("kv/k", "stable");
-    var started = api.block(query);
+    var started = api.startBlockingQuery(query);
     api.rest("PUT", "/rollouts/k?clients=consul@127.0.0.1", "canary");
     long index = ConsulApi.index(started.join());
     assertEquals("canary", api.get("kv/k?raw"));
     expect(409, api.send("PUT", "kv/k", "other"));
-    var aborted = api.block(query);
+    var aborted = api.startBlockingQuery(query);
     api.rest("DELETE", "/rollouts/k", "");
     assertTrue(ConsulApi.index(aborted.join()) > index);
     assertEquals("stable", api.get("kv/k?raw"));
@@ -174,7 +174,7 @@ class ConsulKvTest {
   }
 
   @Test
-  void deletesMoreKeysThanATransactionHasGuards() {
+  void deletesMoreKeysThanTheTransactionGuardLimit() {
     for (int batch = 0; batch < 3; batch++) {
       String folder = "big/" + batch + "/";
       expect(

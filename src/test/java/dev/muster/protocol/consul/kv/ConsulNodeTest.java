@@ -67,10 +67,10 @@ class ConsulNodeTest {
 
     api.put("catalog/register", EXTERNAL + check.formatted("b", "critical"));
     api.put("session/renew/" + session, "");
-    assertEquals(session, holder());
+    assertEquals(session, lockHolder());
 
     api.put("catalog/deregister", "{'Node':'db','CheckID':'a'}");
-    assertNull(holder());
+    assertNull(lockHolder());
   }
 
   @Test
@@ -79,7 +79,7 @@ class ConsulNodeTest {
     lock("{'Checks':['service:web']}");
     api.put("agent/check/fail/service:web", "");
     api.put("agent/check/pass/service:web", "");
-    assertNull(holder());
+    assertNull(lockHolder());
   }
 
   @Test
@@ -87,10 +87,10 @@ class ConsulNodeTest {
     api.put("catalog/register", EXTERNAL + "'Service':{'Service':'web'}}");
     lock("{'Node':'db','Checks':[]}");
     api.put("catalog/deregister", "{'Node':'db','ServiceID':'web'}");
-    assertNotNull(holder());
+    assertNotNull(lockHolder());
 
     api.put("catalog/deregister", "{'Node':'db'}");
-    assertNull(holder());
+    assertNull(lockHolder());
   }
 
   @Test
@@ -98,17 +98,17 @@ class ConsulNodeTest {
     api.put(REGISTER, "{'Name':'web'}");
     api.put("agent/check/register", "{'Name':'disk','TTL':'5m','Status':'passing'}");
     lock("{'NodeChecks':['disk']}");
-    var blocked = api.block(PASSING);
+    var blocked = api.startBlockingQuery(PASSING);
 
     api.put("agent/check/fail/disk?note=full", "");
     assertEquals("[]", blocked.join().body().strip());
     assertEquals("full", api.json("agent/checks").getString("disk.Output"));
-    assertEquals("critical", nativeHealth());
-    assertNull(holder());
+    assertEquals("critical", healthInRestApi());
+    assertNull(lockHolder());
 
     api.put("agent/check/deregister/disk", "");
     assertEquals(List.of("web"), api.json(PASSING).getList("Service.ID"));
-    assertEquals("passing", nativeHealth());
+    assertEquals("passing", healthInRestApi());
   }
 
   @Test
@@ -119,7 +119,8 @@ class ConsulNodeTest {
         "{'Name':'up','HTTP':'http://localhost:%d/missing','Interval':'1s','Status':'passing'}"
             .formatted(RestAssured.port));
     Http.await("the probe fails", () -> api.get(PASSING).strip().equals("[]"));
-    runLeaderTaskUntil("other protocols see the failure", () -> nativeHealth().equals("critical"));
+    runLeaderTaskUntil(
+        "other protocols see the failure", () -> healthInRestApi().equals("critical"));
   }
 
   @Test
@@ -180,7 +181,7 @@ class ConsulNodeTest {
     api.put("agent/check/pass/a", "");
     api.put(REGISTER, TWO_TTLS);
     assertEquals(List.of("passing", "critical"), api.json("health/checks/web").getList("Status"));
-    assertEquals("critical", nativeHealth());
+    assertEquals("critical", healthInRestApi());
 
     api.put("agent/service/deregister/web", "");
     api.put(REGISTER, "{'Name':'web'}");
@@ -238,7 +239,7 @@ class ConsulNodeTest {
 
   @Test
   void serviceNamesIgnoreCase() {
-    var blocked = api.block("health/service/Redis");
+    var blocked = api.startBlockingQuery("health/service/Redis");
     api.put(REGISTER, "{'Name':'redis'}");
     assertEquals(List.of("redis"), JsonPath.from(blocked.join().body()).getList("Service.ID"));
     assertEquals(List.of("redis"), api.json("catalog/service/Redis").getList("ServiceID"));
@@ -275,18 +276,18 @@ class ConsulNodeTest {
     assertEquals(200, api.status("health/service/web?peer=&partition=default"));
   }
 
-  private String nativeHealth() {
+  private String healthInRestApi() {
     return JsonPath.from(api.rest("GET", "/services/web/instances/127.0.0.1:web", ""))
         .getString("health");
   }
 
   private String lock(String request) {
-    String session = api.session(request);
+    String session = api.createSession(request);
     assertEquals("true", api.put("kv/lock?acquire=" + session, ""));
     return session;
   }
 
-  private String holder() {
+  private String lockHolder() {
     return api.json("kv/lock").getString("[0].Session");
   }
 }

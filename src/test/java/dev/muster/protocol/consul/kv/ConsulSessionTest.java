@@ -60,16 +60,17 @@ class ConsulSessionTest {
   @Test
   void oneContenderHoldsALockAndLockingPublishesNothing() {
     api.put("kv/lock", "v");
-    List<String> sessions = IntStream.range(0, 10).mapToObj(i -> api.session(NO_DELAY)).toList();
+    List<String> sessions =
+        IntStream.range(0, 10).mapToObj(i -> api.createSession(NO_DELAY)).toList();
     String path = "/ns/" + api.namespace() + "/v1/kv/lock?acquire=";
-    var attempts = sessions.stream().map(id -> api.later("PUT", path + id, "v")).toList();
+    var attempts = sessions.stream().map(id -> api.sendAsync("PUT", path + id, "v")).toList();
     List<String> won = attempts.stream().map(attempt -> expect(200, attempt.join())).toList();
     assertEquals(1, Collections.frequency(won, "true"));
     String holder = sessions.get(won.indexOf("true"));
     String other = sessions.get(won.indexOf("false"));
     assertEquals(holder, holder("lock"));
     assertEquals("false", api.put("kv/lock?release=" + other, "v"));
-    var released = api.block("kv/?recurse");
+    var released = api.startBlockingQuery("kv/?recurse");
     assertEquals("true", api.put("kv/lock?release=" + holder, "v"));
     assertNull(JsonPath.from(released.join().body()).get("[0].Session"));
     assertEquals("true", api.put("kv/lock?acquire=" + other, "v"));
@@ -79,10 +80,10 @@ class ConsulSessionTest {
 
   @Test
   void anExpiredSessionDeletesItsKeys() {
-    String session = api.session("{'TTL':'1h','Behavior':'delete'}");
+    String session = api.createSession("{'TTL':'1h','Behavior':'delete'}");
     api.put("kv/lock?acquire=" + session, "v");
     api.put("session/renew/" + session, "");
-    var deleted = api.block("kv/lock");
+    var deleted = api.startBlockingQuery("kv/lock");
     List<Long> lease =
         store.local().sessions().values().stream()
             .filter(each -> each.owner().endsWith(session))
@@ -96,7 +97,7 @@ class ConsulSessionTest {
     assertEquals("[]", api.get("session/info/" + session));
     assertTrue(
         expect(500, api.send("PUT", "kv/k?acquire=" + session, "")).startsWith("invalid session"));
-    assertEquals("false", api.put("kv/lock?acquire=" + api.session(""), "v"), "lock delay");
+    assertEquals("false", api.put("kv/lock?acquire=" + api.createSession(""), "v"), "lock delay");
   }
 
   @Test
@@ -105,9 +106,9 @@ class ConsulSessionTest {
     String request = "{'Checks':['serfHealth','service:web']}";
     assertTrue(expect(400, api.send("PUT", "session/create", request)).contains("critical"));
     api.put("agent/check/pass/service:web", "");
-    String session = api.session(request);
+    String session = api.createSession(request);
     assertEquals("service:web", api.json("session/node/127.0.0.1").get("[0].ServiceChecks[0].ID"));
-    var ended = api.block("session/info/" + session);
+    var ended = api.startBlockingQuery("session/info/" + session);
     api.put("agent/check/fail/service:web", "");
     reaper.tick(0);
     assertEquals("[]", ended.join().body());
@@ -116,7 +117,7 @@ class ConsulSessionTest {
 
   @Test
   void destroyingASessionDeletesAllOfItsManyKeys() {
-    String session = api.session("{'Behavior':'delete'}");
+    String session = api.createSession("{'Behavior':'delete'}");
     expect(
         200,
         api.txn(
@@ -133,7 +134,7 @@ class ConsulSessionTest {
   void requiredReviewsBlockValuesButNotLocks() {
     api.put("kv/lock", "v");
     api.rest("PUT", "", "{'approvals':1}");
-    String session = api.session("{'Behavior':'delete'}");
+    String session = api.createSession("{'Behavior':'delete'}");
     expect(409, api.send("PUT", "kv/lock?acquire=" + session, "changed"));
     expect(409, api.send("PUT", "kv/new?acquire=" + session, "v"));
     expect(409, api.send("PUT", "kv/lock?flags=1", "v"));
@@ -145,7 +146,7 @@ class ConsulSessionTest {
 
   @Test
   void deletingTheItemEndsItsLock() {
-    String session = api.session("{'Behavior':'delete'}");
+    String session = api.createSession("{'Behavior':'delete'}");
     for (String key : List.of("recreated", "gone")) {
       api.put("kv/" + key + "?acquire=" + session, "v");
       api.rest("DELETE", "/configs/" + key, "");
@@ -165,8 +166,8 @@ class ConsulSessionTest {
   @Test
   void auditsEachKeyThatASessionDeletesOrReleases() {
     api.put("agent/service/register", "{'Name':'web','Check':{'TTL':'5m','Status':'passing'}}");
-    String destroyed = api.session("{'Behavior':'delete'}");
-    String failed = api.session("{'Checks':['service:web']}");
+    String destroyed = api.createSession("{'Behavior':'delete'}");
+    String failed = api.createSession("{'Checks':['service:web']}");
     api.put("kv/a?acquire=" + destroyed, "v");
     api.put("kv/b?acquire=" + destroyed, "v");
     api.put("kv/c?acquire=" + failed, "v");

@@ -89,7 +89,7 @@ class HttpAdapterTest {
   }
 
   @Test
-  void createsOnlyTheConfiguredNamespaceAndKeepsTheBodyMeanwhile() {
+  void createsOnlyConfiguredNamespaceWithoutLosingBody() {
     given().delete("/api/v1/namespaces/echo");
     given().formParam("a", "x y").post("/echo/form?a=1&unknown").then().body(equalTo("[1, x y]"));
     given().get("/api/v1/namespaces/echo").then().statusCode(200);

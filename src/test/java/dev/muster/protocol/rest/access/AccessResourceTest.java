@@ -53,7 +53,7 @@ class AccessResourceTest {
   private String admin;
 
   @BeforeEach
-  void readFirstToken() throws IOException {
+  void readAdminToken() throws IOException {
     Path file = data.resolve("admin-token");
     Http.await("the initial token file exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
@@ -84,8 +84,8 @@ class AccessResourceTest {
   void rateLimitsWritesButNotHeartbeats() {
     String namespace = "/api/v1/namespaces/" + uniqueName("rates");
     as(admin).put(namespace).then().statusCode(201);
-    String loop = token("publish,register", "/namespaces");
-    String other = token("publish", "/namespaces");
+    String loop = tokenWithGrant("publish,register", "/namespaces");
+    String other = tokenWithGrant("publish", "/namespaces");
     String item = namespace + "/configs/a";
     String instance = namespace + "/services/s/instances/1";
     limitWrites(1);
@@ -129,8 +129,8 @@ class AccessResourceTest {
     String namespace = uniqueName("masked");
     String service = "/namespaces/" + namespace + "/services/SHOP@@cart:1";
     String instance = "/api/v1" + service + "/instances/c1";
-    String reader = token("read", service);
-    String owner = token("read,register", service);
+    String reader = tokenWithGrant("read", service);
+    String owner = tokenWithGrant("read,register", service);
     String body =
         """
         {"address":"127.0.0.1","port":%d,"checks":[
@@ -168,19 +168,19 @@ class AccessResourceTest {
   void rejectsRoleUpdateWithStaleEtag() {
     String role = uniqueName("shared");
     String body = "{\"description\":\"%s\",\"grants\":[]}";
-    role(role, body.formatted("new"), "If-None-Match", "*").then().statusCode(201);
-    role(role, body.formatted("another"), "If-None-Match", "*")
+    putRole(role, body.formatted("new"), "If-None-Match", "*").then().statusCode(201);
+    putRole(role, body.formatted("another"), "If-None-Match", "*")
         .then()
         .statusCode(412)
         .body("code", equalTo("already-exists"));
     String seen = as(admin).get(ACCESS + "/roles/" + role).header("ETag");
     String first =
-        role(role, body.formatted("first"), "If-Match", seen)
+        putRole(role, body.formatted("first"), "If-Match", seen)
             .then()
             .statusCode(200)
             .extract()
             .header("ETag");
-    role(role, body.formatted("second"), "If-Match", seen)
+    putRole(role, body.formatted("second"), "If-Match", seen)
         .then()
         .statusCode(412)
         .body("code", equalTo("revision-conflict"));
@@ -191,7 +191,7 @@ class AccessResourceTest {
         .body("description", equalTo("first"));
   }
 
-  private Response role(String name, String body, String header, String value) {
+  private Response putRole(String name, String body, String header, String value) {
     return as(admin)
         .contentType(ContentType.JSON)
         .header(header, value)
@@ -200,19 +200,20 @@ class AccessResourceTest {
   }
 
   /** Creates a token whose role grants the comma-separated verbs on the address. */
-  private String token(String verbs, String on) {
+  private String tokenWithGrant(String verbs, String on) {
     String role = uniqueName("role");
-    role(
+    putRole(
             role,
             "{\"grants\":[{\"verbs\":[\"%s\"],\"on\":\"%s\"}]}"
                 .formatted(verbs.replace(",", "\",\""), on))
         .then()
         .statusCode(201);
-    return tokenOf(role);
+    return tokenWithRole(role);
   }
 
-  private String tokenOf(String roles) {
-    return create("{\"name\":\"%s\",\"roles\":[%s]}".formatted(uniqueName("token"), quoted(roles)))
+  private String tokenWithRole(String roles) {
+    return createToken(
+            "{\"name\":\"%s\",\"roles\":[%s]}".formatted(uniqueName("token"), quoted(roles)))
         .then()
         .statusCode(201)
         .extract()
@@ -223,7 +224,7 @@ class AccessResourceTest {
     return roles.isEmpty() ? "" : "\"" + roles + "\"";
   }
 
-  private Response create(String body) {
+  private Response createToken(String body) {
     return as(admin).contentType(ContentType.JSON).body(body).post(ACCESS + "/tokens");
   }
 
@@ -254,7 +255,9 @@ class AccessResourceTest {
   void rejectsDeletedTokenImmediately() {
     String name = uniqueName("short");
     String token =
-        create("{\"name\":\"%s\",\"roles\":[\"reader\"],\"expiresInSeconds\":3600}".formatted(name))
+        createToken(
+                "{\"name\":\"%s\",\"roles\":[\"reader\"],\"expiresInSeconds\":3600}"
+                    .formatted(name))
             .path("token");
     as(token).get("/api/v1/cluster").then().statusCode(200);
     as(admin)
@@ -275,7 +278,8 @@ class AccessResourceTest {
   @Test
   void endsStreamsOfDeletedToken() throws IOException {
     String name = uniqueName("streaming");
-    String token = create("{\"name\":\"%s\",\"roles\":[\"reader\"]}".formatted(name)).path("token");
+    String token =
+        createToken("{\"name\":\"%s\",\"roles\":[\"reader\"]}".formatted(name)).path("token");
     try (Socket socket = Http.connect()) {
       Http.write(
           socket,
@@ -297,7 +301,8 @@ class AccessResourceTest {
     String item = "/api/v1/namespaces/" + namespace + "/configs/a";
     as(admin).contentType("text/plain").body("old").put(item).then().statusCode(201);
     String name = uniqueName("streaming");
-    String token = create("{\"name\":\"%s\",\"roles\":[\"reader\"]}".formatted(name)).path("token");
+    String token =
+        createToken("{\"name\":\"%s\",\"roles\":[\"reader\"]}".formatted(name)).path("token");
     try (Socket socket = Http.connect()) {
       Http.write(
           socket,
@@ -320,10 +325,10 @@ class AccessResourceTest {
     as(admin).put("/api/v1/namespaces/" + namespace);
     String role = uniqueName("role");
     String grants = "{\"grants\":[{\"verbs\":[\"read\"],\"on\":\"/namespaces/%s\"}]}";
-    role(role, grants.formatted("none")).then().statusCode(201);
-    String token = tokenOf(role);
+    putRole(role, grants.formatted("none")).then().statusCode(201);
+    String token = tokenWithRole(role);
     String etag = as(token).get("/api/v1/namespaces").getHeader("ETag");
-    role(role, grants.formatted(namespace)).then().statusCode(200);
+    putRole(role, grants.formatted(namespace)).then().statusCode(200);
     as(token)
         .header("If-None-Match", etag)
         .get("/api/v1/namespaces")
@@ -342,9 +347,11 @@ class AccessResourceTest {
     String revision = as(admin).get(item).getHeader("ETag").replace("\"", "");
     String role = uniqueName("role");
     String grants = "{\"grants\":[{\"verbs\":[\"read\"],\"on\":\"/namespaces/%s\"}]}";
-    role(role, grants.formatted(namespace)).then().statusCode(201);
+    putRole(role, grants.formatted(namespace)).then().statusCode(201);
     String headers =
-        "HTTP/1.1\r\nHost: x\r\nPrefer: wait=30\r\nAuthorization: Bearer " + tokenOf(role) + "\r\n";
+        "HTTP/1.1\r\nHost: x\r\nPrefer: wait=30\r\nAuthorization: Bearer "
+            + tokenWithRole(role)
+            + "\r\n";
     String poll =
         "{\"items\":[{\"namespace\":\"%s\",\"name\":\"a\",\"revision\":%s}],\"content\":true}"
             .formatted(namespace, revision);
@@ -361,14 +368,14 @@ class AccessResourceTest {
                   + "\r\n\r\n"
                   + poll);
       Http.await("the long poll is waiting", () -> waitingCalls.count() == 1);
-      role(role, grants.formatted("another")).then().statusCode(200);
+      putRole(role, grants.formatted("another")).then().statusCode(200);
       as(admin).contentType("text/plain").body("new").put(item).then().statusCode(200);
       String response = Http.readUntil(socket, "not-allowed");
       assertTrue(response.startsWith("HTTP/1.1 403"), response);
     }
   }
 
-  private Response role(String name, String body) {
+  private Response putRole(String name, String body) {
     return as(admin).contentType(ContentType.JSON).body(body).put(ACCESS + "/roles/" + name);
   }
 
@@ -378,7 +385,7 @@ class AccessResourceTest {
     as(admin).put("/api/v1/namespaces/" + namespace);
     String item = "/api/v1/namespaces/" + namespace + "/configs/a";
     String fence = namespace + "/locks/vault=1";
-    as(token("publish", "/namespaces/" + namespace + "/configs"))
+    as(tokenWithGrant("publish", "/namespaces/" + namespace + "/configs"))
         .header("Muster-Fence", fence)
         .contentType("text/plain")
         .body("x")
@@ -386,7 +393,7 @@ class AccessResourceTest {
         .then()
         .statusCode(403)
         .body("on", equalTo("/namespaces/" + namespace + "/locks/vault"));
-    as(token("publish,lock", "/namespaces/" + namespace))
+    as(tokenWithGrant("publish,lock", "/namespaces/" + namespace))
         .header("Muster-Fence", fence)
         .contentType("text/plain")
         .body("x")
@@ -408,7 +415,7 @@ class AccessResourceTest {
           .then()
           .statusCode(201);
     }
-    String token = token("read", "/namespaces/" + one + "/configs/web");
+    String token = tokenWithGrant("read", "/namespaces/" + one + "/configs/web");
     as(token).get("/api/v1/namespaces").then().body("namespaces.name", contains(one));
     as(token)
         .get("/api/v1/namespaces?counts=true&limit=1")
@@ -444,7 +451,7 @@ class AccessResourceTest {
     String others = uniqueName("others");
     as(admin).put("/api/v1/namespaces/" + mine);
     as(admin).put("/api/v1/namespaces/" + others);
-    String token = token("read", "/namespaces/" + mine);
+    String token = tokenWithGrant("read", "/namespaces/" + mine);
     as(token).get("/api/v1/tree").then().statusCode(403);
     try (Socket socket = Http.connect()) {
       Http.write(
@@ -472,18 +479,19 @@ class AccessResourceTest {
     as(admin).put("/api/v1/namespaces/" + from);
     as(admin).put("/api/v1/namespaces/" + to);
     String copy = "/api/v1/namespaces/" + to + "/copy?from=" + from;
-    as(token("publish", "/namespaces/" + to)) // The response would reveal the target's items.
+    as(tokenWithGrant(
+            "publish", "/namespaces/" + to)) // The response would reveal the target's items.
         .post(copy)
         .then()
         .statusCode(403)
         .body("on", equalTo("/namespaces/" + to + "/configs"));
-    as(token("publish,read", "/namespaces/" + to))
+    as(tokenWithGrant("publish,read", "/namespaces/" + to))
         .post(copy)
         .then()
         .statusCode(403)
         .body("verb", equalTo("read"))
         .body("on", equalTo("/namespaces/" + from + "/configs"));
-    as(token("publish,read", "/namespaces/*")).post(copy).then().statusCode(200);
+    as(tokenWithGrant("publish,read", "/namespaces/*")).post(copy).then().statusCode(200);
   }
 
   @Test
@@ -491,7 +499,7 @@ class AccessResourceTest {
     String namespace = uniqueName("locks");
     as(admin).put("/api/v1/namespaces/" + namespace);
     String locks = "/api/v1/namespaces/" + namespace + "/locks/";
-    String token = token("lock,read", "/namespaces/" + namespace + "/locks/a");
+    String token = tokenWithGrant("lock,read", "/namespaces/" + namespace + "/locks/a");
     as(token)
         .put(locks + "a/claims/1")
         .then()
@@ -530,9 +538,10 @@ class AccessResourceTest {
     "read,    /namespaces/x, true,  Role 'reader' grants read on /.",
     "publish, /namespaces/x, false, None of the assigned roles (reader) grants publish on /namespaces/x.",
   })
-  void explainsItsDecisions(String verb, String on, boolean allowed, String why) {
+  void explainsPermissionDecisions(String verb, String on, boolean allowed, String why) {
     String name = uniqueName("asked");
-    String token = create("{\"name\":\"%s\",\"roles\":[\"reader\"]}".formatted(name)).path("token");
+    String token =
+        createToken("{\"name\":\"%s\",\"roles\":[\"reader\"]}".formatted(name)).path("token");
     String can = ACCESS + "/can?verb=" + verb + "&on=" + on;
     as(token)
         .get(can)

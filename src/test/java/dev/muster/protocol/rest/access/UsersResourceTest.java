@@ -53,7 +53,7 @@ class UsersResourceTest {
   private String admin;
 
   @BeforeEach
-  void readFirstToken() throws IOException {
+  void readAdminToken() throws IOException {
     Path file = data.resolve("admin-token");
     Http.await("the initial token file exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
@@ -73,13 +73,13 @@ class UsersResourceTest {
     return prefix + "-" + NAMES.incrementAndGet();
   }
 
-  private Response put(String name, String body) {
+  private Response putUser(String name, String body) {
     return as(admin).contentType(ContentType.JSON).body(body).put(ACCESS + "/users/" + name);
   }
 
-  private String user(String role) {
+  private String createUser(String role) {
     String name = uniqueName("user");
-    put(name, "{\"roles\":[\"%s\"],\"password\":\"%s\"}".formatted(role, PASSWORD))
+    putUser(name, "{\"roles\":[\"%s\"],\"password\":\"%s\"}".formatted(role, PASSWORD))
         .then()
         .statusCode(201)
         .body("password", nullValue());
@@ -104,7 +104,7 @@ class UsersResourceTest {
   @Test
   void authenticatesFromSignInUntilSignOut() {
     String name = uniqueName("jane");
-    String password = put(name, "{\"roles\":[\"admin\"]}").path("password");
+    String password = putUser(name, "{\"roles\":[\"admin\"]}").path("password");
     Response signedIn = signIn(given(), name, password);
     signedIn.then().statusCode(200).body("name", equalTo(name)).body("kind", equalTo("user"));
     assertThat(
@@ -143,8 +143,8 @@ class UsersResourceTest {
   /** Prevents session fixation: a planted cookie must not become the new session's secret. */
   @Test
   void alwaysIssuesNewSessionSecret() {
-    String name = user("reader");
-    String attackers = signIn(user("reader"));
+    String name = createUser("reader");
+    String attackers = signIn(createUser("reader"));
     String forged = "muster-session_" + name + "_" + "0".repeat(40);
     Set<String> secrets = new HashSet<>(Set.of(attackers, forged));
     for (String planted : new String[] {attackers, forged}) {
@@ -156,7 +156,7 @@ class UsersResourceTest {
 
   @Test
   void throttlesGuessesWithoutRevealingUsernames() {
-    String name = user("reader");
+    String name = createUser("reader");
     String nobody = uniqueName("nobody");
     Response wrong = signIn(given(), name, "a wrong password");
     wrong.then().statusCode(403).body("code", equalTo("wrong-password"));
@@ -176,17 +176,17 @@ class UsersResourceTest {
 
   @Test
   void changesPasswordAndEndsOtherSessions() {
-    String name = user("reader");
-    String elsewhere = signIn(name);
-    String here = signIn(name);
+    String name = createUser("reader");
+    String otherSession = signIn(name);
+    String currentSession = signIn(name);
     String change = "{\"old\":\"%s\",\"password\":\"%s\"}";
-    withCookie(here)
+    withCookie(currentSession)
         .contentType(ContentType.JSON)
         .body(change.formatted("not the old one", "a quite different one"))
         .put(ACCESS + "/password")
         .then()
         .statusCode(403);
-    withCookie(here)
+    withCookie(currentSession)
         .contentType(ContentType.JSON)
         .body(change.formatted(PASSWORD, "short"))
         .put(ACCESS + "/password")
@@ -195,15 +195,15 @@ class UsersResourceTest {
         .body("limit", equalTo("access.password"))
         .body("min", equalTo(12));
     Response changed =
-        withCookie(here)
+        withCookie(currentSession)
             .contentType(ContentType.JSON)
             .body(change.formatted(PASSWORD, "a quite different one"))
             .put(ACCESS + "/password");
     String next = cookie(changed);
-    assertNotEquals(here, next);
+    assertNotEquals(currentSession, next);
     withCookie(next).get(ACCESS + "/me").then().body("name", equalTo(name));
-    withCookie(here).get(ACCESS + "/me").then().statusCode(401);
-    withCookie(elsewhere).get(ACCESS + "/me").then().statusCode(401);
+    withCookie(currentSession).get(ACCESS + "/me").then().statusCode(401);
+    withCookie(otherSession).get(ACCESS + "/me").then().statusCode(401);
     as(admin)
         .contentType(ContentType.JSON)
         .body(change.formatted(PASSWORD, PASSWORD))
@@ -215,7 +215,7 @@ class UsersResourceTest {
 
   @Test
   void signsOutDisabledUserImmediately() throws IOException {
-    String name = user("reader");
+    String name = createUser("reader");
     String cookie = signIn(name);
     try (Socket socket = Http.connect()) {
       Http.write(
@@ -226,7 +226,7 @@ class UsersResourceTest {
               + cookie
               + "\r\n\r\n");
       Http.readUntil(socket, "\n\n");
-      put(name, "{\"roles\":[\"reader\"],\"disabled\":true}").then().statusCode(200);
+      putUser(name, "{\"roles\":[\"reader\"],\"disabled\":true}").then().statusCode(200);
       String end = Http.readUntil(socket, "invalid-token");
       assertTrue(end.contains("event: problem"), end);
     }
@@ -236,7 +236,7 @@ class UsersResourceTest {
 
   @Test
   void onlyAdministratorsManageUsers() {
-    String name = user("reader");
+    String name = createUser("reader");
     String cookie = signIn(name);
     String all =
         as(admin)
@@ -254,7 +254,7 @@ class UsersResourceTest {
     withCookie(cookie).get(ACCESS + "/users").then().statusCode(403);
 
     String generated =
-        put(name, "{\"roles\":[\"reader\"],\"drawPassword\":true}")
+        putUser(name, "{\"roles\":[\"reader\"],\"drawPassword\":true}")
             .then()
             .statusCode(200)
             .header("Cache-Control", equalTo("no-store"))
@@ -283,7 +283,7 @@ class UsersResourceTest {
 
   @Test
   void rejectsUserUpdateWithStaleEtag() {
-    String path = ACCESS + "/users/" + user("reader");
+    String path = ACCESS + "/users/" + createUser("reader");
     String seen = as(admin).get(path).header("ETag");
     RequestSpecification first = as(admin).contentType(ContentType.JSON).header("If-Match", seen);
     first.body("{\"roles\":[]}").put(path).then().statusCode(200);
@@ -314,7 +314,7 @@ class UsersResourceTest {
         "{'roles':[],'password':'Password12345'}     | weak-password",
       })
   void rejectsInvalidUsers(String body, String code) {
-    put(uniqueName("user"), body.replace('\'', '"')).then().body("code", equalTo(code));
+    putUser(uniqueName("user"), body.replace('\'', '"')).then().body("code", equalTo(code));
   }
 
   @Test
@@ -329,7 +329,7 @@ class UsersResourceTest {
 
   @Test
   void laggingNodeReturnsRetryableError() {
-    Response signedIn = signIn(given(), user("reader"), PASSWORD);
+    Response signedIn = signIn(given(), createUser("reader"), PASSWORD);
     assertTrue(Long.parseLong(signedIn.getHeader("Muster-Revision")) > 0);
     String unreplicated = "muster-session_later_" + "0".repeat(40);
     withCookie(unreplicated)

@@ -104,7 +104,7 @@ class AuditExportTest {
         .handler(
             context -> {
               Call call =
-                  new Call(null, Caller.at("", ""))
+                  new Call(null, Caller.unauthenticated("", ""))
                       .authenticate(
                           () -> {
                             onAuthenticate.run();

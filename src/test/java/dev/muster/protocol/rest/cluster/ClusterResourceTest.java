@@ -115,7 +115,7 @@ class ClusterResourceTest {
     // Fits one more 1 MiB node but not two, because each node has overhead beyond its data.
     int budget = (int) store.local().tree().root().subtreeBytes() + (2 << 20);
     try {
-      set("{\"dataBudgetBytes\":" + budget + "}")
+      putSettings("{\"dataBudgetBytes\":" + budget + "}")
           .then()
           .statusCode(200)
           .body("dataBudgetBytes", equalTo(budget));
@@ -138,7 +138,7 @@ class ClusterResourceTest {
           "data-budget-exceeded");
       given().delete(tree).then().statusCode(200);
     } finally {
-      set("{\"dataBudgetBytes\":" + BUDGET_DEFAULT + "}").then().statusCode(200);
+      putSettings("{\"dataBudgetBytes\":" + BUDGET_DEFAULT + "}").then().statusCode(200);
     }
   }
 
@@ -146,20 +146,21 @@ class ClusterResourceTest {
   void rejectsSettingsWithStaleEtag() {
     String body = "{\"dataBudgetBytes\":%d}";
     try {
-      set(body.formatted(BUDGET_DEFAULT)).then().statusCode(200);
+      putSettings(body.formatted(BUDGET_DEFAULT)).then().statusCode(200);
       String seen = given().get(CLUSTER + "/settings").header("ETag");
-      setIf(seen, body.formatted(BUDGET_DEFAULT + 1)).then().statusCode(200);
-      problem(setIf(seen, body.formatted(BUDGET_DEFAULT + 2)), 412, "revision-conflict");
+      putSettingsIfMatch(seen, body.formatted(BUDGET_DEFAULT + 1)).then().statusCode(200);
+      problem(
+          putSettingsIfMatch(seen, body.formatted(BUDGET_DEFAULT + 2)), 412, "revision-conflict");
       given()
           .get(CLUSTER + "/settings")
           .then()
           .body("dataBudgetBytes", equalTo((int) BUDGET_DEFAULT + 1));
     } finally {
-      set(body.formatted(BUDGET_DEFAULT)).then().statusCode(200);
+      putSettings(body.formatted(BUDGET_DEFAULT)).then().statusCode(200);
     }
   }
 
-  private static Response setIf(String etag, String body) {
+  private static Response putSettingsIfMatch(String etag, String body) {
     return given()
         .header("If-Match", etag)
         .contentType("application/json")
@@ -180,10 +181,10 @@ class ClusterResourceTest {
         "{\"budget\":1} | unknown-field"
       })
   void rejectsInvalidSettings(String body, String code) {
-    problem(set(body), 400, code);
+    problem(putSettings(body), 400, code);
   }
 
-  private static Response set(String body) {
+  private static Response putSettings(String body) {
     return given().contentType("application/json").body(body).put(CLUSTER + "/settings");
   }
 }

@@ -16,7 +16,7 @@ public final class BatchPollRequests {
 
   private BatchPollRequests() {}
 
-  public static String known(String namespace, String name, long revision) {
+  public static String polledItem(String namespace, String name, long revision) {
     return "{\"namespace\":\"%s\",\"name\":\"%s\",\"revision\":%d}"
         .formatted(namespace, name, revision);
   }
@@ -29,8 +29,8 @@ public final class BatchPollRequests {
     return given().contentType("application/json").body(body).post(POLL).then();
   }
 
-  static CompletableFuture<HttpResponse<String>> pollLater(int seconds, String body) {
-    return Http.postLater(
+  static CompletableFuture<HttpResponse<String>> pollAsync(int seconds, String body) {
+    return Http.postAsync(
         POLL, body, "Content-Type", "application/json", "Prefer", "wait=" + seconds);
   }
 

@@ -2,9 +2,9 @@ package dev.muster.protocol.rest.config;
 
 import static dev.muster.protocol.rest.config.BatchPollRequests.awaitResponse;
 import static dev.muster.protocol.rest.config.BatchPollRequests.body;
-import static dev.muster.protocol.rest.config.BatchPollRequests.known;
 import static dev.muster.protocol.rest.config.BatchPollRequests.poll;
-import static dev.muster.protocol.rest.config.BatchPollRequests.pollLater;
+import static dev.muster.protocol.rest.config.BatchPollRequests.pollAsync;
+import static dev.muster.protocol.rest.config.BatchPollRequests.polledItem;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.item.Configs;
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -36,16 +36,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what wakes a waiting batch poll, and that it releases its watches. */
 @QuarkusTest
-class BatchPollsTest extends WaitingRequests {
+class BatchPollsTest extends LongPollTestBase {
   @Test
   void shortListWatchesEachItem() throws Exception {
-    String namespace = Http.namespace();
-    String other = Http.namespace();
+    String namespace = Http.createNamespace();
+    String other = Http.createNamespace();
     long x = Http.put(namespace, "x", "1");
     var poll =
-        pollLater(
-            50, body(known(namespace, "x", x), known(other, "a/y", 0), known("none", "z", 0)));
-    awaitParked(1);
+        pollAsync(
+            50,
+            body(
+                polledItem(namespace, "x", x),
+                polledItem(other, "a/y", 0),
+                polledItem("none", "z", 0)));
+    awaitWaitingCalls(1);
     Http.await("three items, each with its rollout", () -> store.waitingWatches() == 6);
     Http.put(namespace, "y", "1");
     Http.put(other, "a/z", "1");
@@ -63,14 +67,14 @@ class BatchPollsTest extends WaitingRequests {
 
   @Test
   void longListWatchesNamespaceAndIgnoresOtherItems() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     List<String> items = new ArrayList<>();
     for (int i = 0; i < 3_000; i++) {
-      items.add(known(namespace, "folder-" + i % 10 + "/item-" + i, 0));
+      items.add(polledItem(namespace, "folder-" + i % 10 + "/item-" + i, 0));
     }
     String body = body(items.toArray(new String[0]));
-    var poll = pollLater(50, body);
-    awaitParked(1);
+    var poll = pollAsync(50, body);
+    awaitWaitingCalls(1);
     Http.await("one watch for items and one for rollouts", () -> store.waitingWatches() == 2);
     Http.put(namespace, "folder-1/other", "1");
     Http.put(namespace, "folder-1", "1");
@@ -84,14 +88,14 @@ class BatchPollsTest extends WaitingRequests {
 
   @Test
   void listOfManyNamespacesWatchesTheRoot() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     List<String> items = new ArrayList<>();
     for (int i = 0; i < 30; i++) {
-      items.add(known("other-" + i, "x", 0));
+      items.add(polledItem("other-" + i, "x", 0));
     }
-    items.add(known(namespace, "x", 0));
-    var poll = pollLater(50, body(items.toArray(new String[0])));
-    awaitParked(1);
+    items.add(polledItem(namespace, "x", 0));
+    var poll = pollAsync(50, body(items.toArray(new String[0])));
+    awaitWaitingCalls(1);
     Http.await("one watch for items and one for rollouts", () -> store.waitingWatches() == 2);
     Http.put(namespace, "y", "1");
     Http.put(namespace, "x", "1");
@@ -100,31 +104,31 @@ class BatchPollsTest extends WaitingRequests {
 
   @Test
   void deletionAndCreationAreChanges() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "a/x", "1");
-    var poll = pollLater(50, body(known(namespace, "a/x", revision)));
-    awaitParked(1);
-    given().delete(Http.item(namespace, "a/x")).then().statusCode(200);
+    var poll = pollAsync(50, body(polledItem(namespace, "a/x", revision)));
+    awaitWaitingCalls(1);
+    given().delete(Http.itemPath(namespace, "a/x")).then().statusCode(200);
     assertEquals(true, awaitResponse(poll).getBoolean("changed[0].deleted"));
-    var again = pollLater(50, body(known(namespace, "a/x", 0)));
-    awaitParked(1);
+    var again = pollAsync(50, body(polledItem(namespace, "a/x", 0)));
+    awaitWaitingCalls(1);
     long created = Http.put(namespace, "a/x", "1");
     assertEquals(created, awaitResponse(again).getLong("changed[0].revision"));
     // A recreated item has a new revision, although its content is the same.
-    poll(body(known(namespace, "a/x", revision)))
+    poll(body(polledItem(namespace, "a/x", revision)))
         .body("changed[0].revision", equalTo((int) created));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 17})
   void reportsItemsOfDeletedNamespaceAsDeleted(int items) throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     List<String> known = new ArrayList<>();
     for (int i = 0; i < items; i++) {
-      known.add(known(namespace, "a/" + i, Http.put(namespace, "a/" + i, "1")));
+      known.add(polledItem(namespace, "a/" + i, Http.put(namespace, "a/" + i, "1")));
     }
-    var poll = pollLater(50, body(known.toArray(new String[0])));
-    awaitParked(1);
+    var poll = pollAsync(50, body(known.toArray(new String[0])));
+    awaitWaitingCalls(1);
     given().delete("/api/v1/namespaces/" + namespace + "?force=true").then().statusCode(200);
     JsonPath result = awaitResponse(poll);
     assertEquals(items, result.getList("changed.deleted").size());
@@ -133,25 +137,25 @@ class BatchPollsTest extends WaitingRequests {
 
   @Test
   void returnsNoChangesOnTimeout() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "x", "1");
-    JsonPath result = awaitResponse(pollLater(1, body(known(namespace, "x", revision))));
+    JsonPath result = awaitResponse(pollAsync(1, body(polledItem(namespace, "x", revision))));
     assertEquals(List.of(), result.getList("changed"));
     assertEquals(false, result.getBoolean("more"));
     assertTrue(result.getLong("revision") >= revision);
-    poll(body(known(namespace, "x", revision))).statusCode(200).body("changed", hasSize(0));
+    poll(body(polledItem(namespace, "x", revision))).statusCode(200).body("changed", hasSize(0));
   }
 
   @Test
   void comparesAllItemsAfterSnapshotRestore() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String[] items = new String[20];
     for (int i = 0; i < items.length; i++) {
-      items[i] = known(namespace, "x-" + i, 0);
+      items[i] = polledItem(namespace, "x-" + i, 0);
     }
-    var many = pollLater(50, body(items));
-    var one = pollLater(50, body(items[3]));
-    awaitParked(2);
+    var many = pollAsync(50, body(items));
+    var one = pollAsync(50, body(items[3]));
+    awaitWaitingCalls(2);
     store.holdBack();
     store.submitFromOtherNode(
         new Command.Transact(
@@ -168,9 +172,9 @@ class BatchPollsTest extends WaitingRequests {
 
   @Test
   void drainingCompletesWaitingPolls() throws Exception {
-    String namespace = Http.namespace();
-    var poll = pollLater(50, body(known(namespace, "x", 0)));
-    awaitParked(1);
+    String namespace = Http.createNamespace();
+    var poll = pollAsync(50, body(polledItem(namespace, "x", 0)));
+    awaitWaitingCalls(1);
     try {
       watchers.drain(true);
       assertEquals(List.of(), awaitResponse(poll).getList("changed"));
@@ -181,7 +185,7 @@ class BatchPollsTest extends WaitingRequests {
 
   @Test
   void releasesPollWhenClientDisconnects() throws IOException {
-    String body = body(known(Http.namespace(), "x", 0));
+    String body = body(polledItem(Http.createNamespace(), "x", 0));
     try (Socket socket = Http.connect()) {
       Http.write(
           socket,
@@ -190,21 +194,21 @@ class BatchPollsTest extends WaitingRequests {
               + body.length()
               + "\r\n\r\n"
               + body);
-      awaitParked(1);
+      awaitWaitingCalls(1);
     }
-    awaitParked(0);
+    awaitWaitingCalls(0);
   }
 
   /** A poll that watches many paths counts as several waiting requests. */
   @Test
-  void aPollOfSixteenItemsCountsEightTimes() throws Exception {
-    String namespace = Http.namespace();
+  void pollOfSixteenItemsCountsAsEightWaitingCalls() throws Exception {
+    String namespace = Http.createNamespace();
     String[] items = new String[16];
     for (int i = 0; i < items.length; i++) {
-      items[i] = known(namespace, "x-" + i, 0);
+      items[i] = polledItem(namespace, "x-" + i, 0);
     }
-    var poll = pollLater(50, body(items));
-    awaitParked(8);
+    var poll = pollAsync(50, body(items));
+    awaitWaitingCalls(8);
     Http.await("a watch for each item and its rollout", () -> store.waitingWatches() == 32);
     Http.put(namespace, "x-15", "1");
     awaitResponse(poll);
@@ -213,7 +217,7 @@ class BatchPollsTest extends WaitingRequests {
   /** After random changes, every client has the current revisions and never saw an older one. */
   @Test
   void everyClientReachesTheLatestRevision() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Random random = new Random(7);
     List<Client> clients = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
@@ -225,14 +229,15 @@ class BatchPollsTest extends WaitingRequests {
     for (int i = 0; i < 150; i++) {
       String name = "x-" + random.nextInt(40);
       if (random.nextInt(4) == 0 && last.getOrDefault(name, 0L) > 0) {
-        given().delete(Http.item(namespace, name)).then().statusCode(200);
+        given().delete(Http.itemPath(namespace, name)).then().statusCode(200);
         last.put(name, 0L);
       } else {
         last.put(name, Http.put(namespace, name, "" + i));
       }
     }
     for (Client client : clients) {
-      Http.await(client.items + "-item client has the revisions " + last, () -> client.has(last));
+      Http.await(
+          client.items + "-item client has the revisions " + last, () -> client.hasRevisions(last));
       client.stopping = true;
     }
     for (int i = 0; i < 40; i++) {
@@ -266,9 +271,9 @@ class BatchPollsTest extends WaitingRequests {
           String.join(
               ",",
               known.entrySet().stream()
-                  .map(item -> known(namespace, item.getKey(), item.getValue()))
+                  .map(item -> polledItem(namespace, item.getKey(), item.getValue()))
                   .toList());
-      pollLater(50, "{\"revision\":" + revision + ",\"items\":[" + all + "]}")
+      pollAsync(50, "{\"revision\":" + revision + ",\"items\":[" + all + "]}")
           .thenAccept(this::onResponse);
     }
 
@@ -293,7 +298,7 @@ class BatchPollsTest extends WaitingRequests {
       }
     }
 
-    synchronized boolean has(Map<String, Long> last) {
+    synchronized boolean hasRevisions(Map<String, Long> last) {
       return known.entrySet().stream()
           .allMatch(item -> last.getOrDefault(item.getKey(), 0L).equals(item.getValue()));
     }

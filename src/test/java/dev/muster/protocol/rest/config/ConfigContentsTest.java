@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests searches, and listings and streams that include item contents. */
 @QuarkusTest
 class ConfigContentsTest {
-  private static String list(String namespace) {
+  private static String listPath(String namespace) {
     return "/api/v1/namespaces/" + namespace + "/configs";
   }
 
@@ -45,19 +45,19 @@ class ConfigContentsTest {
 
   @Test
   void listIncludesContentsOnRequest() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "a/x", "ä1");
     Http.put(namespace, "b", "no");
     given()
         .contentType("application/octet-stream")
         .body(new byte[] {1, (byte) 0xFF})
-        .put(Http.item(namespace, "a/y"))
+        .put(Http.itemPath(namespace, "a/y"))
         .then()
         .statusCode(201);
-    given().get(list(namespace) + "?prefix=a/").then().body("items[0].content", nullValue());
+    given().get(listPath(namespace) + "?prefix=a/").then().body("items[0].content", nullValue());
     var first =
         given()
-            .get(list(namespace) + "?prefix=a/&content=true")
+            .get(listPath(namespace) + "?prefix=a/&content=true")
             .then()
             .statusCode(200)
             .body("items.name", equalTo(List.of("a/x", "a/y")))
@@ -67,8 +67,8 @@ class ConfigContentsTest {
             .body("items[1].contentBase64", equalTo("Af8="))
             .extract();
     var poll =
-        Http.getLater(
-            list(namespace) + "?prefix=a/&content=true",
+        Http.getAsync(
+            listPath(namespace) + "?prefix=a/&content=true",
             "If-None-Match",
             first.header("ETag"),
             "Prefer",
@@ -76,67 +76,67 @@ class ConfigContentsTest {
     Http.put(namespace, "a/x", "2");
     assertEquals(
         "2", JsonPath.from(poll.get(40, TimeUnit.SECONDS).body()).getString("items[0].content"));
-    given().get(list(namespace) + "?content=yes").then().statusCode(400);
+    given().get(listPath(namespace) + "?content=yes").then().statusCode(400);
   }
 
   @Test
   void pageEndsEarlyAtContentSizeLimit() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       Http.put(namespace, "large-" + i, "x".repeat(1 << 20));
       expected.add("large-" + i);
     }
     List<Integer> sizes = new ArrayList<>();
-    assertEquals(expected, names(list(namespace) + "?content=true", sizes));
+    assertEquals(expected, names(listPath(namespace) + "?content=true", sizes));
     assertEquals(List.of(4, 4, 2), sizes);
     sizes.clear();
-    assertEquals(expected, names(list(namespace) + "?limit=100", sizes));
+    assertEquals(expected, names(listPath(namespace) + "?limit=100", sizes));
     assertEquals(List.of(10), sizes);
   }
 
   @Test
   void namesAreSearched() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     for (String name : List.of("checkout/redis.yaml", "Redis", "other", "checkout/a", "x/REDIS")) {
       Http.put(namespace, name, "a: 1");
     }
     List<Integer> sizes = new ArrayList<>();
     assertEquals(
         List.of("Redis", "checkout/redis.yaml", "x/REDIS"),
-        names(list(namespace) + "?search=redis", sizes));
+        names(listPath(namespace) + "?search=redis", sizes));
     assertEquals(
         List.of("checkout/redis.yaml"),
-        names(list(namespace) + "?search=redis&prefix=checkout/", sizes));
+        names(listPath(namespace) + "?search=redis&prefix=checkout/", sizes));
     sizes.clear();
     assertEquals(
         List.of("Redis", "checkout/redis.yaml", "x/REDIS"),
-        names(list(namespace) + "?search=redis&limit=1", sizes));
+        names(listPath(namespace) + "?search=redis&limit=1", sizes));
     assertEquals(List.of(1, 1, 1), sizes);
   }
 
   @Test
   void contentsAreSearched() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "a", "url: redis://ä");
     Http.put(namespace, "b", "url: Redis");
     Http.put(namespace, "redis", "none");
     given()
         .contentType("application/octet-stream")
         .body(new byte[] {'r', 'e', 'd', 'i', 's', (byte) 0xFF})
-        .put(Http.item(namespace, "binary"))
+        .put(Http.itemPath(namespace, "binary"))
         .then()
         .statusCode(201);
     List<Integer> sizes = new ArrayList<>();
-    assertEquals(List.of("a"), names(list(namespace) + "?searchContent=redis", sizes));
-    assertEquals(List.of("a"), names(list(namespace) + "?searchContent=ä", sizes));
-    assertEquals(List.of("a", "b"), names(list(namespace) + "?searchContent=url:", sizes));
-    assertEquals(List.of("b"), names(list(namespace) + "?searchContent=edis&search=b", sizes));
+    assertEquals(List.of("a"), names(listPath(namespace) + "?searchContent=redis", sizes));
+    assertEquals(List.of("a"), names(listPath(namespace) + "?searchContent=ä", sizes));
+    assertEquals(List.of("a", "b"), names(listPath(namespace) + "?searchContent=url:", sizes));
+    assertEquals(List.of("b"), names(listPath(namespace) + "?searchContent=edis&search=b", sizes));
   }
 
   @Test
   void searchResumesAfterScanLimit() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     List<String> expected = new ArrayList<>();
     for (int i = 10; i < 30; i++) {
       boolean hit = i == 10 || i == 29;
@@ -146,21 +146,24 @@ class ConfigContentsTest {
       }
     }
     List<Integer> sizes = new ArrayList<>();
-    assertEquals(expected, names(list(namespace) + "?searchContent=here", sizes));
+    assertEquals(expected, names(listPath(namespace) + "?searchContent=here", sizes));
     assertEquals(List.of(1, 0, 1), sizes);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"search=", "searchContent=", "search", "Search=x"})
   void rejectsMalformedSearches(String query) {
-    given().get(list(Http.namespace()) + "?" + query).then().statusCode(400);
-    given().get(list(Http.namespace()) + "?search=" + "x".repeat(257)).then().statusCode(400);
+    given().get(listPath(Http.createNamespace()) + "?" + query).then().statusCode(400);
+    given()
+        .get(listPath(Http.createNamespace()) + "?search=" + "x".repeat(257))
+        .then()
+        .statusCode(400);
   }
 
   @Test
   void streamsIncludeContentsInOrder() throws Exception {
-    String namespace = Http.namespace();
-    for (String path : List.of(list(namespace), Http.item(namespace, "a/x"))) {
+    String namespace = Http.createNamespace();
+    for (String path : List.of(listPath(namespace), Http.itemPath(namespace, "a/x"))) {
       try (Socket socket = Http.connect()) {
         Http.write(
             socket,
@@ -174,7 +177,7 @@ class ConfigContentsTest {
         Http.put(namespace, "a/x", "small " + path);
         String events = Http.readUntil(socket, "small " + path);
         assertTrue(events.contains("\"content\":\"" + text + "\""), path);
-        given().delete(Http.item(namespace, "a/x")).then().statusCode(200);
+        given().delete(Http.itemPath(namespace, "a/x")).then().statusCode(200);
         Http.readUntil(socket, "event: delete");
       }
     }

@@ -25,20 +25,20 @@ class ConfigItemResourceTest {
 
   @Test
   void contentComesBackAsItWasSent() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Response written =
         given()
-            .config(Http.AS_IS)
+            .config(Http.EXACT_CONTENT_TYPE)
             .contentType("application/yaml; charset=utf-8")
             .body("a: 1\n")
-            .put(Http.item(namespace, "checkout/application.yaml"));
+            .put(Http.itemPath(namespace, "checkout/application.yaml"));
     written
         .then()
         .statusCode(201)
         .body("name", equalTo("checkout/application.yaml"))
         .body("result", equalTo("created"));
     given()
-        .get(Http.item(namespace, "checkout/application.yaml"))
+        .get(Http.itemPath(namespace, "checkout/application.yaml"))
         .then()
         .statusCode(200)
         .header("Content-Type", "application/yaml; charset=utf-8")
@@ -50,43 +50,43 @@ class ConfigItemResourceTest {
 
   @Test
   void headIsGetWithoutTheContent() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "x", "hello");
     given()
-        .head(Http.item(namespace, "x"))
+        .head(Http.itemPath(namespace, "x"))
         .then()
         .statusCode(200)
         .header("Content-Length", "5")
         .header("Content-Type", "text/plain")
         .header("ETag", "\"" + revision + "\"");
-    given().head(Http.item(namespace, "y")).then().statusCode(404);
+    given().head(Http.itemPath(namespace, "y")).then().statusCode(404);
     given()
         .header("If-None-Match", "\"" + revision + "\"")
-        .head(Http.item(namespace, "x"))
+        .head(Http.itemPath(namespace, "x"))
         .then()
         .statusCode(304);
   }
 
   @Test
   void anUnchangedPutChangesNothing() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "x", "hello");
     long before = store.local().revision();
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("text/plain")
         .body("hello")
-        .put(Http.item(namespace, "x"))
+        .put(Http.itemPath(namespace, "x"))
         .then()
         .statusCode(200)
         .header("ETag", "\"" + revision + "\"")
         .body("result", equalTo("unchanged"));
     assertEquals(before, store.local().revision());
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("text/html")
         .body("hello")
-        .put(Http.item(namespace, "x"))
+        .put(Http.itemPath(namespace, "x"))
         .then()
         .statusCode(200)
         .body("result", equalTo("replaced"));
@@ -94,8 +94,8 @@ class ConfigItemResourceTest {
 
   @Test
   void compareAndSet() {
-    String namespace = Http.namespace();
-    String path = Http.item(namespace, "x");
+    String namespace = Http.createNamespace();
+    String path = Http.itemPath(namespace, "x");
     given()
         .header("If-Match", "\"7\"")
         .body("a")
@@ -148,7 +148,7 @@ class ConfigItemResourceTest {
     given()
         .header("If-Match", tag)
         .body("x")
-        .put(Http.item(Http.namespace(), "x"))
+        .put(Http.itemPath(Http.createNamespace(), "x"))
         .then()
         .statusCode(400)
         .body("code", equalTo("invalid-etag"));
@@ -157,11 +157,11 @@ class ConfigItemResourceTest {
   @ParameterizedTest
   @ValueSource(strings = {"nonsense", "text/*", "*/*", "text/plain; charset", "text/"})
   void rejectsMalformedContentTypes(String type) throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String response =
-        Http.raw(
+        Http.sendRaw(
             "PUT "
-                + Http.item(namespace, "x")
+                + Http.itemPath(namespace, "x")
                 + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 1\r\nContent-Type: "
                 + type
                 + "\r\n\r\nx");
@@ -170,23 +170,23 @@ class ConfigItemResourceTest {
   }
 
   @Test
-  void anItemMayBeAFolderToo() {
-    String namespace = Http.namespace();
+  void itemCanAlsoBeFolder() {
+    String namespace = Http.createNamespace();
     Http.put(namespace, "a/b/c", "leaf");
-    given().get(Http.item(namespace, "a/b")).then().statusCode(404);
+    given().get(Http.itemPath(namespace, "a/b")).then().statusCode(404);
     given()
         .header("If-None-Match", "*")
         .body("folder")
-        .put(Http.item(namespace, "a/b"))
+        .put(Http.itemPath(namespace, "a/b"))
         .then()
         .statusCode(201);
-    given().delete(Http.item(namespace, "a/b")).then().statusCode(200);
-    given().get(Http.item(namespace, "a/b")).then().statusCode(404);
-    given().get(Http.item(namespace, "a/b/c")).then().statusCode(200);
+    given().delete(Http.itemPath(namespace, "a/b")).then().statusCode(200);
+    given().get(Http.itemPath(namespace, "a/b")).then().statusCode(404);
+    given().get(Http.itemPath(namespace, "a/b/c")).then().statusCode(200);
     Http.put(namespace, "a/b", "folder again");
-    given().delete(Http.item(namespace, "a/b/c")).then().statusCode(200);
-    given().get(Http.item(namespace, "a/b")).then().statusCode(200);
-    given().delete(Http.item(namespace, "a/b")).then().statusCode(200);
+    given().delete(Http.itemPath(namespace, "a/b/c")).then().statusCode(200);
+    given().get(Http.itemPath(namespace, "a/b")).then().statusCode(200);
+    given().delete(Http.itemPath(namespace, "a/b")).then().statusCode(200);
     assertNull(store.local().tree().find(Path.of("/config/" + namespace + "/a")));
   }
 
@@ -194,30 +194,34 @@ class ConfigItemResourceTest {
   void reportsUnknownNamespace() {
     given()
         .body("x")
-        .put(Http.item("nowhere", "x"))
+        .put(Http.itemPath("nowhere", "x"))
         .then()
         .statusCode(404)
         .body("code", equalTo("unknown-namespace"));
-    given().get(Http.item("nowhere", "x")).then().body("code", equalTo("unknown-namespace"));
-    given().delete(Http.item("nowhere", "x")).then().body("code", equalTo("unknown-namespace"));
+    given().get(Http.itemPath("nowhere", "x")).then().body("code", equalTo("unknown-namespace"));
+    given().delete(Http.itemPath("nowhere", "x")).then().body("code", equalTo("unknown-namespace"));
   }
 
   @Test
   void conditionalGet() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "x", "hello");
     given()
         .header("If-None-Match", "\"" + revision + "\"")
-        .get(Http.item(namespace, "x"))
+        .get(Http.itemPath(namespace, "x"))
         .then()
         .statusCode(304)
         .header("ETag", "\"" + revision + "\"");
     given()
         .header("If-None-Match", "\"1\", W/\"" + revision + "\"")
-        .get(Http.item(namespace, "x"))
+        .get(Http.itemPath(namespace, "x"))
         .then()
         .statusCode(304);
-    given().header("If-None-Match", "\"1\"").get(Http.item(namespace, "x")).then().statusCode(200);
-    given().header("If-None-Match", "*").get(Http.item(namespace, "x")).then().statusCode(400);
+    given()
+        .header("If-None-Match", "\"1\"")
+        .get(Http.itemPath(namespace, "x"))
+        .then()
+        .statusCode(200);
+    given().header("If-None-Match", "*").get(Http.itemPath(namespace, "x")).then().statusCode(400);
   }
 }

@@ -26,26 +26,26 @@ class ConfigPatchResourceTest {
 
   private static void put(String namespace, String item, String content) {
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/octet-stream")
         .body(content.getBytes(StandardCharsets.UTF_8))
-        .put(Http.item(namespace, item))
+        .put(Http.itemPath(namespace, item))
         .then()
         .statusCode(201);
   }
 
   private static ValidatableResponse patch(String namespace, String item, String patch) {
     return given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType(ConfigItemResource.MERGE_PATCH)
         .body(patch.getBytes(StandardCharsets.UTF_8))
-        .patch(Http.item(namespace, item))
+        .patch(Http.itemPath(namespace, item))
         .then();
   }
 
   @Test
   void preservesUnpatchedText() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "a/app.yaml", YAML);
     patch(namespace, "a/app.yaml", "{\"port\": 8080}")
         .statusCode(200)
@@ -53,7 +53,7 @@ class ConfigPatchResourceTest {
         .body("release", equalTo(2))
         .body("inPlace", equalTo(true));
     given()
-        .get(Http.item(namespace, "a/app.yaml"))
+        .get(Http.itemPath(namespace, "a/app.yaml"))
         .then()
         .contentType("application/yaml")
         .body(equalTo(YAML.replace("80", "8080")));
@@ -65,11 +65,11 @@ class ConfigPatchResourceTest {
 
   @Test
   void jsonIsPatchedToo() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "app.json", "{\n  \"a\": {\"b\": 1, \"c\": 2}\n}\n");
     patch(namespace, "app.json", "{\"a\": {\"b\": null, \"d\": 3}}").statusCode(200);
     given()
-        .get(Http.item(namespace, "app.json"))
+        .get(Http.itemPath(namespace, "app.json"))
         .then()
         .body("a.c", equalTo(2))
         .body("a.d", equalTo(3))
@@ -78,14 +78,14 @@ class ConfigPatchResourceTest {
 
   @Test
   void rejectsInapplicablePatches() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "app.yaml", YAML);
     put(namespace, "app.toml", "a = 1\n");
     put(namespace, "two.yaml", "a: 1\n---\nb: 2\n");
     given()
         .contentType("application/json")
         .body("{}")
-        .patch(Http.item(namespace, "app.yaml"))
+        .patch(Http.itemPath(namespace, "app.yaml"))
         .then()
         .statusCode(415)
         .header("Accept-Patch", ConfigItemResource.MERGE_PATCH);
@@ -100,25 +100,25 @@ class ConfigPatchResourceTest {
         .body("code", equalTo("inapplicable-change"))
         .body("problems[0].line", greaterThan(1));
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .header("If-Match", "\"1\"")
         .contentType(ConfigItemResource.MERGE_PATCH)
         .body("{\"port\":1}".getBytes(StandardCharsets.UTF_8))
-        .patch(Http.item(namespace, "app.yaml"))
+        .patch(Http.itemPath(namespace, "app.yaml"))
         .then()
         .statusCode(412);
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType(ConfigItemResource.MERGE_PATCH)
         .body("{}")
-        .patch(Http.item(namespace, "app.yaml") + "?x=1")
+        .patch(Http.itemPath(namespace, "app.yaml") + "?x=1")
         .then()
         .statusCode(400);
   }
 
   @Test
   void patchesLargeItem() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     StringBuilder yaml = new StringBuilder();
     for (int i = 0; i < 4_000; i++) {
       yaml.append("key").append(i).append(": ").append(i).append(" # a comment\n");
@@ -126,7 +126,7 @@ class ConfigPatchResourceTest {
     put(namespace, "big.yaml", yaml.toString());
     patch(namespace, "big.yaml", "{\"key17\": 18}").statusCode(200).body("inPlace", equalTo(true));
     given()
-        .get(Http.item(namespace, "big.yaml"))
+        .get(Http.itemPath(namespace, "big.yaml"))
         .then()
         .body(equalTo(yaml.toString().replace("key17: 17 ", "key17: 18 ")));
   }
@@ -134,7 +134,7 @@ class ConfigPatchResourceTest {
   /** Without a guard on the content that was read, one writer would overwrite the other's keys. */
   @Test
   void appliesAllConcurrentPatches() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "app.yaml", "a0: 0\n");
     int writes = 200;
     runConcurrently(
@@ -144,7 +144,7 @@ class ConfigPatchResourceTest {
             patch(namespace, "app.yaml", "{\"" + key + "\": " + i + "}").statusCode(200);
           }
         });
-    String content = given().get(Http.item(namespace, "app.yaml")).then().extract().asString();
+    String content = given().get(Http.itemPath(namespace, "app.yaml")).then().extract().asString();
     for (int i = 0; i < writes; i++) {
       assertTrue(content.contains("a" + i + ": " + i + "\n"), "a" + i);
       assertTrue(content.contains("b" + i + ": " + i + "\n"), "b" + i);
@@ -153,7 +153,7 @@ class ConfigPatchResourceTest {
 
   @Test
   void concurrentContentAndMetadataWritesBothSurvive() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "x", "0");
     int writes = 50;
     runConcurrently(
@@ -175,7 +175,7 @@ class ConfigPatchResourceTest {
             }
           }
         });
-    given().get(Http.item(namespace, "x")).then().body(equalTo("" + writes));
+    given().get(Http.itemPath(namespace, "x")).then().body(equalTo("" + writes));
     given()
         .get(Http.API + "/namespaces/" + namespace + "/metadata/x")
         .then()

@@ -21,7 +21,7 @@ class ConfigsResourceTest {
 
   @Test
   void itemsAreListedWithoutTheirContents() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long revision = Http.put(namespace, "b", "hello");
     Http.put(namespace, "a/x", "");
     given()
@@ -39,7 +39,7 @@ class ConfigsResourceTest {
 
   @Test
   void pagesAreStableWhileOthersWrite() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     List<String> names = new ArrayList<>();
     for (String folder : List.of("a", "a/b", "a/b/c", "ab", "b", "c")) {
       names.add(folder);
@@ -59,7 +59,10 @@ class ConfigsResourceTest {
       next = json.getString("next");
       // Delete the item at the cursor, and add another before it.
       if (page++ == 1) {
-        given().delete(Http.item(namespace, listed.get(listed.size() - 1))).then().statusCode(200);
+        given()
+            .delete(Http.itemPath(namespace, listed.get(listed.size() - 1)))
+            .then()
+            .statusCode(200);
         Http.put(namespace, "0-first", "x");
       }
     } while (next != null);
@@ -68,7 +71,7 @@ class ConfigsResourceTest {
 
   @Test
   void prefixMatchesPartialSegments() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     for (String name : List.of("checkout", "checkout/a", "checkout/ab", "checkout/b/c", "other")) {
       Http.put(namespace, name, "x");
     }
@@ -100,11 +103,11 @@ class ConfigsResourceTest {
 
   @Test
   void etagChangesOnlyWithTheListedFolder() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "a/x", "1");
     Response first = given().get(list(namespace) + "?prefix=a/");
     Http.put(namespace, "b/x", "1");
-    Http.put(Http.namespace(), "a/x", "1");
+    Http.put(Http.createNamespace(), "a/x", "1");
     given()
         .header("If-None-Match", first.header("ETag"))
         .get(list(namespace) + "?prefix=a/")

@@ -39,7 +39,7 @@ class FileFormatsTest {
 
   @BeforeEach
   void createNamespace() {
-    api = Http.API + "/namespaces/" + Http.namespace();
+    api = Http.API + "/namespaces/" + Http.createNamespace();
   }
 
   @ParameterizedTest
@@ -102,7 +102,7 @@ class FileFormatsTest {
   }
 
   @Test
-  void requiresHoconOnlyOfLayersAndDeclaredHocon() {
+  void validatesConfFilesAsHoconOnlyIfLayerOrDeclared() {
     requirePoolAndHost();
     put("/configs/app/redis.conf", "port 6379").statusCode(201);
     get("/configs/app/redis.conf").header("Content-Type", "text/plain");
@@ -201,6 +201,6 @@ class FileFormatsTest {
   }
 
   private static RequestSpecification send(String type, byte[] body) {
-    return given().config(Http.AS_IS).contentType(type).body(body);
+    return given().config(Http.EXACT_CONTENT_TYPE).contentType(type).body(body);
   }
 }

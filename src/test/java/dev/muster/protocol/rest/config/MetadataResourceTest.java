@@ -31,11 +31,11 @@ class MetadataResourceTest {
   private static ValidatableResponse put(
       String namespace, String item, String content, Map<String, String> parameters) {
     return given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .queryParams(parameters)
         .contentType("text/plain")
         .body(content)
-        .put(Http.item(namespace, item))
+        .put(Http.itemPath(namespace, item))
         .then();
   }
 
@@ -45,7 +45,7 @@ class MetadataResourceTest {
 
   @Test
   void putChangesOnlyTheGivenFields() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "a/b", "1", Map.of("owner", "ann", "labels", "team=pay,zone=eu"))
         .statusCode(201);
     put(namespace, "a/b", "2", Map.of("description", "größer")).statusCode(200);
@@ -69,7 +69,7 @@ class MetadataResourceTest {
 
   @Test
   void identicalMetadataChangesNothing() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "x", "1", Map.of("owner", "ann", "labels", "zone=eu"));
     long before = store.local().revision();
     put(namespace, "x", "1", Map.of("owner", "ann", "labels", "zone=eu"))
@@ -84,7 +84,7 @@ class MetadataResourceTest {
 
   @Test
   void metadataPutReplacesAllFieldsAndCreatesRelease() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "x", "1", Map.of("owner", "ann", "description", "d", "labels", "zone=eu"));
     String etag =
         putMetadata(namespace, "x", "{\"labels\":{\"zone\":\"us\"}}")
@@ -99,14 +99,14 @@ class MetadataResourceTest {
         .body("owner", equalTo(""))
         .body("description", equalTo(""))
         .body("labels", equalTo(Map.of("zone", "us")));
-    given().get(Http.item(namespace, "x")).then().body(equalTo("1"));
+    given().get(Http.itemPath(namespace, "x")).then().body(equalTo("1"));
     given()
         .get(Http.API + "/namespaces/" + namespace + "/history/x")
         .then()
         .body("releases.action", contains("described", "published"))
         .body("releases.labels", contains(Map.of("zone", "us"), Map.of("zone", "eu")))
         .body("releases.owner", contains("", "ann"));
-    given().get(Http.item(namespace, "x") + "?release=2").then().body(equalTo("1"));
+    given().get(Http.itemPath(namespace, "x") + "?release=2").then().body(equalTo("1"));
     put(namespace, "x", "1", Map.of("owner", "bob"));
     put(namespace, "x", "2", Map.of("owner", "eve"));
     given()
@@ -126,10 +126,10 @@ class MetadataResourceTest {
 
   @Test
   void aRollbackRestoresLabelsToo() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "x", "1", Map.of("owner", "ann", "labels", "zone=eu"));
     put(namespace, "x", "2", Map.of("owner", "bob", "labels", ""));
-    given().delete(Http.item(namespace, "x")).then().statusCode(200);
+    given().delete(Http.itemPath(namespace, "x")).then().statusCode(200);
     given()
         .post(Http.API + "/namespaces/" + namespace + "/history/x?rollback=1")
         .then()
@@ -143,7 +143,7 @@ class MetadataResourceTest {
 
   @Test
   void listsAreFilteredByLabels() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "a", "1", Map.of("labels", "zone=eu,team=pay"));
     put(namespace, "b", "1", Map.of("labels", "zone=us"));
     put(namespace, "c", "1", Map.of("labels", "zone=eu"));
@@ -169,7 +169,7 @@ class MetadataResourceTest {
 
   @Test
   void streamsShowLabels() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long from = Http.put(namespace, "x", "1");
     try (Socket socket = Http.connect()) {
       Http.write(
@@ -198,7 +198,7 @@ class MetadataResourceTest {
         "{\"owner\":\"a\\nb\"}                | owner",
       })
   void rejectsInvalidMetadata(String json, String field) {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "x", "1");
     putMetadata(namespace, "x", json)
         .statusCode(400)
@@ -208,7 +208,7 @@ class MetadataResourceTest {
 
   @Test
   void enforcesLimits() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "x", "1");
     putMetadata(namespace, "x", "{\"owner\":\"" + "a".repeat(257) + "\"}")
         .statusCode(400)
@@ -224,13 +224,13 @@ class MetadataResourceTest {
         .statusCode(400)
         .body("detail", containsString("team=pay"));
     put(namespace, "x", "2", Map.of("labels", "a=1,a=2")).statusCode(400);
-    given().get(Http.item(namespace, "x")).then().body(equalTo("1"));
+    given().get(Http.itemPath(namespace, "x")).then().body(equalTo("1"));
   }
 
   /** Metadata at every limit and the longest message must fit in one node's attributes. */
   @Test
   void theLargestMetadataFits() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     StringBuilder labels = new StringBuilder();
     for (int i = 0; i < 32; i++) {
       String name = "l%02d".formatted(i);

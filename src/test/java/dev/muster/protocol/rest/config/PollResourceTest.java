@@ -3,9 +3,9 @@ package dev.muster.protocol.rest.config;
 import static dev.muster.protocol.rest.config.BatchPollRequests.POLL;
 import static dev.muster.protocol.rest.config.BatchPollRequests.awaitResponse;
 import static dev.muster.protocol.rest.config.BatchPollRequests.body;
-import static dev.muster.protocol.rest.config.BatchPollRequests.known;
 import static dev.muster.protocol.rest.config.BatchPollRequests.poll;
-import static dev.muster.protocol.rest.config.BatchPollRequests.pollLater;
+import static dev.muster.protocol.rest.config.BatchPollRequests.pollAsync;
+import static dev.muster.protocol.rest.config.BatchPollRequests.polledItem;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.config.item.Configs;
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -33,25 +33,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests batch polls that return immediately or are rejected. */
 @QuarkusTest
-class PollResourceTest extends WaitingRequests {
+class PollResourceTest extends LongPollTestBase {
   @Test
   void returnsItemsThatDiffer() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long same = Http.put(namespace, "same", "1");
     long other = Http.put(namespace, "a/other", "ä\u0000\uD83D\uDE00");
     given()
         .contentType("application/octet-stream")
         .body(new byte[] {1, (byte) 0xFF})
-        .put(Http.item(namespace, "binary"))
+        .put(Http.itemPath(namespace, "binary"))
         .then()
         .statusCode(201);
     poll(body(
-            known(namespace, "same", same),
-            known(namespace, "a/other", 1),
-            known(namespace, "binary", 0),
-            known(namespace, "a", 0), // A folder is not an item.
-            known(namespace, "gone", same),
-            known("unknown", "x", 0)))
+            polledItem(namespace, "same", same),
+            polledItem(namespace, "a/other", 1),
+            polledItem(namespace, "binary", 0),
+            polledItem(namespace, "a", 0), // A folder is not an item.
+            polledItem(namespace, "gone", same),
+            polledItem("unknown", "x", 0)))
         .statusCode(200)
         .contentType("application/json")
         .body("changed.name", equalTo(List.of("gone", "a/other", "binary")))
@@ -71,9 +71,9 @@ class PollResourceTest extends WaitingRequests {
 
   @Test
   void includesContentsOnlyOnRequest() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "x", "1");
-    poll("{\"items\":[" + known(namespace, "x", 0) + "]}")
+    poll("{\"items\":[" + polledItem(namespace, "x", 0) + "]}")
         .statusCode(200)
         .body("changed", hasSize(1))
         .body("changed[0].size", equalTo(1))
@@ -82,7 +82,7 @@ class PollResourceTest extends WaitingRequests {
 
   @Test
   void splitsLargeResultsOverSeveralPolls() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Map<String, Long> known = new LinkedHashMap<>();
     Map<String, Long> written = new LinkedHashMap<>();
     String large = "x".repeat(1_000_000);
@@ -97,7 +97,7 @@ class PollResourceTest extends WaitingRequests {
       String body =
           body(
               known.entrySet().stream()
-                  .map(item -> known(namespace, item.getKey(), item.getValue()))
+                  .map(item -> polledItem(namespace, item.getKey(), item.getValue()))
                   .toArray(String[]::new));
       JsonPath result = poll(body).statusCode(200).extract().jsonPath();
       List<Map<String, Object>> changed = result.getList("changed");
@@ -115,24 +115,24 @@ class PollResourceTest extends WaitingRequests {
 
   @Test
   void returnsAtLeastOneItem() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     // JSON escapes each of these bytes as six characters.
     String content = "\u0001".repeat(1 << 20);
     Http.put(namespace, "x", content);
     Http.put(namespace, "y", content);
-    poll(body(known(namespace, "x", 0), known(namespace, "y", 0)))
+    poll(body(polledItem(namespace, "x", 0), polledItem(namespace, "y", 0)))
         .body("changed", hasSize(1))
         .body("changed[0].content", equalTo(content))
         .body("more", equalTo(true));
   }
 
   @Test
-  void aNodeThatIsBehindCatchesUpFirst() throws Exception {
+  void laggingNodeCatchesUpBeforeResponding() throws Exception {
     retryIfPaused(this::pollWhileNodeIsBehind);
   }
 
   private void pollWhileNodeIsBehind() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     long old = Http.put(namespace, "x", "old");
     store.holdBack();
     Reply.Done done =
@@ -146,15 +146,15 @@ class PollResourceTest extends WaitingRequests {
                             Bytes.utf8("new"),
                             Change.attributes(Map.of("content-type", "text/plain"))))));
     // One client sends the item's revision. The other sends the store's, as after a deletion.
-    var byItem = pollLater(2, body(known(namespace, "x", done.revision())));
+    var byItem = pollAsync(2, body(polledItem(namespace, "x", done.revision())));
     var byState =
-        pollLater(
+        pollAsync(
             50,
             "{\"revision\":%d,\"items\":[%s],\"content\":true}"
-                .formatted(done.revision(), known(namespace, "x", 0)));
+                .formatted(done.revision(), polledItem(namespace, "x", 0)));
     // A client without a newer revision is served from the local state.
-    poll(body(known(namespace, "x", 0))).body("changed[0].content", equalTo("old"));
-    poll(body(known(namespace, "x", old))).body("changed", hasSize(0));
+    poll(body(polledItem(namespace, "x", 0))).body("changed[0].content", equalTo("old"));
+    poll(body(polledItem(namespace, "x", old))).body("changed", hasSize(0));
     Http.await("both wait", () -> watchers.count() == 2 || byItem.isDone() || byState.isDone());
     assertFalse(byState.isDone());
     store.catchUp();
@@ -164,7 +164,7 @@ class PollResourceTest extends WaitingRequests {
 
   @Test
   void returns503ForUnreachedRevision() {
-    poll(body(known("n", "x", Long.MAX_VALUE)))
+    poll(body(polledItem("n", "x", Long.MAX_VALUE)))
         .statusCode(503)
         .body("code", equalTo("revision-not-reached"));
   }
@@ -199,17 +199,17 @@ class PollResourceTest extends WaitingRequests {
   void enforcesLimits() {
     List<String> items = new ArrayList<>();
     for (int i = 0; i <= 3_000; i++) {
-      items.add(known("n", "x-" + i, 0));
+      items.add(polledItem("n", "x-" + i, 0));
     }
     poll(body(items.toArray(new String[0])))
         .statusCode(400)
         .body("code", equalTo("limit-exceeded"))
         .body("limit", equalTo("poll.items"))
         .body("max", equalTo(3_000));
-    poll(body(known("n", "x".repeat(1 << 20), 0)))
+    poll(body(polledItem("n", "x".repeat(1 << 20), 0)))
         .statusCode(413)
         .body("code", equalTo("body-too-large"));
-    poll(body(known("n", "x".repeat(4_100), 0)))
+    poll(body(polledItem("n", "x".repeat(4_100), 0)))
         .statusCode(400)
         .body("detail", containsString("4096"));
     given().contentType("text/plain").body("{}").post(POLL).then().statusCode(415);

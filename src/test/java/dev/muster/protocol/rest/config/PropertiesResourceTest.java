@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PropertiesResourceTest {
   private static void publish(String namespace, String item, String content) {
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/octet-stream")
         .body(content.getBytes(StandardCharsets.UTF_8))
-        .put(Http.item(namespace, item))
+        .put(Http.itemPath(namespace, item))
         .then()
         .statusCode(201);
   }
@@ -29,7 +29,7 @@ class PropertiesResourceTest {
 
   private static ValidatableResponse put(String namespace, String item, String key, String value) {
     return given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("text/plain")
         .body(value.getBytes(StandardCharsets.UTF_8))
         .put(property(namespace, item, key))
@@ -48,13 +48,13 @@ class PropertiesResourceTest {
       })
   void aPropertyIsReadFromEveryFormat(
       String item, String content, String kind, String value, int line) {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, item, content.replace("\\n", "\n"));
     given()
         .get(property(namespace, item, "db.url"))
         .then()
         .statusCode(200)
-        .header("ETag", given().get(Http.item(namespace, item)).header("ETag"))
+        .header("ETag", given().get(Http.itemPath(namespace, item)).header("ETag"))
         .body("key", equalTo("db.url"))
         .body("value", equalTo(value))
         .body("kind", equalTo(kind))
@@ -68,7 +68,7 @@ class PropertiesResourceTest {
 
   @Test
   void setsPropertyInPlace() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "app.properties", "# one\na=1\n\n# two\nb = 2\n");
     put(namespace, "app.properties", "b", "größer")
         .statusCode(200)
@@ -84,23 +84,23 @@ class PropertiesResourceTest {
     put(namespace, "app.yaml", "a", "2").statusCode(200);
     put(namespace, "app.yaml", "c.d", "new").statusCode(200);
     given()
-        .get(Http.item(namespace, "app.yaml"))
+        .get(Http.itemPath(namespace, "app.yaml"))
         .then()
         .body(equalTo("# one\na: 2 # first\nb: two\nc:\n  d: new\n"));
   }
 
   @Test
   void removesPropertyInPlace() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "app.yaml", "# one\na: 1 # first\nb: two\n");
-    String etag = given().get(Http.item(namespace, "app.yaml")).header("ETag");
+    String etag = given().get(Http.itemPath(namespace, "app.yaml")).header("ETag");
     given()
         .delete(property(namespace, "app.yaml", "a") + "&author=ann&message=no+more")
         .then()
         .statusCode(200)
         .body("result", equalTo("replaced"))
         .body("release", equalTo(2));
-    given().get(Http.item(namespace, "app.yaml")).then().body(equalTo("# one\nb: two\n"));
+    given().get(Http.itemPath(namespace, "app.yaml")).then().body(equalTo("# one\nb: two\n"));
     given()
         .delete(property(namespace, "app.yaml", "a"))
         .then()
@@ -125,7 +125,7 @@ class PropertiesResourceTest {
 
   @Test
   void rejectsInvalidReadsAndEdits() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "app.yaml", "a:\n  b: 1\n");
     publish(namespace, "app.toml", "a = 1\n");
     publish(namespace, "x.txt", "a=1\n");
@@ -139,7 +139,7 @@ class PropertiesResourceTest {
     put(namespace, "none", "a", "1").statusCode(404).body("code", equalTo("unknown-item"));
     put(namespace, "app.yaml", "", "1").statusCode(400).body("parameter", equalTo("key"));
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("text/plain")
         .body(new byte[] {(byte) 0xC3, '('})
         .put(property(namespace, "app.yaml", "a.b"))
@@ -152,7 +152,7 @@ class PropertiesResourceTest {
         .then()
         .statusCode(415);
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .header("If-Match", "\"1\"")
         .contentType("text/plain")
         .body("2")

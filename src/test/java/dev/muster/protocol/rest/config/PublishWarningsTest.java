@@ -7,7 +7,7 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.config.effective.EffectiveRequests;
+import dev.muster.protocol.rest.config.effective.EffectiveConfigTestBase;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
-class PublishWarningsTest extends EffectiveRequests {
+class PublishWarningsTest extends EffectiveConfigTestBase {
   private ValidatableResponse send(String method, String target, String body) {
     return given()
         .contentType(method.equals("POST") ? "application/json" : "text/plain; charset=utf-8")
@@ -58,7 +58,7 @@ class PublishWarningsTest extends EffectiveRequests {
   }
 
   @Test
-  void itemsThatNoFailingConfigurationUsesDoNotWarn() {
+  void doesNotWarnAboutUnrelatedBrokenConfiguration() {
     put("cart.yml", "a: ${a}");
     send("PUT", "configs/billing.yml", "b: ${c:1}").statusCode(201).body("warnings", nullValue());
     send("PUT", "configs/flow-rules.json", "[1]").statusCode(201).body("warnings", nullValue());
@@ -82,15 +82,15 @@ class PublishWarningsTest extends EffectiveRequests {
   }
 
   @Test
-  void aTransferPointsOutProfileFilesInTheWrongFolder() {
-    String source = Http.namespace();
+  void transferWarnsAboutProfileFilesInWrongFolder() {
+    String source = Http.createNamespace();
     Http.put(source, "gateway/shop-gateway-prod.yml", "k: 1");
     assertWarns(send("POST", "copy?from=" + source, ""), "root=FOLDER");
   }
 
   @Test
   void aTransferIsCheckedAsAWhole() {
-    String source = Http.namespace();
+    String source = Http.createNamespace();
     Http.put(source, "billing.yml", "muster.include: shared/db.yml");
     Http.put(source, "cart.yml", "muster.include: shared/mq.yml");
     Http.put(source, "shared/db.yml", "host: db1");

@@ -32,7 +32,7 @@ class SchemaResourceTest {
 
   private static ValidatableResponse putSchema(String namespace, String target, String json) {
     return given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/octet-stream")
         .body(json.getBytes(StandardCharsets.UTF_8))
         .put(schemas(namespace) + "/" + target)
@@ -46,17 +46,17 @@ class SchemaResourceTest {
   private static ValidatableResponse publish(
       String namespace, String item, String type, String content) {
     return given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType(type)
         .body(content.getBytes(StandardCharsets.UTF_8))
-        .put(Http.item(namespace, item))
+        .put(Http.itemPath(namespace, item))
         .then();
   }
 
   /** Clients parse a plain-text item by its extension, so it is validated in that format. */
   @Test
   void plainTextTypeDoesNotBypassValidation() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     putSchema(namespace, "app?scope=prefix", "{\"properties\":{\"a\":{\"type\":\"integer\"}}}")
         .statusCode(201);
     for (String type : new String[] {"text/plain", "text/x-yaml; charset=utf-8"}) {
@@ -68,13 +68,13 @@ class SchemaResourceTest {
           .body("code", equalTo("invalid-content"));
     }
     publish(namespace, "app/application.yaml", "text/plain", "a: 1").statusCode(201);
-    given().get(Http.item(namespace, "app/application.yaml")).then().contentType("text/plain");
+    given().get(Http.itemPath(namespace, "app/application.yaml")).then().contentType("text/plain");
     publish(namespace, "app/template.txt", "text/plain", "a: {{a}}\na: 2").statusCode(201);
   }
 
   @Test
   void storesSchemaVerbatim() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String etag =
         putSchema(namespace, "a/b?scope=prefix", PORT)
             .statusCode(201)
@@ -133,7 +133,7 @@ class SchemaResourceTest {
         "app.conf | a=1\\nport=70000\\n | 2",
       })
   void rejectsViolatingContent(String item, String content, int line) {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     putSchema(namespace, "a?scope=prefix", PORT).statusCode(201);
     putSchema(namespace, item, PORT).statusCode(201);
     String text = content.replace("\\n", "\n");
@@ -145,7 +145,7 @@ class SchemaResourceTest {
           .body("problems[0].schema", equalTo(name.equals(item) ? item : "a"))
           .body("problems[0].pointer", equalTo("/port"))
           .body("problems[0].line", equalTo(line));
-      given().get(Http.item(namespace, name)).then().statusCode(404);
+      given().get(Http.itemPath(namespace, name)).then().statusCode(404);
     }
     publish(namespace, "a", text).statusCode(201); // A prefix does not cover the item of that name.
     publish(namespace, "ab/" + item, text).statusCode(201);
@@ -154,7 +154,7 @@ class SchemaResourceTest {
 
   @Test
   void appliesAllCoveringSchemas() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     putSchema(namespace, "a?scope=prefix", "{\"required\":[\"x\"]}");
     putSchema(namespace, "a/b?scope=prefix", "{\"required\":[\"y\"]}");
     putSchema(namespace, "a/b/c.json", "{\"required\":[\"z\"]}");
@@ -167,20 +167,20 @@ class SchemaResourceTest {
 
   @Test
   void everyWayToPublishIsChecked() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "app.yaml", "port: 70000\n").statusCode(201);
     publish(namespace, "app.yaml", "port: 80\n").statusCode(200);
     putSchema(namespace, "app.yaml", PORT).statusCode(201);
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType(ConfigItemResource.MERGE_PATCH)
         .body("{\"port\":\"x\"}".getBytes(StandardCharsets.UTF_8))
-        .patch(Http.item(namespace, "app.yaml"))
+        .patch(Http.itemPath(namespace, "app.yaml"))
         .then()
         .statusCode(422)
         .body("code", equalTo("schema-violation"));
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("text/plain")
         .body("70000")
         .put(Http.API + "/namespaces/" + namespace + "/properties/app.yaml?key=port")
@@ -192,12 +192,12 @@ class SchemaResourceTest {
         .then()
         .statusCode(422)
         .body("code", equalTo("schema-violation"));
-    given().get(Http.item(namespace, "app.yaml")).then().body(equalTo("port: 80\n"));
+    given().get(Http.itemPath(namespace, "app.yaml")).then().body(equalTo("port: 80\n"));
   }
 
   @Test
   void onlyPrefixSchemasSkipUnstructuredContent() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     putSchema(namespace, "a?scope=prefix", PORT);
     publish(namespace, "a/x.xml", "<a/>").statusCode(201);
     publish(namespace, "a/x.bin", "x").statusCode(201);
@@ -210,7 +210,7 @@ class SchemaResourceTest {
 
   @Test
   void existingItemsMustSatisfyNewSchemaUnlessAllowed() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "a/good.yaml", "port: 80\n");
     publish(namespace, "a/b/bad.yaml", "x: 1\nport: 70000\n");
     publish(namespace, "a/x.xml", "<a/>");
@@ -221,7 +221,7 @@ class SchemaResourceTest {
         .body("problems[0].line", equalTo(2));
     given().get(schemas(namespace)).then().body("schemas", hasSize(0));
     putSchema(namespace, "a?scope=prefix&existing=allow", PORT).statusCode(201);
-    given().get(Http.item(namespace, "a/b/bad.yaml")).then().statusCode(200);
+    given().get(Http.itemPath(namespace, "a/b/bad.yaml")).then().statusCode(200);
     publish(namespace, "a/b/bad.yaml", "x: 2\nport: 70000\n").statusCode(422);
     publish(namespace, "a/b/bad.yaml", "x: 1\nport: 70000\n").body("result", equalTo("unchanged"));
     publish(namespace, "a/b/bad.yaml", "x: 2\nport: 80\n").statusCode(200);
@@ -229,7 +229,7 @@ class SchemaResourceTest {
 
   @Test
   void rejectsInvalidSchemas() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     putSchema(namespace, "x", "{\"type\":").statusCode(422).body("code", equalTo("invalid-schema"));
     putSchema(namespace, "x", "{\"type\":17}")
         .statusCode(422)
@@ -241,7 +241,7 @@ class SchemaResourceTest {
         .statusCode(413);
     putSchema("none-such", "x", "true").statusCode(404).body("code", equalTo("unknown-namespace"));
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("text/html")
         .body("true")
         .put(schemas(namespace) + "/x")
@@ -252,7 +252,7 @@ class SchemaResourceTest {
 
   @Test
   void deletesSchemasWithNamespace() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     putSchema(namespace, "x.json", "false").statusCode(201);
     given().delete(Http.API + "/namespaces/" + namespace).then().statusCode(200);
     given().put(Http.API + "/namespaces/" + namespace).then().statusCode(201);
@@ -266,7 +266,7 @@ class SchemaResourceTest {
    */
   @Test
   void racingSchemaAndViolatingItemNeverBothSucceed() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     for (int i = 0; i < 60; i++) {
       String folder = "f" + i;
       CompletableFuture<Integer> put =

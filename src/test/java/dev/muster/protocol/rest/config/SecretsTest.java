@@ -76,7 +76,7 @@ class SecretsTest {
   }
 
   private static RequestSpecification as(String token) {
-    return given().config(Http.AS_IS).header("Authorization", "Bearer " + token);
+    return given().config(Http.EXACT_CONTENT_TYPE).header("Authorization", "Bearer " + token);
   }
 
   private String token(String name, String verbs) {
@@ -292,7 +292,7 @@ class SecretsTest {
   }
 
   private CompletableFuture<HttpResponse<String>> longPoll(String token, String etag) {
-    return Http.getLater(
+    return Http.getAsync(
         item, "Authorization", "Bearer " + token, "If-None-Match", etag, "Prefer", "wait=30");
   }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Creates a namespace, and builds the paths of its locks, elections and semaphores. */
 public final class CoordinationRequests {
-  public final String namespace = Http.namespace();
+  public final String namespace = Http.createNamespace();
   public final String base = Http.API + "/namespaces/" + namespace;
 
   /** A session that sends requests with its secret. */
@@ -38,7 +38,7 @@ public final class CoordinationRequests {
     /** Sends a request with {@code Prefer: wait} asynchronously. */
     CompletableFuture<HttpResponse<String>> sendAsync(
         String method, String path, String json, int waitSeconds) {
-      return Http.later(
+      return Http.sendAsync(
           method,
           path,
           json,

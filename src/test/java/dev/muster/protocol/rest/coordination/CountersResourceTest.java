@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
@@ -21,13 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
-class CountersResourceTest extends WaitingRequests {
+class CountersResourceTest extends LongPollTestBase {
   private String counters;
   private String orders;
 
   @BeforeEach
   void createNamespace() {
-    counters = Http.API + "/namespaces/" + Http.namespace() + "/counters";
+    counters = Http.API + "/namespaces/" + Http.createNamespace() + "/counters";
     orders = counters + "/orders";
   }
 
@@ -101,8 +101,8 @@ class CountersResourceTest extends WaitingRequests {
   @Test
   void longPollReturnsNextValue() throws Exception {
     CompletableFuture<HttpResponse<String>> poll =
-        Http.getLater(orders, "If-None-Match", "\"0\"", "Prefer", "wait=30");
-    awaitParked(1);
+        Http.getAsync(orders, "If-None-Match", "\"0\"", "Prefer", "wait=30");
+    awaitWaitingCalls(1);
     json("{\"add\":4}").post(counters + "/another").then().statusCode(200);
     json("{\"add\":3}").post(orders).then().statusCode(200);
     assertTrue(poll.get().body().contains("\"value\":3"), poll.get().body());

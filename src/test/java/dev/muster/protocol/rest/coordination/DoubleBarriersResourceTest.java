@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import dev.muster.protocol.rest.coordination.CoordinationRequests.Client;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
@@ -24,18 +24,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-class DoubleBarriersResourceTest extends WaitingRequests {
+class DoubleBarriersResourceTest extends LongPollTestBase {
   private String barriers;
-  private String start;
+  private String barrierPath;
 
   @BeforeEach
   void createNamespace() {
-    barriers = Http.API + "/namespaces/" + Http.namespace() + "/double-barriers";
-    start = barriers + "/start";
+    barriers = Http.API + "/namespaces/" + Http.createNamespace() + "/double-barriers";
+    barrierPath = barriers + "/start";
   }
 
   private String member(Client session) {
-    return start + "/members/" + session.id();
+    return barrierPath + "/members/" + session.id();
   }
 
   private Response enter(Client session, int members) {
@@ -51,16 +51,16 @@ class DoubleBarriersResourceTest extends WaitingRequests {
   }
 
   @Test
-  void beginsTogetherAndEndsTogether() throws Exception {
+  void membersEnterAndLeaveTogether() throws Exception {
     List<Client> sessions = new ArrayList<>();
     List<CompletableFuture<HttpResponse<String>>> entering = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       sessions.add(Client.open());
       entering.add(enterAsync(sessions.get(i), 5));
     }
-    awaitParked(4);
+    awaitWaitingCalls(4);
     given()
-        .get(start)
+        .get(barrierPath)
         .then()
         .statusCode(200)
         .body("open", equalTo(false))
@@ -86,14 +86,14 @@ class DoubleBarriersResourceTest extends WaitingRequests {
     for (int i = 0; i < 4; i++) {
       leaving.add(leaveAsync(sessions.get(i)));
     }
-    awaitParked(4);
+    awaitWaitingCalls(4);
     assertTrue(leaving.stream().noneMatch(CompletableFuture::isDone));
     sessions.get(4).end(); // Ending the session counts as leaving.
     for (CompletableFuture<HttpResponse<String>> each : leaving) {
       assertEquals(200, each.get().statusCode(), each.get().body());
       assertTrue(each.get().body().contains("\"remaining\":0"), each.get().body());
     }
-    given().get(start).then().body("open", equalTo(false)).body("members", empty());
+    given().get(barrierPath).then().body("open", equalTo(false)).body("members", empty());
   }
 
   @Test
@@ -131,7 +131,7 @@ class DoubleBarriersResourceTest extends WaitingRequests {
     enter(one, 1).then().statusCode(200);
     Client two = Client.open();
     CompletableFuture<HttpResponse<String>> late = enterAsync(two, 1);
-    awaitParked(1);
+    awaitWaitingCalls(1);
     assertFalse(late.isDone());
     one.end();
     assertEquals(200, late.get().statusCode(), late.get().body());
@@ -142,7 +142,7 @@ class DoubleBarriersResourceTest extends WaitingRequests {
   void failsWaitWhenSessionEnds() throws Exception {
     Client one = Client.open();
     CompletableFuture<HttpResponse<String>> waiting = enterAsync(one, 2);
-    awaitParked(1);
+    awaitWaitingCalls(1);
     one.end();
     assertEquals(404, waiting.get().statusCode());
     assertTrue(waiting.get().body().contains("\"unknown-session\""), waiting.get().body());
@@ -152,7 +152,7 @@ class DoubleBarriersResourceTest extends WaitingRequests {
   void failsWaitWhenMemberLeaves() throws Exception {
     Client one = Client.open();
     CompletableFuture<HttpResponse<String>> waiting = enterAsync(one, 2);
-    awaitParked(1);
+    awaitWaitingCalls(1);
     one.request().delete(member(one)).then().statusCode(200).body("remaining", equalTo(0));
     assertEquals(409, waiting.get().statusCode());
     assertTrue(waiting.get().body().contains("\"not-held\""), waiting.get().body());
@@ -163,7 +163,7 @@ class DoubleBarriersResourceTest extends WaitingRequests {
     Client one = Client.open();
     HttpResponse<String> response = one.sendAsync("PUT", member(one), "{\"members\":2}", 1).get();
     assertEquals(202, response.statusCode(), response.body());
-    given().get(start).then().body("members.session", contains(one.id()));
+    given().get(barrierPath).then().body("members.session", contains(one.id()));
   }
 
   @Test
@@ -178,7 +178,7 @@ class DoubleBarriersResourceTest extends WaitingRequests {
     problem(two.request("{\"members\":\"2\"}").put(member(two)), 400, "invalid-field");
     problem(one.request("{\"members\":2}").put(member(two)), 403, "invalid-secret");
     problem(one.request().delete(member(two)), 403, "invalid-secret");
-    problem(one.request().delete(start + "/members/1"), 404, "unknown-session");
+    problem(one.request().delete(barrierPath + "/members/1"), 404, "unknown-session");
     problem(
         two.request("{\"members\":2}").header("Prefer", "wait=61").put(member(two)),
         400,

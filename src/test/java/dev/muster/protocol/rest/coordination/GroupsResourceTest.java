@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import dev.muster.protocol.rest.coordination.CoordinationRequests.Client;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
@@ -23,13 +23,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
-class GroupsResourceTest extends WaitingRequests {
+class GroupsResourceTest extends LongPollTestBase {
   private String groups;
   private String workers;
 
   @BeforeEach
   void createNamespace() {
-    groups = Http.API + "/namespaces/" + Http.namespace() + "/groups";
+    groups = Http.API + "/namespaces/" + Http.createNamespace() + "/groups";
     workers = groups + "/workers";
   }
 
@@ -98,13 +98,13 @@ class GroupsResourceTest extends WaitingRequests {
   void longPollReturnsOnMembershipChange() throws Exception {
     Client one = Client.open();
     CompletableFuture<HttpResponse<String>> poll =
-        Http.getLater(workers, "If-None-Match", "\"0\"", "Prefer", "wait=30");
-    awaitParked(1);
+        Http.getAsync(workers, "If-None-Match", "\"0\"", "Prefer", "wait=30");
+    awaitWaitingCalls(1);
     join(one, "w1", "1").then().statusCode(201);
     assertTrue(poll.get().body().contains("\"w1\""), poll.get().body());
     String tag = poll.get().headers().firstValue("ETag").orElseThrow();
-    poll = Http.getLater(workers, "If-None-Match", tag, "Prefer", "wait=30");
-    awaitParked(1);
+    poll = Http.getAsync(workers, "If-None-Match", tag, "Prefer", "wait=30");
+    awaitWaitingCalls(1);
     one.end();
     assertEquals(200, poll.get().statusCode());
     assertTrue(poll.get().body().contains("\"members\":[]"), poll.get().body());

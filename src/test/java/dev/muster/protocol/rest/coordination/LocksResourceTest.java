@@ -368,7 +368,7 @@ class LocksResourceTest {
     requests.acquire("orders", one);
     String etag = given().get(requests.lock("orders")).header("ETag");
     CompletableFuture<HttpResponse<String>> poll =
-        Http.getLater(requests.lock("orders"), "If-None-Match", etag, "Prefer", "wait=50");
+        Http.getAsync(requests.lock("orders"), "If-None-Match", etag, "Prefer", "wait=50");
     one.request().delete(requests.claim("orders", one)).then().statusCode(200);
     assertEquals(200, poll.get().statusCode());
     assertFalse(JsonPath.from(poll.get().body()).getBoolean("held"));
@@ -487,7 +487,7 @@ class LocksResourceTest {
 
   private CompletableFuture<HttpResponse<String>> claimAsync(
       String lock, Client client, int seconds, String query) {
-    return Http.putLater(
+    return Http.putAsync(
         requests.claim(lock, client) + query,
         "Prefer",
         "wait=" + seconds,

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import dev.muster.protocol.rest.coordination.CoordinationRequests.Client;
 import dev.muster.protocol.rest.session.SessionSecrets;
 import io.quarkus.test.junit.QuarkusTest;
@@ -29,20 +29,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-class QueuesResourceTest extends WaitingRequests {
+class QueuesResourceTest extends LongPollTestBase {
   private String queues;
   private String mails;
 
   @BeforeEach
   void createNamespace() {
-    queues = Http.API + "/namespaces/" + Http.namespace() + "/queues";
+    queues = Http.API + "/namespaces/" + Http.createNamespace() + "/queues";
     mails = queues + "/mails";
   }
 
   private long add(String content) {
     Response added =
         given()
-            .config(Http.AS_IS)
+            .config(Http.EXACT_CONTENT_TYPE)
             .contentType("text/plain")
             .body(content.getBytes(StandardCharsets.UTF_8))
             .post(mails + "/items");
@@ -114,7 +114,7 @@ class QueuesResourceTest extends WaitingRequests {
   @Test
   void returnsBinaryContentAsBase64() {
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("image/png")
         .body(new byte[] {(byte) 0xFF, 0})
         .post(mails + "/items")
@@ -133,7 +133,7 @@ class QueuesResourceTest extends WaitingRequests {
   void waitsForAnItem() throws Exception {
     Client one = Client.open();
     CompletableFuture<HttpResponse<String>> waiting = takeAsync(one, 30);
-    awaitParked(1);
+    awaitWaitingCalls(1);
     add("a");
     assertEquals(200, waiting.get().statusCode(), waiting.get().body());
     assertEquals("a", JsonPath.from(waiting.get().body()).getString("item.content"));
@@ -146,7 +146,7 @@ class QueuesResourceTest extends WaitingRequests {
     for (int i = 0; i < 40; i++) {
       waiting.add(takeAsync(Client.open(), 50));
     }
-    awaitParked(40);
+    awaitWaitingCalls(40);
     TreeSet<Long> added = new TreeSet<>();
     for (int i = 0; i < 40; i++) {
       added.add(add("item " + i));
@@ -169,7 +169,7 @@ class QueuesResourceTest extends WaitingRequests {
     expired.request().put(consumer(expired)).then().statusCode(200);
     Client one = Client.open();
     CompletableFuture<HttpResponse<String>> waiting = takeAsync(one, 30);
-    awaitParked(1);
+    awaitWaitingCalls(1);
     expired.end();
     assertEquals(200, waiting.get().statusCode(), waiting.get().body());
     problem(expired.request().put(consumer(expired)), 404, "unknown-session");
@@ -179,7 +179,7 @@ class QueuesResourceTest extends WaitingRequests {
   void failsWaitWhenSessionEnds() throws Exception {
     Client one = Client.open();
     CompletableFuture<HttpResponse<String>> waiting = takeAsync(one, 60);
-    awaitParked(1);
+    awaitWaitingCalls(1);
 
     one.end();
 
@@ -197,7 +197,7 @@ class QueuesResourceTest extends WaitingRequests {
 
     Client two = Client.open();
     CompletableFuture<HttpResponse<String>> waiting = takeAsync(two, 30);
-    awaitParked(1);
+    awaitWaitingCalls(1);
     two.end();
     add("for nobody");
     assertEquals(404, waiting.get().statusCode());
@@ -218,9 +218,9 @@ class QueuesResourceTest extends WaitingRequests {
               + ": "
               + one.secret()
               + "\r\n\r\n");
-      awaitParked(1);
+      awaitWaitingCalls(1);
     }
-    awaitParked(0);
+    awaitWaitingCalls(0);
     add("a");
     given().get(mails).then().body("length", equalTo(1)).body("held", equalTo(0));
   }

@@ -31,7 +31,7 @@ class RecipeLimitsPageTest {
         List.of(
             row("Name", number(CoordinationLimits.NAME_LENGTH_MAX) + " characters"),
             row("Holders, waiters (each)", number(CoordinationLimits.CONTENDERS_MAX)),
-            row("Locks acquired together", number(CoordinationLimits.LOCKS_TOGETHER_MAX)),
+            row("Locks acquired together", number(CoordinationLimits.LOCKS_PER_CLAIM_MAX)),
             row("Fences per write", number(CoordinationLimits.FENCES_PER_WRITE_MAX)),
             row("Permits per semaphore", number(CoordinationLimits.PERMITS_MAX)),
             row("Lock delay", number(CoordinationLimits.LOCK_DELAY_MILLIS_MAX / 1_000) + " s"),

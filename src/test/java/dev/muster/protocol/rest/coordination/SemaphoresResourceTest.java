@@ -25,7 +25,7 @@ class SemaphoresResourceTest {
     two = Client.open();
   }
 
-  private void define(long permits) {
+  private void setPermits(long permits) {
     given()
         .contentType("application/json")
         .body("{\"permits\":" + permits + "}")
@@ -39,7 +39,7 @@ class SemaphoresResourceTest {
   void grantsUpToConfiguredPermits() {
     problem(given().get(requests.semaphore("pool")), 404, "unknown-semaphore");
     problem(one.request().put(requests.permits("pool", one)), 404, "unknown-semaphore");
-    define(3);
+    setPermits(3);
     one.request("{\"permits\":2}").put(requests.permits("pool", one)).then().statusCode(200);
     problem(two.request("{\"permits\":2}").put(requests.permits("pool", two)), 409, "not-acquired");
     problem(
@@ -73,7 +73,7 @@ class SemaphoresResourceTest {
   @ParameterizedTest
   @ValueSource(strings = {"0", "-1", "-9223372036854775808"})
   void rejectsClaimForFewerThanOnePermit(String permits) {
-    define(3);
+    setPermits(3);
     problem(
         one.request("{\"permits\":" + permits + "}").put(requests.permits("pool", one)),
         400,

@@ -10,7 +10,7 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Other tests register services too, so each test searches for its own names. */
 @QuarkusTest
-class AllServicesResourceTest extends WaitingRequests {
+class AllServicesResourceTest extends LongPollTestBase {
   private static final String ALL = Http.API + "/services";
 
   private static String instance(String namespace, String service, String id) {
@@ -54,8 +54,8 @@ class AllServicesResourceTest extends WaitingRequests {
 
   @Test
   void listsServicesOfAllNamespaces() {
-    String one = Http.namespace();
-    String two = Http.namespace();
+    String one = Http.createNamespace();
+    String two = Http.createNamespace();
     register(one, "every-b", "1");
     register(one, "every-a", "1");
     register(two, "every-a", "1");
@@ -99,7 +99,7 @@ class AllServicesResourceTest extends WaitingRequests {
 
   @Test
   void listsOwnerAndDescription() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String services = Http.API + "/namespaces/" + namespace + "/services";
     register(namespace, "told-not", "1");
     register(namespace, "told", "1");
@@ -129,7 +129,7 @@ class AllServicesResourceTest extends WaitingRequests {
 
   @Test
   void countsDrainedInstances() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     for (String id : List.of("1", "2", "3")) {
       register(namespace, "out-on-purpose", id);
     }
@@ -162,7 +162,7 @@ class AllServicesResourceTest extends WaitingRequests {
 
   @Test
   void filtersFailingServices() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String services = Http.API + "/namespaces/" + namespace + "/services";
     for (String service : List.of("ill-drained", "ill-guarded", "ill-kept", "ill-not")) {
       register(namespace, service, "1");
@@ -205,7 +205,8 @@ class AllServicesResourceTest extends WaitingRequests {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5, 6})
   void paginatesDuringConcurrentRegistrations(int limit) {
-    List<String> namespaces = Stream.of(Http.namespace(), Http.namespace()).sorted().toList();
+    List<String> namespaces =
+        Stream.of(Http.createNamespace(), Http.createNamespace()).sorted().toList();
     String prefix = "paged-" + limit + "-";
     List<String> expected = new ArrayList<>();
     for (String namespace : namespaces) {
@@ -231,14 +232,14 @@ class AllServicesResourceTest extends WaitingRequests {
 
   @Test
   void registrationWakesLongPoll() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     register(namespace, "polled", "1");
     String path = ALL + "?search=polled";
     String etag = given().get(path).header("ETag");
     given().header("If-None-Match", etag).get(path).then().statusCode(304);
     CompletableFuture<HttpResponse<String>> poll =
-        Http.getLater(path, "If-None-Match", etag, "Prefer", "wait=30");
-    awaitParked(1);
+        Http.getAsync(path, "If-None-Match", etag, "Prefer", "wait=30");
+    awaitWaitingCalls(1);
     register(namespace, "polled", "2");
     assertEquals(2, JsonPath.from(poll.get().body()).getInt("services[0].instances"));
   }
@@ -253,7 +254,7 @@ class AllServicesResourceTest extends WaitingRequests {
   })
   void rejectsInvalidParameters(String query, String code) {
     problem(given().get(ALL + "?" + query), 400, code);
-    String namespace = Http.API + "/namespaces/" + Http.namespace();
+    String namespace = Http.API + "/namespaces/" + Http.createNamespace();
     problem(given().get(namespace + "/services?" + query), 400, code);
   }
 }

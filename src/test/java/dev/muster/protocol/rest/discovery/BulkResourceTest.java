@@ -39,7 +39,7 @@ class BulkResourceTest {
     return given().contentType("application/json").body(body).post(namespace + "/instances").then();
   }
 
-  private static String register(String service, String id) {
+  private static String registerEntry(String service, String id) {
     return "{\"service\":\""
         + service
         + "\",\"id\":\""
@@ -47,12 +47,12 @@ class BulkResourceTest {
         + "\",\"instance\":{\"address\":\"10.0.0.1\",\"port\":80}}";
   }
 
-  private static String many(String action, int count) {
+  private static String bulkBody(String action, int count) {
     return IntStream.range(0, count)
         .mapToObj(
             i ->
                 action.equals("register")
-                    ? register("s" + i % 7, "i-" + i)
+                    ? registerEntry("s" + i % 7, "i-" + i)
                     : "{\"service\":\"s" + i % 7 + "\",\"id\":\"i-" + i + "\"}")
         .collect(Collectors.joining(",", "{\"" + action + "\":[", "]}"));
   }
@@ -61,7 +61,7 @@ class BulkResourceTest {
   @Test
   void acceptsHundredsOfLargeRegistrations() {
     String metadata = ",\"metadata\":{\"about\":\"" + "a".repeat(1_000) + "\"}}}";
-    String body = many("register", 500).replace("80}}", "80" + metadata);
+    String body = bulkBody("register", 500).replace("80}}", "80" + metadata);
     assertTrue(body.length() > 500_000, () -> "only " + body.length());
     bulk(body).statusCode(200).body("failed", equalTo(0));
     bulk(" ".repeat(1 << 20) + body).statusCode(413);
@@ -69,21 +69,21 @@ class BulkResourceTest {
 
   @Test
   void registersRenewsAndDeregistersHundreds() {
-    bulk(many("register", 500))
+    bulk(bulkBody("register", 500))
         .statusCode(200)
         .body("failed", equalTo(0))
         .body("results", hasSize(500))
         .body("results.status", everyItem(equalTo(201)))
         .body("results.session", everyItem(matchesPattern("[0-9a-f]+")));
     given().get(namespace + "/services").then().body("services.instances.sum()", equalTo(500));
-    bulk(many("register", 500)).body("results.status", everyItem(equalTo(200)));
+    bulk(bulkBody("register", 500)).body("results.status", everyItem(equalTo(200)));
     List<String> sessions =
-        bulk(many("renew", 500)).body("failed", equalTo(0)).extract().path("results.session");
+        bulk(bulkBody("renew", 500)).body("failed", equalTo(0)).extract().path("results.session");
     sessions.forEach(
         session -> assertTrue(heartbeats.renewed().contains(SessionId.parse(session).getAsLong())));
-    bulk(many("deregister", 500)).body("results.status", everyItem(equalTo(200)));
+    bulk(bulkBody("deregister", 500)).body("results.status", everyItem(equalTo(200)));
     given().get(namespace + "/services").then().body("services.instances.sum()", equalTo(0));
-    bulk(many("renew", 500))
+    bulk(bulkBody("renew", 500))
         .statusCode(200)
         .body("failed", equalTo(500))
         .body("results.status", everyItem(equalTo(404)))
@@ -93,9 +93,9 @@ class BulkResourceTest {
   @Test
   void entriesFailIndependently() {
     bulk("{\"register\":["
-            + register("cart", "good")
+            + registerEntry("cart", "good")
             + ","
-            + register("cart", ".bad")
+            + registerEntry("cart", ".bad")
             + ",{\"service\":\"cart\",\"id\":\"a\",\"instance\":{\"address\":\"x\"}}"
             + ",{\"service\":\"cart\",\"id\":\"a\"},null,{\"id\":\"a\"}"
             + ",{\"service\":\"cart\",\"id\":\"a\",\"instance\":{\"address\":\"x\",\"port\":0}}"
@@ -117,7 +117,7 @@ class BulkResourceTest {
   /** A malformed entry gets the same error as a single request, and the other entries succeed. */
   @Test
   void malformedEntryFailsAlone() {
-    bulk("{\"register\":[" + register("cart", "good") + "]}").body("failed", equalTo(0));
+    bulk("{\"register\":[" + registerEntry("cart", "good") + "]}").body("failed", equalTo(0));
     String instance = namespace + "/services/cart/instances/a";
     List<String> malformed =
         List.of(
@@ -182,7 +182,7 @@ class BulkResourceTest {
 
   @Test
   void renewalCanReportHealth() {
-    bulk("{\"register\":[" + register("cart", "a") + "," + register("cart", "b") + "]}")
+    bulk("{\"register\":[" + registerEntry("cart", "a") + "," + registerEntry("cart", "b") + "]}")
         .body("failed", equalTo(0));
     bulk("{\"renew\":[{\"service\":\"cart\",\"id\":\"a\",\"status\":\"fail\",\"output\":\"db is gone\"},"
             + "{\"service\":\"cart\",\"id\":\"b\",\"status\":\"ill\"},"
@@ -207,7 +207,7 @@ class BulkResourceTest {
 
   @Test
   void rejectsOversizedOrEmptyRequest() {
-    bulk(many("register", 501))
+    bulk(bulkBody("register", 501))
         .statusCode(400)
         .body("limit", equalTo("bulk.instances"))
         .body("max", equalTo(500));
@@ -225,9 +225,9 @@ class BulkResourceTest {
         .statusCode(200);
     given().get(namespace).then().body("instancesMax", equalTo(3));
     for (int i = 0; i < 3; i++) {
-      bulk("{\"register\":[" + register("s" + i, "i") + "]}").body("failed", equalTo(0));
+      bulk("{\"register\":[" + registerEntry("s" + i, "i") + "]}").body("failed", equalTo(0));
     }
-    bulk("{\"register\":[" + register("other", "i") + "," + register("s0", "i") + "]}")
+    bulk("{\"register\":[" + registerEntry("other", "i") + "," + registerEntry("s0", "i") + "]}")
         .body("results[0].status", equalTo(429))
         .body("results[0].problem.code", equalTo("too-many-instances"))
         .body("results[0].problem.detail", containsString("3 instances"))
@@ -235,14 +235,14 @@ class BulkResourceTest {
         .body("results[0].problem.max", equalTo(3))
         .body("results[1].status", equalTo(200));
     bulk("{\"deregister\":[{\"service\":\"s1\",\"id\":\"i\"}]}").body("failed", equalTo(0));
-    bulk("{\"register\":[" + register("other", "i") + "]}").body("failed", equalTo(0));
+    bulk("{\"register\":[" + registerEntry("other", "i") + "]}").body("failed", equalTo(0));
     given()
         .contentType("application/json")
         .body("{\"instancesMax\":1}")
         .put(namespace)
         .then()
         .statusCode(200);
-    bulk("{\"register\":[" + register("another", "i") + "]}")
+    bulk("{\"register\":[" + registerEntry("another", "i") + "]}")
         .body("results[0].problem.actual", equalTo(3))
         .body("results[0].problem.max", equalTo(1))
         .body("results[0].problem.detail", containsString("has 3 instances and its quota is 1:"));

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import dev.muster.store.replicated.peer.MemoryPeers;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
-class DrainResourceTest extends WaitingRequests {
+class DrainResourceTest extends LongPollTestBase {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
   @Inject MemoryPeers peers;
@@ -43,7 +43,7 @@ class DrainResourceTest extends WaitingRequests {
 
   @BeforeEach
   void createNamespace() {
-    services = Http.API + "/namespaces/" + Http.namespace() + "/services";
+    services = Http.API + "/namespaces/" + Http.createNamespace() + "/services";
     instances = services + "/cart/instances";
   }
 
@@ -66,7 +66,7 @@ class DrainResourceTest extends WaitingRequests {
         .statusCode(200);
   }
 
-  private CompletableFuture<JsonPath> drainLater(String id) {
+  private CompletableFuture<JsonPath> drainAsync(String id) {
     return drainResponse(id).thenApply(response -> new JsonPath(response.body()));
   }
 
@@ -87,7 +87,7 @@ class DrainResourceTest extends WaitingRequests {
   }
 
   private CompletableFuture<HttpResponse<String>> poll(String client, long revision, String view) {
-    return Http.getLater(
+    return Http.getAsync(
         instances + view,
         "If-None-Match",
         "\"" + revision + "\"",
@@ -102,7 +102,7 @@ class DrainResourceTest extends WaitingRequests {
     return Long.parseLong(response.headers().firstValue("ETag").orElseThrow().replace("\"", ""));
   }
 
-  private long list() {
+  private long currentRevision() {
     return Long.parseLong(given().get(instances).then().extract().header("ETag").replace("\"", ""));
   }
 
@@ -160,22 +160,22 @@ class DrainResourceTest extends WaitingRequests {
   @Test
   void respondsOnceAllSubscribersConfirm() throws Exception {
     register("a");
-    long known = list();
+    long known = currentRevision();
     var one = poll("one", known);
     var two = poll("two", known);
-    awaitParked(2);
+    awaitWaitingCalls(2);
     subscribers()
         .body("subscribers.client", contains("one", "two"))
         .body("subscribers.confirmed", contains((int) known, (int) known))
         .body("subscribers.connected", contains(true, true))
         .body("total", equalTo(2))
         .body("silentNodes", empty());
-    CompletableFuture<JsonPath> drained = drainLater("a");
+    CompletableFuture<JsonPath> drained = drainAsync("a");
     long drainedRevision = etag(one);
     assertEquals(drainedRevision, etag(two));
     assertFalse(one.get().body().contains("\"a\""), one.get().body());
     var oneAgain = poll("one", drainedRevision);
-    awaitParked(2); // The poll and the waiting drain request.
+    awaitWaitingCalls(2); // The poll and the waiting drain request.
     drain("a", 1)
         .body("drained", equalTo(false))
         .body("unconfirmed.client", contains("two"))
@@ -197,12 +197,12 @@ class DrainResourceTest extends WaitingRequests {
   void compactFormOmitsDrainedInstances() throws Exception {
     register("a");
     register("b");
-    long known = list();
+    long known = currentRevision();
     String compact = "?form=compact";
     given().get(instances + compact).then().body("endpoints.collect{it[0]}", contains("a", "b"));
     var poll = poll("proxy", known, compact);
-    awaitParked(1);
-    CompletableFuture<JsonPath> drained = drainLater("a");
+    awaitWaitingCalls(1);
+    CompletableFuture<JsonPath> drained = drainAsync("a");
     long drainedRevision = etag(poll);
     assertFalse(poll.get().body().contains("\"a\""), poll.get().body());
     drain("a", 0).body("drained", equalTo(false)).body("unconfirmed.client", contains("proxy"));
@@ -218,9 +218,9 @@ class DrainResourceTest extends WaitingRequests {
     register("a");
     register("b");
     register("c");
-    long known = list();
+    long known = currentRevision();
     var page = poll("pager", known, "?limit=2");
-    awaitParked(1);
+    awaitWaitingCalls(1);
     drain("c", 1)
         .body("drained", equalTo(false))
         .body("unconfirmed.client", contains("pager"))
@@ -228,7 +228,7 @@ class DrainResourceTest extends WaitingRequests {
     long drainedRevision = etag(page);
     assertTrue(drainedRevision > known);
     var again = poll("pager", drainedRevision, "?limit=2");
-    awaitParked(1);
+    awaitWaitingCalls(1);
     drain("c", 0).body("drained", equalTo(true));
     register("d");
     etag(again);
@@ -239,9 +239,9 @@ class DrainResourceTest extends WaitingRequests {
   void cancelledDrainIsNotReportedAsDrained(String ending) throws Exception {
     register("a");
     register("b");
-    long known = list();
+    long known = currentRevision();
     var poll = poll("one", known);
-    awaitParked(1);
+    awaitWaitingCalls(1);
     CompletableFuture<HttpResponse<String>> drained = drainResponse("a");
     etag(poll);
     if (ending.equals("undrained")) {
@@ -252,7 +252,7 @@ class DrainResourceTest extends WaitingRequests {
     if (ending.equals("registered again")) {
       register("a");
     }
-    var again = poll("one", list());
+    var again = poll("one", currentRevision());
     HttpResponse<String> response = drained.get(40, TimeUnit.SECONDS);
     if (ending.equals("deregistered")) {
       assertEquals(404, response.statusCode());
@@ -269,7 +269,7 @@ class DrainResourceTest extends WaitingRequests {
   @Test
   void disconnectedSubscriberStaysUnconfirmed() throws Exception {
     register("a");
-    long known = list();
+    long known = currentRevision();
     try (Socket socket = Http.connect()) {
       Http.write(
           socket,
@@ -282,9 +282,9 @@ class DrainResourceTest extends WaitingRequests {
               + "If-None-Match: \""
               + known
               + "\"\r\n\r\n");
-      awaitParked(1);
+      awaitWaitingCalls(1);
     }
-    awaitParked(0);
+    awaitWaitingCalls(0);
     drain("a", 0)
         .body("drained", equalTo(false))
         .body("unconfirmed.client", contains("gone"))
@@ -351,7 +351,7 @@ class DrainResourceTest extends WaitingRequests {
   @Test
   void anonymousReadDoesNotSubscribe() {
     register("a");
-    list();
+    currentRevision();
     subscribers().body("total", equalTo(0));
     given().header("Muster-Client", "c").get(instances).then().statusCode(200);
     subscribers()

@@ -40,7 +40,7 @@ class HostsResourceTest {
     return given().get(services + service + "/instances?health=passing").then().statusCode(200);
   }
 
-  private static ValidatableResponse begin(String address, String reason) {
+  private static ValidatableResponse beginMaintenance(String address, String reason) {
     return given()
         .contentType("application/json")
         .body("{\"reason\":\"" + reason + "\"}")
@@ -53,7 +53,7 @@ class HostsResourceTest {
     register("cart", "here", "10.7.0.1");
     register("cart", "there", "10.7.0.11");
     register("pay", "here", "10.7.0.1");
-    begin("10.7.0.1", "new disk").statusCode(200).body("instances", equalTo(2));
+    beginMaintenance("10.7.0.1", "new disk").statusCode(200).body("instances", equalTo(2));
 
     passing("cart").body("instances.id", contains("there"));
     passing("pay").body("instances.id", empty());
@@ -71,7 +71,9 @@ class HostsResourceTest {
     register("cart", "there", "10.7.0.11");
     passing("cart").body("instances.id", contains("there"));
 
-    begin("10.7.0.1", "no, the other disk").statusCode(200).body("instances", equalTo(3));
+    beginMaintenance("10.7.0.1", "no, the other disk")
+        .statusCode(200)
+        .body("instances", equalTo(3));
     given()
         .delete("/api/v1/hosts/10.7.0.1/maintenance")
         .then()
@@ -89,8 +91,8 @@ class HostsResourceTest {
   void matchesEquivalentAddressForms() {
     register("cart", "six", "2001:0db8:0:0:0:0:0:7");
     register("cart", "name", "Cart-7.Example");
-    begin("2001:db8::7", "why not").statusCode(200).body("instances", equalTo(1));
-    begin("cart-7.example", "why not").statusCode(200).body("instances", equalTo(1));
+    beginMaintenance("2001:db8::7", "why not").statusCode(200).body("instances", equalTo(1));
+    beginMaintenance("cart-7.example", "why not").statusCode(200).body("instances", equalTo(1));
     passing("cart").body("instances.id", empty());
     given().delete("/api/v1/hosts/2001:db8:0::7/maintenance").then().statusCode(200);
     given().delete("/api/v1/hosts/CART-7.example/maintenance").then().statusCode(200);
@@ -107,6 +109,6 @@ class HostsResourceTest {
         "10.7.0.2 | a\\u0001 | invalid-field"
       })
   void rejectsInvalidAddressOrReason(String address, String reason, String code) {
-    begin(address, reason).statusCode(400).body("code", equalTo(code));
+    beginMaintenance(address, reason).statusCode(400).body("code", equalTo(code));
   }
 }

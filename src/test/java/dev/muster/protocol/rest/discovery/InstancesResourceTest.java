@@ -280,9 +280,9 @@ public class InstancesResourceTest {
     put("/cart-1", "{\"address\":\"10.0.0.2\",\"port\":8080}");
     given().delete(instances + "/cart-1").then().statusCode(200);
     try (BufferedReader lines = stream(from)) {
-      assertEquals(List.of("created", "10.0.0.1"), next(lines, "10.0.0.1"));
-      assertEquals(List.of("changed", "10.0.0.2"), next(lines, "10.0.0.2"));
-      assertEquals(List.of("deleted", "cart-1"), next(lines, "cart-1"));
+      assertEquals(List.of("created", "10.0.0.1"), nextEvent(lines, "10.0.0.1"));
+      assertEquals(List.of("changed", "10.0.0.2"), nextEvent(lines, "10.0.0.2"));
+      assertEquals(List.of("deleted", "cart-1"), nextEvent(lines, "cart-1"));
     }
   }
 
@@ -299,8 +299,8 @@ public class InstancesResourceTest {
     put("/cart-2", "{\"address\":\"10.0.0.2\",\"port\":8080,\"tags\":[\"canary\"]}");
     put("/cart-3", "{\"address\":\"10.0.0.3\",\"port\":8080}");
     try (BufferedReader lines = stream(from)) {
-      assertEquals(List.of("created", "\"weight\":7"), next(lines, "\"weight\":7"));
-      assertEquals(List.of("created", "\"weight\":1,"), next(lines, "\"weight\":1,"));
+      assertEquals(List.of("created", "\"weight\":7"), nextEvent(lines, "\"weight\":7"));
+      assertEquals(List.of("created", "\"weight\":1,"), nextEvent(lines, "\"weight\":1,"));
     }
   }
 
@@ -318,7 +318,7 @@ public class InstancesResourceTest {
    * Returns the next event's name and {@code word}, or its name and data line if that lacks the
    * word.
    */
-  private static List<String> next(BufferedReader lines, String word) throws Exception {
+  private static List<String> nextEvent(BufferedReader lines, String word) throws Exception {
     String name = "";
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       if (line.startsWith("event: ")) {

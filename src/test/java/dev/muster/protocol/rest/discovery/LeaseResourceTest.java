@@ -45,7 +45,7 @@ class LeaseResourceTest {
 
   @Test
   void storesReportedHealthOnlyWhenItChanges() {
-    String instance = register(Http.namespace());
+    String instance = register(Http.createNamespace());
     heartbeat(instance, "{\"status\":\"fail\",\"output\":\"no disk\"}").then().statusCode(200);
     given()
         .get(instance)
@@ -65,7 +65,7 @@ class LeaseResourceTest {
 
   @Test
   void listsShowReasonAndIgnoreOutputOnlyChanges() {
-    String instance = register(Http.namespace());
+    String instance = register(Http.createNamespace());
     String list = instance.substring(0, instance.lastIndexOf('/'));
     given().get(list).then().body("instances[0].reason", nullValue());
     heartbeat(instance, "{\"status\":\"warn\",\"output\":\"80 \\\"%\\\"\"}").then().statusCode(200);
@@ -86,7 +86,7 @@ class LeaseResourceTest {
 
   @Test
   void truncatesLongOutput() {
-    String instance = register(Http.namespace());
+    String instance = register(Http.createNamespace());
     String longOutput = "x".repeat(5_000);
     heartbeat(instance, "{\"status\":\"warn\",\"output\":\"" + longOutput + "\"}")
         .then()
@@ -101,7 +101,7 @@ class LeaseResourceTest {
 
   @Test
   void changedRegistrationResetsReportedHealth() {
-    String instance = register(Http.namespace());
+    String instance = register(Http.createNamespace());
     heartbeat(instance, "{\"status\":\"fail\",\"output\":\"shutting down\"}")
         .then()
         .statusCode(200);
@@ -115,7 +115,7 @@ class LeaseResourceTest {
 
   @Test
   void rejectsTagWithComma() {
-    String instance = "/api/v1/namespaces/" + Http.namespace() + "/services/s/instances/i";
+    String instance = "/api/v1/namespaces/" + Http.createNamespace() + "/services/s/instances/i";
     String tagged = "{\"address\":\"127.0.0.1\",\"port\":80,\"tags\":[\"a,b\"]}";
     problem(
         given().contentType("application/json").body(tagged).put(instance), 400, "invalid-field");
@@ -123,7 +123,7 @@ class LeaseResourceTest {
 
   @Test
   void rejectsInvalidHeartbeat() {
-    String instance = register(Http.namespace());
+    String instance = register(Http.createNamespace());
     problem(heartbeat(instance, "{\"status\":\"well\"}"), 400, "invalid-field");
     problem(heartbeat(instance, "{\"output\":\"x\"}"), 400, "invalid-field");
     problem(heartbeat(instance + "x", "{\"status\":\"pass\"}"), 404, "unknown-instance");
@@ -131,7 +131,7 @@ class LeaseResourceTest {
 
   @Test
   void listsShowProtectionUntilEnded() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     register(namespace);
     String services = "/api/v1/namespaces/" + namespace + "/services";
     String list = services + "/s/instances?health=passing";
@@ -159,7 +159,7 @@ class LeaseResourceTest {
 
   @Test
   void rejectsCheckOfUnknownPort() {
-    String instance = "/api/v1/namespaces/" + Http.namespace() + "/services/s/instances/i";
+    String instance = "/api/v1/namespaces/" + Http.createNamespace() + "/services/s/instances/i";
     String check = "{\"id\":\"up\",\"type\":\"tcp\",\"port\":\"nope\"}";
     problem(
         given()

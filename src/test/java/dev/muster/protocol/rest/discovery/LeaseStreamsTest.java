@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.session.SessionId;
 import io.quarkus.test.junit.QuarkusTest;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests lease renewal by an open stream, over real sockets. */
 @QuarkusTest
-class LeaseStreamsTest extends WaitingRequests {
+class LeaseStreamsTest extends LongPollTestBase {
   private static final String SESSIONS = "/api/v1/sessions";
 
   @Inject MemoryHeartbeats heartbeats;
@@ -79,7 +79,7 @@ class LeaseStreamsTest extends WaitingRequests {
       }
       Http.readUntil(socket, ":\n\n");
     }
-    awaitParked(0);
+    awaitWaitingCalls(0);
     assertTrue(isOpen(session), "the session stays until its TTL passes");
   }
 
@@ -111,7 +111,7 @@ class LeaseStreamsTest extends WaitingRequests {
       Http.readUntil(socket, "event: moved");
       Http.readUntil(socket, "0\r\n\r\n");
     }
-    awaitParked(0);
+    awaitWaitingCalls(0);
     store.linearizable().join();
     assertTrue(isOpen(session));
   }
@@ -124,7 +124,7 @@ class LeaseStreamsTest extends WaitingRequests {
       heartbeats.partition(true);
       Http.readUntil(socket, "event: moved");
     }
-    awaitParked(0);
+    awaitWaitingCalls(0);
     store.linearizable().join();
     assertTrue(isOpen(session));
   }
@@ -146,7 +146,7 @@ class LeaseStreamsTest extends WaitingRequests {
 
   @Test
   void closingStreamRemovesInstanceOnRequest() throws Exception {
-    String instance = "/api/v1/namespaces/" + Http.namespace() + "/services/s/instances/i";
+    String instance = "/api/v1/namespaces/" + Http.createNamespace() + "/services/s/instances/i";
     Response registered =
         given()
             .contentType("application/json")
@@ -157,7 +157,7 @@ class LeaseStreamsTest extends WaitingRequests {
       Http.readUntil(socket, "event: kept");
       Http.await("a heartbeat", () -> heartbeats.renewed().contains(session));
     }
-    awaitParked(0);
+    awaitWaitingCalls(0);
     given().get(instance).then().statusCode(200);
     try (Socket socket = get(instance + "/lease?onClose=end", "")) {
       Http.readUntil(socket, "event: kept");
@@ -179,7 +179,8 @@ class LeaseStreamsTest extends WaitingRequests {
         404,
         "unknown-session");
     problem(
-        events().get("/api/v1/namespaces/" + Http.namespace() + "/services/s/instances/i/lease"),
+        events()
+            .get("/api/v1/namespaces/" + Http.createNamespace() + "/services/s/instances/i/lease"),
         404,
         "unknown-instance");
     assertFalse(heartbeats.renewed().contains(1L));

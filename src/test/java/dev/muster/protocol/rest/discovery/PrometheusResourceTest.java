@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
-class PrometheusResourceTest extends WaitingRequests {
+class PrometheusResourceTest extends LongPollTestBase {
   private static final String SD = "/api/v1/prometheus/sd";
   private static final Pattern LABEL = Pattern.compile("__meta_muster_[a-zA-Z0-9_]*");
   private static final Pattern TARGET =
@@ -40,7 +40,7 @@ class PrometheusResourceTest extends WaitingRequests {
 
   @BeforeEach
   void createNamespace() {
-    namespace = Http.namespace();
+    namespace = Http.createNamespace();
   }
 
   private void put(String service, String id, String json) {
@@ -153,8 +153,8 @@ class PrometheusResourceTest extends WaitingRequests {
         .then()
         .statusCode(304);
     CompletableFuture<HttpResponse<String>> later =
-        Http.getLater(SD + "?namespace=" + namespace, "If-None-Match", etag, "Prefer", "wait=30");
-    awaitParked(1);
+        Http.getAsync(SD + "?namespace=" + namespace, "If-None-Match", etag, "Prefer", "wait=30");
+    awaitWaitingCalls(1);
     put("cart", "b", "{\"address\":\"10.0.0.2\",\"port\":80}");
     assertTrue(later.get(30, TimeUnit.SECONDS).body().contains("10.0.0.2:80"));
   }

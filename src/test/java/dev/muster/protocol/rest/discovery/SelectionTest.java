@@ -15,7 +15,7 @@ import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the filtering, ordering and weighting of instance lists. */
 @QuarkusTest
-class SelectionTest extends WaitingRequests {
+class SelectionTest extends LongPollTestBase {
   @Inject InstanceStatusWriter statusWriter;
 
   private String namespace;
@@ -270,7 +270,7 @@ class SelectionTest extends WaitingRequests {
                     .header("If-None-Match", etag)
                     .header("Prefer", "wait=30")
                     .get(instances + "?health=passing"));
-    awaitParked(1);
+    awaitWaitingCalls(1);
     given().delete(instances + "/a-1").then().statusCode(200);
     put("sick", "\"weight\":1,\"tags\":[\"never-passing\"]");
     Response response = poll.get(20, TimeUnit.SECONDS);
@@ -285,7 +285,7 @@ class SelectionTest extends WaitingRequests {
                     .header("If-None-Match", list("?health=passing").extract().header("ETag"))
                     .header("Prefer", "wait=30")
                     .get(instances + "?health=passing"));
-    awaitParked(1);
+    awaitWaitingCalls(1);
     given().delete(instances + "/sick").then().statusCode(200);
     Response unchanged;
     try {

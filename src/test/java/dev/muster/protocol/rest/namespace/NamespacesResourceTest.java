@@ -88,7 +88,7 @@ class NamespacesResourceTest {
 
   @Test
   void deletingNonEmptyNamespaceRequiresForce() {
-    String name = Http.namespace();
+    String name = Http.createNamespace();
     Http.put(name, "a/b", "x");
     given()
         .delete(ALL + "/" + name)
@@ -99,7 +99,7 @@ class NamespacesResourceTest {
     given().delete(ALL + "/" + name + "?force=true").then().statusCode(200);
     given().get(ALL + "/" + name).then().statusCode(404).body("code", equalTo("unknown-namespace"));
     given()
-        .get(Http.item(name, "a/b"))
+        .get(Http.itemPath(name, "a/b"))
         .then()
         .statusCode(404)
         .body("code", equalTo("unknown-namespace"));
@@ -108,9 +108,9 @@ class NamespacesResourceTest {
 
   @Test
   void deletingRestorableItemsRequiresForce() {
-    String name = Http.namespace();
+    String name = Http.createNamespace();
     Http.put(name, "a", "x");
-    given().delete(Http.item(name, "a")).then().statusCode(200);
+    given().delete(Http.itemPath(name, "a")).then().statusCode(200);
     given()
         .delete(ALL + "/" + name)
         .then()
@@ -126,7 +126,7 @@ class NamespacesResourceTest {
    */
   @Test
   void nameIsReservedUntilHistoriesAreRemoved() {
-    String name = Http.namespace();
+    String name = Http.createNamespace();
     String[] files = new String[12_000];
     for (int i = 0; i < files.length; i += 2) {
       files[i] = "x" + i;
@@ -180,11 +180,11 @@ class NamespacesResourceTest {
 
   @Test
   void listIncludesCountsOnRequest() {
-    String name = Http.namespace();
+    String name = Http.createNamespace();
     Http.put(name, "a", "x");
     Http.put(name, "a/b/c", "x");
     Http.put(name, "gone", "x");
-    given().delete(Http.item(name, "gone")).then().statusCode(200);
+    given().delete(Http.itemPath(name, "gone")).then().statusCode(200);
     given()
         .contentType("application/json")
         .body("{\"address\":\"10.0.0.1\",\"port\":80}")
@@ -206,7 +206,7 @@ class NamespacesResourceTest {
 
   @Test
   void reportsAndEnforcesQuota() {
-    String name = Http.namespace();
+    String name = Http.createNamespace();
     given()
         .contentType("application/json")
         .body("{\"itemsMax\":1,\"bytesMax\":100000}")
@@ -224,7 +224,7 @@ class NamespacesResourceTest {
     given()
         .contentType("text/plain")
         .body("x")
-        .put(Http.item(name, "b"))
+        .put(Http.itemPath(name, "b"))
         .then()
         .statusCode(507)
         .body("code", equalTo("namespace-full"))
@@ -306,7 +306,7 @@ class NamespacesResourceTest {
 
   @Test
   void partialUpdatesPreserveRetention() {
-    String namespace = ALL + "/" + Http.namespace();
+    String namespace = ALL + "/" + Http.createNamespace();
     given()
         .get(namespace)
         .then()
@@ -333,7 +333,7 @@ class NamespacesResourceTest {
 
   @Test
   void rejectsInvalidRetention() {
-    String namespace = ALL + "/" + Http.namespace();
+    String namespace = ALL + "/" + Http.createNamespace();
     for (String limit : List.of("releasesMax", "days", "deletedDays")) {
       for (String value : List.of("0", "99999", "-1")) {
         put(namespace, "{\"history\":{\"" + limit + "\":" + value + "}}")

@@ -91,22 +91,27 @@ class TreeResourceTest {
 
   @Test
   void comparesAndSets() {
-    String etag = raw("x").header("If-None-Match", "*").put(tree + "/a").header("ETag");
-    problem(raw("y").header("If-None-Match", "*").put(tree + "/a"), 412, "already-exists");
-    String next = raw("y").header("If-Match", etag).put(tree + "/a").header("ETag");
-    problem(raw("z").header("If-Match", etag).put(tree + "/a"), 412, "revision-conflict")
+    String etag = withBody("x").header("If-None-Match", "*").put(tree + "/a").header("ETag");
+    problem(withBody("y").header("If-None-Match", "*").put(tree + "/a"), 412, "already-exists");
+    String next = withBody("y").header("If-Match", etag).put(tree + "/a").header("ETag");
+    problem(withBody("z").header("If-Match", etag).put(tree + "/a"), 412, "revision-conflict")
         .body("actual", equalTo(Integer.parseInt(next.replace("\"", ""))));
-    problem(raw("y").header("If-Match", etag).put(tree + "/a"), 412, "revision-conflict");
-    raw("y").header("If-Match", next).put(tree + "/a").then().statusCode(200).header("ETag", next);
-    raw("z").header("If-Match", "*").put(tree + "/a").then().statusCode(200);
-    problem(raw("z").header("If-Match", "*").put(tree + "/b"), 404, "unknown-node");
-    problem(raw("z").header("If-Match", "\"1\"").put(tree + "/b"), 404, "unknown-node");
+    problem(withBody("y").header("If-Match", etag).put(tree + "/a"), 412, "revision-conflict");
+    withBody("y")
+        .header("If-Match", next)
+        .put(tree + "/a")
+        .then()
+        .statusCode(200)
+        .header("ETag", next);
+    withBody("z").header("If-Match", "*").put(tree + "/a").then().statusCode(200);
+    problem(withBody("z").header("If-Match", "*").put(tree + "/b"), 404, "unknown-node");
+    problem(withBody("z").header("If-Match", "\"1\"").put(tree + "/b"), 404, "unknown-node");
   }
 
   @Test
   void createsParentsOnlyWhenAsked() {
-    problem(raw("x").put(tree + "/a/b/c"), 409, "no-parent");
-    raw("x").put(tree + "/a/b/c?parents").then().statusCode(201);
+    problem(withBody("x").put(tree + "/a/b/c"), 409, "no-parent");
+    withBody("x").put(tree + "/a/b/c?parents").then().statusCode(201);
     given().get(tree + "/a/b").then().statusCode(200).body(equalTo(""));
     problem(given().delete(tree + "/a"), 409, "not-empty");
     given().delete(tree + "/a?recursive=true").then().statusCode(200);
@@ -115,42 +120,46 @@ class TreeResourceTest {
 
   @Test
   void numbersSequentialNodes() {
-    raw("x")
+    withBody("x")
         .put(tree + "/n-?sequential=true")
         .then()
         .statusCode(201)
         .body("path", equalTo(path + "/n-0000000000"));
-    raw("x")
+    withBody("x")
         .put(tree + "/n-?sequential=true")
         .then()
         .statusCode(201)
         .body("path", equalTo(path + "/n-0000000001"));
     problem(
-        raw("x").header("If-None-Match", "*").put(tree + "/n-?sequential"), 400, "invalid-header");
+        withBody("x").header("If-None-Match", "*").put(tree + "/n-?sequential"),
+        400,
+        "invalid-header");
   }
 
   @Test
   void createsNodesOfEveryKind() {
-    raw("")
+    withBody("")
         .put(tree + "/c?container=true")
         .then()
         .statusCode(201)
         .body("stat.kind", equalTo("container"));
-    raw("")
+    withBody("")
         .put(tree + "/t?ttlSeconds=60")
         .then()
         .statusCode(201)
         .body("stat.kind", equalTo("ttl"))
         .body("stat.ttlSeconds", equalTo(60));
-    raw("").put(tree + "/t?ttlSeconds=60").then().statusCode(200);
-    problem(raw("").put(tree + "/t?container=true"), 412, "already-exists");
-    raw("data").put(tree + "/t").then().statusCode(200).body("stat.kind", equalTo("ttl"));
-    problem(raw("").put(tree + "/x?ttlSeconds=0"), 400, "limit-exceeded");
-    problem(raw("").put(tree + "/x?ttlSeconds=9223372036854775807"), 400, "limit-exceeded");
-    problem(raw("").put(tree + "/x?ttlSeconds=-1"), 400, "invalid-parameter");
-    problem(raw("").put(tree + "/x?ttlSeconds=5&container"), 400, "invalid-parameter");
+    withBody("").put(tree + "/t?ttlSeconds=60").then().statusCode(200);
+    problem(withBody("").put(tree + "/t?container=true"), 412, "already-exists");
+    withBody("data").put(tree + "/t").then().statusCode(200).body("stat.kind", equalTo("ttl"));
+    problem(withBody("").put(tree + "/x?ttlSeconds=0"), 400, "limit-exceeded");
+    problem(withBody("").put(tree + "/x?ttlSeconds=9223372036854775807"), 400, "limit-exceeded");
+    problem(withBody("").put(tree + "/x?ttlSeconds=-1"), 400, "invalid-parameter");
+    problem(withBody("").put(tree + "/x?ttlSeconds=5&container"), 400, "invalid-parameter");
     problem(
-        raw("").header("If-Match", "*").put(tree + "/t?ttlSeconds=60"), 400, "invalid-parameter");
+        withBody("").header("If-Match", "*").put(tree + "/t?ttlSeconds=60"),
+        400,
+        "invalid-parameter");
   }
 
   @Test
@@ -158,7 +167,7 @@ class TreeResourceTest {
     Response session = given().contentType("application/json").body("{}").post("/api/v1/sessions");
     String id = session.path("id");
     String secret = session.path("secret");
-    problem(raw("").put(tree + "/e?session=" + id), 403, "invalid-secret");
+    problem(withBody("").put(tree + "/e?session=" + id), 403, "invalid-secret");
     problem(withSecret("00").put(tree + "/e?session=" + id), 403, "invalid-secret");
     problem(withSecret(secret).put(tree + "/e?session=1"), 404, "unknown-session");
     problem(withSecret(secret).put(tree + "/e?session=nonsense"), 404, "unknown-session");
@@ -168,7 +177,7 @@ class TreeResourceTest {
         .statusCode(201)
         .body("stat.kind", equalTo("ephemeral"))
         .body("stat.session", equalTo(id));
-    problem(raw("").put(tree + "/e/child"), 409, "ephemeral-parent");
+    problem(withBody("").put(tree + "/e/child"), 409, "ephemeral-parent");
     given().get("/api/v1/sessions/" + id).then().body("paths", hasItem(path + "/e"));
     withSecret(secret).delete("/api/v1/sessions/" + id).then().statusCode(200);
     problem(given().get(tree + "/e"), 404, "unknown-node");
@@ -220,8 +229,8 @@ class TreeResourceTest {
   void watchesNodeChildrenOrSubtree() throws Exception {
     long from = store.local().revision();
     put("/a", "1");
-    raw("2").put(tree + "/a/b?parents");
-    raw("3").put(tree + "/a/b/c?parents");
+    withBody("2").put(tree + "/a/b?parents");
+    withBody("3").put(tree + "/a/b/c?parents");
     given().delete(tree + "/a/b/c");
     put("/a", "4");
 
@@ -269,16 +278,16 @@ class TreeResourceTest {
   void reservedBranchesAreReadOnly(String branch) {
     String target = "/api/v1/tree/" + branch;
     for (String below : List.of("", "/x", "/x/y")) {
-      problem(raw("x").put(target + below + "?parents"), 403, "reserved-branch")
+      problem(withBody("x").put(target + below + "?parents"), 403, "reserved-branch")
           .body("branch", equalTo("/" + branch));
-      problem(raw("x").put(target + below), 403, "reserved-branch");
+      problem(withBody("x").put(target + below), 403, "reserved-branch");
       problem(given().delete(target + below + "?recursive"), 403, "reserved-branch");
     }
     Change ensure = new Change.Ensure(Path.of("/" + branch), NodeLifetime.persistent());
     store.submit(new Command.Transact(List.of(), List.of(ensure))).join();
     given().get(target).then().statusCode(200);
     put("/" + branch, "x").then().statusCode(201);
-    raw("x").put("/api/v1/tree/" + branch + "x").then().statusCode(201);
+    withBody("x").put("/api/v1/tree/" + branch + "x").then().statusCode(201);
     given().delete("/api/v1/tree/" + branch + "x").then().statusCode(200);
   }
 
@@ -308,7 +317,7 @@ class TreeResourceTest {
 
   @Test
   void acceptsUnusualValidNames() {
-    raw("x")
+    withBody("x")
         .put(tree + "/%C3%BC%20%3B%25")
         .then()
         .statusCode(201)
@@ -323,7 +332,7 @@ class TreeResourceTest {
 
   @Test
   void decodesThePathExactlyOnce() {
-    raw("x")
+    withBody("x")
         .put(tree + "/a%2Fb+c%252F?parents=true")
         .then()
         .statusCode(201)
@@ -332,9 +341,9 @@ class TreeResourceTest {
 
   @Test
   void enforcesTreeLimits() {
-    problem(raw("x").put(tree + "/" + "x".repeat(4_100)), 400, "limit-exceeded")
+    problem(withBody("x").put(tree + "/" + "x".repeat(4_100)), 400, "limit-exceeded")
         .body("limit", equalTo("path.bytes"));
-    problem(raw("x").put(tree + "/x".repeat(32)), 400, "limit-exceeded")
+    problem(withBody("x").put(tree + "/x".repeat(32)), 400, "limit-exceeded")
         .body("limit", equalTo("path.depth"));
     problem(
         given()
@@ -362,18 +371,18 @@ class TreeResourceTest {
     problem(given().get(tree + "?limit=5&stat=true&depth=3"), 400, "unknown-parameter");
     problem(given().get(tree + "?children&limit=1001"), 400, "invalid-parameter");
     problem(given().header("If-None-Match", "*").delete(tree), 400, "invalid-header");
-    problem(raw("x").header("If-Match", "1").put(tree + "/x"), 400, "invalid-etag");
+    problem(withBody("x").header("If-Match", "1").put(tree + "/x"), 400, "invalid-etag");
   }
 
   private Response put(String name, String data) {
-    return raw(data).put(tree + name);
+    return withBody(data).put(tree + name);
   }
 
   private static RequestSpecification withSecret(String secret) {
-    return raw("").header("Muster-Session-Secret", secret);
+    return withBody("").header("Muster-Session-Secret", secret);
   }
 
-  private static RequestSpecification raw(String data) {
+  private static RequestSpecification withBody(String data) {
     return given()
         .urlEncodingEnabled(false)
         .contentType("application/octet-stream")

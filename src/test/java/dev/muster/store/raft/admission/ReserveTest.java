@@ -75,11 +75,11 @@ class ReserveTest {
 
     writeUntilRejected(i -> put("/services/n/s/" + i, 8_000));
     assertEquals(start * 1.25, (double) size(), 8_000);
-    assertTrue(asLeader(put("/services/n/s/" + (INSTANCES - 1), 8_000)));
+    assertTrue(acceptsFromLeaderTask(put("/services/n/s/" + (INSTANCES - 1), 8_000)));
 
     writeUntilRejected(i -> put("/muster/access/" + i, 8_000));
     assertEquals(start * 1.5, (double) size(), 8_500);
-    assertFalse(asLeader(put("/muster/more", 9_000)));
+    assertFalse(acceptsFromLeaderTask(put("/muster/more", 9_000)));
     assertTrue(accepts(new Change.Delete(Path.of("/config/n/0")), put("/muster/access/x", 0)));
   }
 
@@ -92,11 +92,11 @@ class ReserveTest {
     assertFalse(accepts(put("/services/n/s/0", 20_000)));
     assertFalse(accepts(put("/muster/access/x", 0), put("/more", 0)));
     assertFalse(accepts(new Change.Delete(Path.of("/services/n/s/0")), put("/more", 100)));
-    assertFalse(asLeader(put("/config/n/scheduled", 0)));
+    assertFalse(acceptsFromLeaderTask(put("/config/n/scheduled", 0)));
   }
 
   @Test
-  void membersOfTheLastReleaseReceiveNoNewCommand() {
+  void proposesNoUseReserveCommandWithoutTheFeature() {
     overfill(Limit.BUDGET);
     assertFalse(accepts(put("/muster/access/x", 0)));
     assertTrue(proposed.stream().allMatch(Command.Transact.class::isInstance));
@@ -121,7 +121,7 @@ class ReserveTest {
     return accepts(new Command.Transact(List.of(), List.of(changes)));
   }
 
-  private boolean asLeader(Change change) {
+  private boolean acceptsFromLeaderTask(Change change) {
     long claimed = store.local().tree().subtreeRevision(LeaderTerm.PATH);
     List<Guard> fence = List.of(new LeaderTerm(claimed).fence());
     return accepts(new Command.Transact(fence, List.of(change)));

@@ -69,7 +69,7 @@ class DivergenceDetectorTest {
     reportSameHash("n2", 10);
     reportSameHash("n3", 7);
     passReportTimeout();
-    assertEquals(OptionalLong.empty(), detector.disputed());
+    assertEquals(OptionalLong.empty(), detector.disputedPosition());
     assertEquals(List.of(), halts);
   }
 
@@ -78,7 +78,7 @@ class DivergenceDetectorTest {
     leader = "n1";
     apply(1, 10);
     reportOtherHash("n2", 9);
-    assertEquals(OptionalLong.of(9), detector.disputed());
+    assertEquals(OptionalLong.of(9), detector.disputedPosition());
     reportOtherHash("n3", 10); // This does not show whether n3 agrees with n2.
     assertEquals(List.of(), halts);
     reportOtherHash("n3", 9);
@@ -90,9 +90,9 @@ class DivergenceDetectorTest {
     apply(1, 10);
     reportOtherHash("n2", 8);
     reportSameHash("n3", 5); // This does not cover index 8.
-    assertEquals(OptionalLong.of(8), detector.disputed());
+    assertEquals(OptionalLong.of(8), detector.disputedPosition());
     reportSameHash("n3", 10);
-    assertEquals(OptionalLong.empty(), detector.disputed());
+    assertEquals(OptionalLong.empty(), detector.disputedPosition());
     passReportTimeout();
     assertEquals(List.of(), halts);
   }
@@ -141,10 +141,11 @@ class DivergenceDetectorTest {
     nowNanos -= 1;
     passReportTimeout();
     assertEquals(List.of(), halts);
-    assertEquals(OptionalLong.empty(), detector.disputed(), "the next report opens a new dispute");
+    assertEquals(
+        OptionalLong.empty(), detector.disputedPosition(), "the next report opens a new dispute");
     apply(11, 20);
     reportOtherHash("n2", 15);
-    assertEquals(OptionalLong.of(15), detector.disputed());
+    assertEquals(OptionalLong.of(15), detector.disputedPosition());
     passReportTimeout(); // n3 has stopped reporting.
     assertHalted(Halt.Reason.DISPUTED);
   }
@@ -154,7 +155,7 @@ class DivergenceDetectorTest {
     apply(1, 10);
     reportOtherHash("n4", 10);
     reportOtherHash("n1", 10);
-    assertEquals(OptionalLong.empty(), detector.disputed());
+    assertEquals(OptionalLong.empty(), detector.disputedPosition());
     reportOtherHash("n2", 10);
     reportOtherHash("n4", 10);
     assertEquals(List.of(), halts);
@@ -167,7 +168,7 @@ class DivergenceDetectorTest {
     apply(11, 20);
     // Under load, the leader's reports are always ahead of a follower.
     reportOtherHash("n2", 25);
-    assertEquals(OptionalLong.of(15), detector.disputed());
+    assertEquals(OptionalLong.of(15), detector.disputedPosition());
   }
 
   @Test
@@ -177,21 +178,21 @@ class DivergenceDetectorTest {
     reportOtherHash("n2", 500); // A node that is far behind never reaches the latest report.
     apply(11, 20);
     reportOtherHash("n2", 1_000);
-    assertEquals(OptionalLong.of(15), detector.disputed());
+    assertEquals(OptionalLong.of(15), detector.disputedPosition());
   }
 
   @Test
   void skipsEvictedAndReplacedHashes() {
     apply(1, 10 + DivergenceDetector.HASHES_RETAINED);
     reportOtherHash("n2", 10);
-    assertEquals(OptionalLong.empty(), detector.disputed());
+    assertEquals(OptionalLong.empty(), detector.disputedPosition());
     reportOtherHash("n2", 20);
     detector.onRestored();
-    assertEquals(OptionalLong.empty(), detector.disputed());
+    assertEquals(OptionalLong.empty(), detector.disputedPosition());
     assertNull(detector.newest());
     reportOtherHash("n2", DivergenceDetector.HASHES_RETAINED);
     reportOtherHash("n2", 0);
-    assertEquals(OptionalLong.empty(), detector.disputed());
+    assertEquals(OptionalLong.empty(), detector.disputedPosition());
     assertEquals(List.of(), halts);
   }
 
@@ -239,7 +240,7 @@ class DivergenceDetectorTest {
     if (newest != null) {
       to.onReport(sender, newest, nowNanos);
     }
-    OptionalLong disputed = from.disputed();
+    OptionalLong disputed = from.disputedPosition();
     Report response = disputed.isPresent() ? to.reportAt(disputed.getAsLong()) : null;
     if (response != null) {
       from.onReport(receiver, response, nowNanos);

@@ -35,13 +35,14 @@ class ForwardingMembershipTest {
 
   @Test
   void aReplacementThatLosesItsLeaderAfterThePromotionIsIncomplete() {
-    assertIncomplete(failing(ChangeType.REMOVE, ChangeFailures.notApplied()).replace("n2", "n4"));
+    assertOutcomeUnknown(
+        failing(ChangeType.REMOVE, ChangeFailures.notApplied()).replace("n2", "n4"));
   }
 
   @Test
   void aReplacementWhoseRemovalIsRejectedIsIncomplete() {
     RuntimeException rejected = ChangeFailures.inProgress();
-    String message = assertIncomplete(failing(ChangeType.REMOVE, rejected).replace("n2", "n4"));
+    String message = assertOutcomeUnknown(failing(ChangeType.REMOVE, rejected).replace("n2", "n4"));
     assertTrue(message.contains(rejected.getMessage()), message);
   }
 
@@ -69,7 +70,7 @@ class ForwardingMembershipTest {
             return failedFuture(new UnavailableException(Outcome.NOT_DONE, "No leader."));
           }
         };
-    assertIncomplete(
+    assertOutcomeUnknown(
         new ForwardingMembership(leaderless, leader(), change -> completedFuture(null))
             .transferLeadership("n2"));
   }
@@ -85,7 +86,7 @@ class ForwardingMembershipTest {
     return new MemoryPeers(local.status().node());
   }
 
-  private static String assertIncomplete(CompletableFuture<?> request) {
+  private static String assertOutcomeUnknown(CompletableFuture<?> request) {
     var failure = assertInstanceOf(UnavailableException.class, failureOf(request));
     assertEquals(Outcome.UNKNOWN, failure.outcome());
     return failure.getMessage();

@@ -55,7 +55,8 @@ class ReloadingCredentialsTest {
             directory,
             new CertificateSpec("any", DAY, "EC", List.of(KeyPurposeId.id_kp_serverAuth)),
             CA));
-    assertRejected("without the name", "elsewhere", named(CA.issue(directory), "elsewhere.test"));
+    assertRejected(
+        "without the name", "elsewhere", withRequiredName(CA.issue(directory), "elsewhere.test"));
 
     Path key = CA.issue(directory.resolve("other")).key();
     MemberTlsFiles files = CA.issue(directory);
@@ -79,7 +80,7 @@ class ReloadingCredentialsTest {
 
   @Test
   void acceptsCertificateWithRequiredName() {
-    ReloadingCredentials.of(named(CA.issue(directory), TestAuthority.MEMBERS));
+    ReloadingCredentials.of(withRequiredName(CA.issue(directory), TestAuthority.MEMBERS));
   }
 
   @Test
@@ -141,7 +142,7 @@ class ReloadingCredentialsTest {
     }
   }
 
-  private static MemberTlsFiles named(MemberTlsFiles files, String name) {
+  private static MemberTlsFiles withRequiredName(MemberTlsFiles files, String name) {
     return new MemberTlsFiles(files.certificate(), files.key(), files.ca(), name);
   }
 

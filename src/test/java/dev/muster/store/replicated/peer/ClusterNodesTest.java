@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ClusterNodesTest {
   private final LocalStore store = new LocalStore();
-  private final LocalStore behind = new LocalStore();
+  private final LocalStore laggingStore = new LocalStore();
   private final MemoryPeers peers = new MemoryPeers("local");
   private final MemoryPeers otherPeers = peers.join("n2");
   private ClusterNodes nodes;
@@ -32,15 +32,15 @@ class ClusterNodesTest {
   @BeforeEach
   void start() {
     nodes = node(store, peers, "2.0");
-    node(behind, otherPeers, "1.9");
+    node(laggingStore, otherPeers, "1.9");
     write(store, 3);
-    write(behind, 1);
+    write(laggingStore, 1);
   }
 
   @AfterEach
   void close() {
     store.close();
-    behind.close();
+    laggingStore.close();
   }
 
   private static ClusterNodes node(LocalStore nodeStore, MemoryPeers peers, String version) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class OptimisticWriterTest {
   private static final Path PATH = Path.of("/a");
-  private static final long TIME_OUT = 5_000;
+  private static final long TIMEOUT = 5_000;
 
   private final LocalStore store = new LocalStore(System::currentTimeMillis, Runnable::run);
   private long now;
@@ -53,10 +53,10 @@ class OptimisticWriterTest {
     now = 100;
     CompletableFuture<Integer> second = run(2);
     CompletableFuture<Integer> third = run(3);
-    now = TIME_OUT - 1;
+    now = TIMEOUT - 1;
     CompletableFuture<Integer> late = run(4);
 
-    now = TIME_OUT;
+    now = TIMEOUT;
     store.failStalled(Outcome.UNKNOWN);
 
     assertUnavailable(Outcome.UNKNOWN, first);

@@ -41,7 +41,7 @@ class WriteQueuesTest {
     assertEquals("1", one.join());
     assertEquals("2", two.join());
     assertEquals(List.of("one", "two"), started);
-    assertEquals(0, queues.activePaths());
+    assertEquals(0, queues.activePathCount());
   }
 
   @Test
@@ -61,7 +61,7 @@ class WriteQueuesTest {
     assertTrue(one.isCompletedExceptionally());
     assertTrue(two.isCompletedExceptionally());
     assertEquals("3", three.join());
-    assertEquals(0, queues.activePaths());
+    assertEquals(0, queues.activePathCount());
   }
 
   @Test
@@ -70,7 +70,7 @@ class WriteQueuesTest {
     CompletableFuture<String> other =
         queues.run(Path.of("/b"), () -> CompletableFuture.completedFuture("other"));
     assertEquals("other", other.join());
-    assertEquals(1, queues.activePaths());
+    assertEquals(1, queues.activePathCount());
   }
 
   @Test
@@ -83,7 +83,7 @@ class WriteQueuesTest {
     }
     first.complete("1");
     assertTrue(last.isCompletedExceptionally());
-    assertEquals(0, queues.activePaths());
+    assertEquals(0, queues.activePathCount());
   }
 
   @Test
@@ -126,6 +126,6 @@ class WriteQueuesTest {
       thread.join();
     }
     assertEquals(1, maxRunning.get());
-    assertEquals(0, queues.activePaths());
+    assertEquals(0, queues.activePathCount());
   }
 }

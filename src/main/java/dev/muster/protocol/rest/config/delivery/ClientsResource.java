@@ -50,6 +50,6 @@ public class ClientsResource {
           @Nullable String search,
       @Parameter(description = "Includes only clients that are out of date") @RestQuery
           boolean behind) {
-    return listeners.clients(call(), ConfigHttp.searchText("search", search), behind, limit);
+    return listeners.clients(call(), ConfigHttp.checkSearchLength("search", search), behind, limit);
   }
 }

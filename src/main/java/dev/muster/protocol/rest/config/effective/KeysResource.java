@@ -46,10 +46,10 @@ public class KeysResource {
           @Nullable String prefix,
       @BeanParam PageParams page,
       @BeanParam ReadParams read) {
-    String start = prefix == null ? "" : prefix;
-    Cursor cursor = page.cursor(start);
+    String keyPrefix = prefix == null ? "" : prefix;
+    Cursor cursor = page.cursor(keyPrefix);
     if (key == null) {
-      return keys.list(call(), namespace, start, cursor, read.options());
+      return keys.list(call(), namespace, keyPrefix, cursor, read.options());
     }
     if (prefix != null
         || page.token() != null

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.PollParams;
-import dev.muster.protocol.rest.config.SharedPages;
+import dev.muster.protocol.rest.config.CachingPageEncoder;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.config.history.RecentChangeService;
 import dev.muster.service.config.history.RecentChangeService.ChangeFilter;
@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Configuration")
 public class ChangesResource {
   private final RecentChangeService changes;
-  private final SharedPages pages;
+  private final CachingPageEncoder pages;
 
-  ChangesResource(RecentChangeService changes, SharedPages pages) {
+  ChangesResource(RecentChangeService changes, CachingPageEncoder pages) {
     this.changes = changes;
     this.pages = pages;
   }
@@ -39,7 +39,7 @@ public class ChangesResource {
   @Operation(
       operationId = "listChanges",
       summary = "List or long-poll changes to all items, newest first",
-      description = SharedPages.DESCRIPTION)
+      description = CachingPageEncoder.DESCRIPTION)
   @Produces(HttpResult.JSON)
   @APIResponseSchema(RecentChangePage.class)
   public Uni<HttpResult> list(

@@ -10,9 +10,9 @@ import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.config.CachingPageEncoder;
 import dev.muster.protocol.rest.config.ItemPath;
 import dev.muster.protocol.rest.config.NumberedPageParams;
-import dev.muster.protocol.rest.config.SharedPages;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Deleted;
@@ -48,7 +48,7 @@ public class HistoryResource {
   @Operation(
       operationId = "listHistories",
       summary = "List or long-poll the latest change to each item",
-      description = SharedPages.DESCRIPTION)
+      description = CachingPageEncoder.DESCRIPTION)
   public Uni<Versioned<HistoryPage>> list(
       @RestPath String namespace,
       @Parameter(description = "Includes only deleted items") @RestQuery boolean deleted,
@@ -77,12 +77,12 @@ public class HistoryResource {
       @BeanParam ItemPath path,
       @Parameter(required = true, description = "The release number") @RestQuery @Min(1)
           @Nullable Integer rollback,
-      @BeanParam Attribution by) {
+      @BeanParam Attribution attribution) {
     if (rollback == null) {
       throw MusterException.invalidParameter(
           "rollback", "is required. Send the release number to roll back to");
     }
-    return history.rollBack(by.call(), path.key(), rollback, precondition());
+    return history.rollBack(attribution.call(), path.key(), rollback, precondition());
   }
 
   @DELETE
@@ -92,7 +92,8 @@ public class HistoryResource {
       summary = "Permanently delete an item's earlier releases, or a deleted item's history")
   @Performs(Action.HISTORY_PURGE)
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.IF_ABSENT})
-  public Uni<Versioned<Deleted>> purge(@BeanParam ItemPath path, @BeanParam Attribution by) {
-    return history.purge(by.call(), path.key(), precondition());
+  public Uni<Versioned<Deleted>> purge(
+      @BeanParam ItemPath path, @BeanParam Attribution attribution) {
+    return history.purge(attribution.call(), path.key(), precondition());
   }
 }

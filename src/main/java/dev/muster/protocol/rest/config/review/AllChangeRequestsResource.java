@@ -5,7 +5,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.PollParams;
-import dev.muster.protocol.rest.config.SharedPages;
+import dev.muster.protocol.rest.config.CachingPageEncoder;
 import dev.muster.service.config.review.ChangeRequestQueries;
 import dev.muster.service.config.review.ChangeRequestQueries.AllRequestsPage;
 import io.smallrye.mutiny.Uni;
@@ -23,9 +23,9 @@ import org.jboss.resteasy.reactive.RestQuery;
 @Tag(name = "Change requests")
 public class AllChangeRequestsResource {
   private final ChangeRequestQueries queries;
-  private final SharedPages pages;
+  private final CachingPageEncoder pages;
 
-  AllChangeRequestsResource(ChangeRequestQueries queries, SharedPages pages) {
+  AllChangeRequestsResource(ChangeRequestQueries queries, CachingPageEncoder pages) {
     this.queries = queries;
     this.pages = pages;
   }
@@ -34,7 +34,7 @@ public class AllChangeRequestsResource {
   @Operation(
       operationId = "listAllChangeRequests",
       summary = "List or long-poll the change requests of all namespaces, oldest first in each",
-      description = SharedPages.DESCRIPTION)
+      description = CachingPageEncoder.DESCRIPTION)
   @Produces(HttpResult.JSON)
   @APIResponseSchema(AllRequestsPage.class)
   public Uni<HttpResult> list(

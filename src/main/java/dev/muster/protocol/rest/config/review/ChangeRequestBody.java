@@ -66,7 +66,7 @@ public record ChangeRequestBody(
         throw MusterException.invalidField(field + ".line", "must be at least 1");
       }
       if (value != null) {
-        Limits.atMost(
+        Limits.requireAtMost(
             "property.value",
             Bytes.utf8(value).length(),
             ConfigLimits.PROPERTY_VALUE_BYTES_MAX,
@@ -87,7 +87,7 @@ public record ChangeRequestBody(
               ErrorCode.MISSING_FIELD, "Field 'changes' must list at least one item.")
           .with("field", ItemChanges.FIELD);
     }
-    Limits.atMost("request.items", changes.size(), ConfigLimits.REQUEST_ITEMS_MAX, "items");
+    Limits.requireAtMost("request.items", changes.size(), ConfigLimits.REQUEST_ITEMS_MAX, "items");
     return ItemChanges.read(
         changes,
         ProposedChange::item,
@@ -152,7 +152,8 @@ public record ChangeRequestBody(
             ? Selector.all()
             : parse(field + ".rollout.where", rollout.where(), Selector::parse);
     return RolloutPlan.of(steps, where, rollout.failures() == null ? 0 : rollout.failures())
-        .gatedBy(RolloutSpec.checkService(Objects.requireNonNullElse(rollout.service(), "")));
+        .withHealthGate(
+            RolloutSpec.checkService(Objects.requireNonNullElse(rollout.service(), "")));
   }
 
   private static <T> T parse(String field, String text, Function<String, T> parser) {

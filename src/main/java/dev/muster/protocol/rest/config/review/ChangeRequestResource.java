@@ -93,9 +93,9 @@ public class ChangeRequestResource {
   @Statuses(422)
   public Uni<Versioned<RequestWritten>> create(
       @RestPath String namespace,
-      @BeanParam Attribution by,
+      @BeanParam Attribution attribution,
       @MaxBytes(RequestLimits.REQUEST_BODY_BYTES_MAX) ChangeRequestBody body) {
-    return requests.create(by.call(), namespace, body.toChanges());
+    return requests.create(attribution.call(), namespace, body.toChanges());
   }
 
   @GET
@@ -119,9 +119,9 @@ public class ChangeRequestResource {
   @Statuses(422)
   public Uni<Versioned<RequestWritten>> replace(
       @BeanParam RequestParams request,
-      @BeanParam Attribution by,
+      @BeanParam Attribution attribution,
       @MaxBytes(RequestLimits.REQUEST_BODY_BYTES_MAX) ChangeRequestBody body) {
-    return requests.replace(by.call(), request.ref(), body.toChanges());
+    return requests.replace(attribution.call(), request.ref(), body.toChanges());
   }
 
   @POST
@@ -158,8 +158,8 @@ public class ChangeRequestResource {
       @Parameter(description = "Publishes during a freeze. Requires `admin` on the namespace")
           @RestQuery
           boolean force,
-      @BeanParam Attribution by) {
-    Call call = by.call();
+      @BeanParam Attribution attribution) {
+    Call call = attribution.call();
     RequestRef ref = request.ref();
     if (action == null) {
       throw MusterException.invalidParameter(
@@ -183,8 +183,8 @@ public class ChangeRequestResource {
   @Operation(operationId = "withdrawChangeRequest", summary = "Withdraw a change request")
   @Performs(Action.CHANGE_REQUEST_DELETE)
   public Uni<Versioned<RequestWritten>> withdraw(
-      @BeanParam RequestParams request, @BeanParam Attribution by) {
-    return requests.withdraw(by.call(), request.ref());
+      @BeanParam RequestParams request, @BeanParam Attribution attribution) {
+    return requests.withdraw(attribution.call(), request.ref());
   }
 
   private static long parseNumber(String text) {

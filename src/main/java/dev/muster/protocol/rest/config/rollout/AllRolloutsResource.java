@@ -5,7 +5,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.PollParams;
-import dev.muster.protocol.rest.config.SharedPages;
+import dev.muster.protocol.rest.config.CachingPageEncoder;
 import dev.muster.service.config.rollout.RolloutService;
 import dev.muster.service.config.rollout.RolloutService.AllRolloutsPage;
 import io.smallrye.mutiny.Uni;
@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Configuration")
 public class AllRolloutsResource {
   private final RolloutService rollouts;
-  private final SharedPages pages;
+  private final CachingPageEncoder pages;
 
-  AllRolloutsResource(RolloutService rollouts, SharedPages pages) {
+  AllRolloutsResource(RolloutService rollouts, CachingPageEncoder pages) {
     this.rollouts = rollouts;
     this.pages = pages;
   }
@@ -36,7 +36,7 @@ public class AllRolloutsResource {
   @Operation(
       operationId = "listAllRollouts",
       summary = "List or long-poll the rollouts of all namespaces",
-      description = SharedPages.DESCRIPTION)
+      description = CachingPageEncoder.DESCRIPTION)
   @Produces(HttpResult.JSON)
   @APIResponseSchema(AllRolloutsPage.class)
   public Uni<HttpResult> list(

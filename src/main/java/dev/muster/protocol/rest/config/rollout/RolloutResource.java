@@ -73,14 +73,14 @@ public class RolloutResource {
       @Parameter(description = "The client's labels, for example `zone=eu,version=2.1`") @RestQuery
           @Nullable String labels,
       @BeanParam PollParams poll) {
-    Recipient tested =
+    Recipient testClient =
         client == null && address == null && labels == null
             ? null
             : new Recipient(
                 client,
                 requireNonNullElse(address, ""),
                 ClientHeaders.labelsParameter(requireNonNullElse(labels, "")));
-    return rollouts.get(call(), path.key(), tested, poll.options());
+    return rollouts.get(call(), path.key(), testClient, poll.options());
   }
 
   @PUT
@@ -99,8 +99,8 @@ public class RolloutResource {
       @BeanParam ItemPath path,
       @Parameter(description = "The revision that the item must have") @RestQuery @Min(1) long base,
       @BeanParam RolloutParams params,
-      @BeanParam Attribution by) {
-    Call call = by.call();
+      @BeanParam Attribution attribution) {
+    Call call = attribution.call();
     ItemKey key = path.key();
     RolloutSpec spec = params.toSpec();
     Precondition precondition = precondition();
@@ -123,15 +123,15 @@ public class RolloutResource {
       @BeanParam ItemPath path,
       @Parameter(description = "Publishes the content as a release") @RestQuery boolean promote,
       @BeanParam RolloutParams params,
-      @BeanParam Attribution by) {
+      @BeanParam Attribution attribution) {
     RolloutSpec spec = params.toSpec();
     if (promote && !spec.isEmpty()) {
       throw MusterException.invalidParameter(
           "promote", "publishes to all clients and cannot be combined with targeting parameters");
     }
     return promote
-        ? rollouts.promote(by.call(), path.key(), precondition())
-        : rollouts.update(by.call(), path.key(), spec, precondition());
+        ? rollouts.promote(attribution.call(), path.key(), precondition())
+        : rollouts.update(attribution.call(), path.key(), spec, precondition());
   }
 
   @DELETE

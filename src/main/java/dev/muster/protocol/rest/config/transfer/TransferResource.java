@@ -57,7 +57,8 @@ import org.jspecify.annotations.Nullable;
 public class TransferResource {
   public static final String IMPORT = "/import";
   private static final String ZIP = "application/zip";
-  private static final String PREFIX = "Includes only items whose names start with this prefix";
+  private static final String PREFIX_DESCRIPTION =
+      "Includes only items whose names start with this prefix";
 
   private final TransferService transfers;
 
@@ -150,7 +151,7 @@ public class TransferResource {
   @Statuses(422)
   public Uni<HttpResult> export(
       @RestPath String namespace,
-      @Parameter(description = PREFIX) @RestQuery @Nullable String prefix,
+      @Parameter(description = PREFIX_DESCRIPTION) @RestQuery @Nullable String prefix,
       @BeanParam ReadParams read) {
     return transfers
         .export(call(), namespace, requireNonNullElse(prefix, ""), read.options())
@@ -209,7 +210,7 @@ public class TransferResource {
       @RestPath String namespace,
       @Parameter(required = true, description = "The namespace to copy from") @RestQuery
           @Nullable String from,
-      @Parameter(description = PREFIX) @RestQuery @Nullable String prefix,
+      @Parameter(description = PREFIX_DESCRIPTION) @RestQuery @Nullable String prefix,
       @BeanParam TransferParams transfer,
       @BeanParam Attribution attribution) {
     return transfers.copy(

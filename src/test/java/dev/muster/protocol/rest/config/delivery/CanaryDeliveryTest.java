@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.config.effective.EffectiveRequests;
+import dev.muster.protocol.rest.config.effective.EffectiveConfigTestBase;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests rollouts and delivery status for clients that stream or read effective configuration. */
 @QuarkusTest
-class CanaryDeliveryTest extends EffectiveRequests {
+class CanaryDeliveryTest extends EffectiveConfigTestBase {
   private static final String ITEM = "cart.yml";
 
   private String url(String kind) {
@@ -53,7 +53,7 @@ class CanaryDeliveryTest extends EffectiveRequests {
     int waiting = watchers.count();
     String etag = read(client, "").extract().header("ETag");
     var poll =
-        Http.getLater(
+        Http.getAsync(
             path("cart", "?as=properties"),
             "Muster-Client",
             client,

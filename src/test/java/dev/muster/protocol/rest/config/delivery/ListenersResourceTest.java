@@ -2,8 +2,8 @@ package dev.muster.protocol.rest.config.delivery;
 
 import static dev.muster.protocol.rest.config.BatchPollRequests.POLL;
 import static dev.muster.protocol.rest.config.BatchPollRequests.body;
-import static dev.muster.protocol.rest.config.BatchPollRequests.known;
 import static dev.muster.protocol.rest.config.BatchPollRequests.poll;
+import static dev.muster.protocol.rest.config.BatchPollRequests.polledItem;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsInAnyOrder;
@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
@@ -32,17 +32,17 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the listings of configuration listeners and of clients. */
 @QuarkusTest
-class ListenersResourceTest extends WaitingRequests {
+class ListenersResourceTest extends LongPollTestBase {
   private String namespace;
 
   @BeforeEach
   void createNamespace() {
-    namespace = Http.namespace();
+    namespace = Http.createNamespace();
   }
 
   private CompletableFuture<HttpResponse<String>> startPoll(
       String client, String path, long revision) {
-    return Http.getLater(
+    return Http.getAsync(
         path,
         "If-None-Match",
         "\"" + revision + "\"",
@@ -53,7 +53,7 @@ class ListenersResourceTest extends WaitingRequests {
   }
 
   private CompletableFuture<HttpResponse<String>> startBatchPoll(String client, String... items) {
-    return Http.postLater(
+    return Http.postAsync(
         POLL,
         body(items),
         "Content-Type",
@@ -78,7 +78,7 @@ class ListenersResourceTest extends WaitingRequests {
     given()
         .header("If-None-Match", "\"" + revision + "\"")
         .header("Muster-Client", client)
-        .get(Http.item(namespace, item));
+        .get(Http.itemPath(namespace, item));
   }
 
   private ValidatableResponse listeners(String suffix) {
@@ -98,14 +98,15 @@ class ListenersResourceTest extends WaitingRequests {
     long old = Http.put(namespace, "x/a", "1");
     String listing = "/api/v1/namespaces/" + namespace + "/configs";
     List<CompletableFuture<HttpResponse<String>>> polls = new ArrayList<>();
-    polls.add(startPoll("item", Http.item(namespace, "x/a"), old));
+    polls.add(startPoll("item", Http.itemPath(namespace, "x/a"), old));
     polls.add(startPoll("listing", listing + "?prefix=x/", old));
-    polls.add(startBatchPoll("many", known(namespace, "x/a", old), known(namespace, "y", 0)));
-    try (Socket item = openStream("item-stream", Http.item(namespace, "x/a"));
+    polls.add(
+        startBatchPoll("many", polledItem(namespace, "x/a", old), polledItem(namespace, "y", 0)));
+    try (Socket item = openStream("item-stream", Http.itemPath(namespace, "x/a"));
         Socket all = openStream("all-stream", listing)) {
       Http.readUntil(item, "event: bookmark");
       Http.readUntil(all, "event: bookmark");
-      awaitParked(5);
+      awaitWaitingCalls(5);
       Http.await("the streams are up to date", () -> listenersOf("x/a").getInt("behind") == 0);
       listeners("/x/a")
           .statusCode(200)
@@ -140,7 +141,10 @@ class ListenersResourceTest extends WaitingRequests {
     assertEquals(written, afterResponses.getLong("subscribers.find { it.client == 'item' }.told"));
     assertEquals(List.of(false), afterResponses.getList("subscribers.connected.unique()"));
     readConditionally("item", "x/a", written);
-    poll(body(known(namespace, "x/a", written))); // An anonymous client counts as another listener.
+    poll(
+        body(
+            polledItem(
+                namespace, "x/a", written))); // An anonymous client counts as another listener.
     assertEquals(2, listenersOf("x/a").getInt("behind"));
     assertEquals(4, listenersOf("x/a").getInt("total"));
   }
@@ -148,9 +152,9 @@ class ListenersResourceTest extends WaitingRequests {
   @Test
   void doesNotCountPlainReads() {
     long revision = Http.put(namespace, "a", "1");
-    given().header("Muster-Client", "reader").get(Http.item(namespace, "a"));
+    given().header("Muster-Client", "reader").get(Http.itemPath(namespace, "a"));
     given().get("/api/v1/namespaces/" + namespace + "/configs?content=true");
-    poll(body(known(namespace, "a", 0)));
+    poll(body(polledItem(namespace, "a", 0)));
     listeners("/a").body("total", equalTo(0));
     listeners("").body("items", hasSize(0));
     readConditionally("reader", "a", revision);
@@ -206,7 +210,7 @@ class ListenersResourceTest extends WaitingRequests {
   void listsServiceSubscribersAsClients() throws Exception {
     String instances = "/api/v1/namespaces/" + namespace + "/services/cart/instances";
     var caller = startPoll(namespace + "-caller", instances, 0);
-    awaitParked(1);
+    awaitWaitingCalls(1);
     clients("?search=" + namespace)
         .body("clients[0].some[0].service", equalTo("cart"))
         .body("clients[0].some[0].behind", equalTo(false));
@@ -233,7 +237,7 @@ class ListenersResourceTest extends WaitingRequests {
     given()
         .header("If-None-Match", "\"0\"")
         .header("Muster-Client", "no name")
-        .get(Http.item(namespace, "a"))
+        .get(Http.itemPath(namespace, "a"))
         .then()
         .statusCode(400)
         .body("code", equalTo("invalid-header"));

@@ -9,14 +9,14 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import io.quarkus.test.junit.QuarkusTest;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-class ReportsResourceTest extends WaitingRequests {
+class ReportsResourceTest extends LongPollTestBase {
   private static final String ITEM = "app/limits.yaml";
 
   private String namespace = "";
@@ -24,7 +24,7 @@ class ReportsResourceTest extends WaitingRequests {
 
   @BeforeEach
   void publish() {
-    namespace = Http.namespace();
+    namespace = Http.createNamespace();
     reports = Http.API + "/namespaces/" + namespace + "/reports/" + ITEM;
     Http.put(namespace, ITEM, "max: 1");
   }
@@ -32,7 +32,7 @@ class ReportsResourceTest extends WaitingRequests {
   /** Reads the item as a client, and returns the revision that it received. */
   private int read(String client) {
     return Integer.parseInt(
-        Http.getLater(Http.item(namespace, ITEM), "Muster-Client", client)
+        Http.getAsync(Http.itemPath(namespace, ITEM), "Muster-Client", client)
             .join()
             .headers()
             .firstValue("ETag")

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests long polls of effective configurations. */
 @QuarkusTest
-class EffectivePollsTest extends EffectiveRequests {
+class EffectivePollsTest extends EffectiveConfigTestBase {
   private CompletableFuture<HttpResponse<String>> poll(String app, String query, String etag) {
-    return Http.getLater(path(app, query), "If-None-Match", etag, "Prefer", "wait=50");
+    return Http.getAsync(path(app, query), "If-None-Match", etag, "Prefer", "wait=50");
   }
 
   private static HttpResponse<String> awaitResponse(CompletableFuture<HttpResponse<String>> poll)
@@ -43,12 +43,12 @@ class EffectivePollsTest extends EffectiveRequests {
     for (int i = 0; i < 20; i++) {
       polls.add(poll("checkout", "?profile=prod", etag));
     }
-    awaitParked(20);
+    awaitWaitingCalls(20);
     put("billing/application.yaml", "k: 8");
     put("billing/application-prod.yaml", "k: 8");
     put("checkout/readme.txt", "y");
     put("shared/other.yaml", "db: 2");
-    given().delete(Http.item(namespace, "shared/other.yaml")).then().statusCode(200);
+    given().delete(Http.itemPath(namespace, "shared/other.yaml")).then().statusCode(200);
     // Each poll watches the items and the namespace settings.
     Http.await("parked again", () -> store.waitingWatches() == 2 * 20);
     assertEquals(20, watchers.count());
@@ -75,14 +75,14 @@ class EffectivePollsTest extends EffectiveRequests {
             "a/b/c.yaml")) {
       String etag = get("x", "?profile=prod").extract().header("ETag");
       CompletableFuture<HttpResponse<String>> pollForAdd = poll("x", "?profile=prod", etag);
-      awaitParked(1);
+      awaitWaitingCalls(1);
       put(item, "n: 9");
       HttpResponse<String> afterAdd = awaitResponse(pollForAdd);
       assertTrue(afterAdd.body().contains("\"value\":\"9\""), afterAdd.body());
       CompletableFuture<HttpResponse<String>> pollForDelete =
           poll("x", "?profile=prod", afterAdd.headers().firstValue("ETag").orElseThrow());
-      awaitParked(1);
-      given().delete(Http.item(namespace, item)).then().statusCode(200);
+      awaitWaitingCalls(1);
+      given().delete(Http.itemPath(namespace, item)).then().statusCode(200);
       HttpResponse<String> afterDelete = awaitResponse(pollForDelete);
       assertEquals(200, afterDelete.statusCode());
       assertFalse(afterDelete.body().contains("\"value\":\"9\""), afterDelete.body());
@@ -96,13 +96,13 @@ class EffectivePollsTest extends EffectiveRequests {
       large.append("key%04d: value ${n}%n".formatted(i));
     }
     put("application.yaml", large + "n: 1\n");
-    HttpResponse<String> first = awaitResponse(Http.getLater(path("x", "?as=properties")));
+    HttpResponse<String> first = awaitResponse(Http.getAsync(path("x", "?as=properties")));
     assertTrue(first.body().contains("key2999=value 1\n"));
     List<CompletableFuture<HttpResponse<String>>> polls = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       polls.add(poll("x", "?as=properties", first.headers().firstValue("ETag").orElseThrow()));
     }
-    awaitParked(20);
+    awaitWaitingCalls(20);
     put("application.yaml", large + "n: 2\n");
     for (CompletableFuture<HttpResponse<String>> poll : polls) {
       assertTrue(awaitResponse(poll).body().contains("key2999=value 2\n"));
@@ -115,7 +115,7 @@ class EffectivePollsTest extends EffectiveRequests {
     put("application.yaml", "k: 0");
     String etag = get("x", "").extract().header("ETag");
     CompletableFuture<HttpResponse<String>> poll = poll("x", "", etag);
-    awaitParked(1);
+    awaitWaitingCalls(1);
     put("application.yaml", "muster.include: none.yaml");
     HttpResponse<String> response = awaitResponse(poll);
     assertEquals(422, response.statusCode());

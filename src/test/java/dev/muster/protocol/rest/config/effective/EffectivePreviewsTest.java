@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests previews of unpublished changes. */
 @QuarkusTest
-class EffectivePreviewsTest extends EffectiveRequests {
+class EffectivePreviewsTest extends EffectiveConfigTestBase {
   @ParameterizedTest
   @ValueSource(strings = {"properties", "yaml", "flat"})
   void previewMatchesPublishedBytes(String as) {
@@ -52,7 +52,7 @@ class EffectivePreviewsTest extends EffectiveRequests {
     put("new/shared.yaml", "shared: yes");
     put("x/application-prod.yaml", yaml);
     put("application-prod.properties", "port=8080");
-    given().delete(Http.item(namespace, "x/application.yaml")).then().statusCode(200);
+    given().delete(Http.itemPath(namespace, "x/application.yaml")).then().statusCode(200);
     byte[] delivered = get("x", query).extract().asByteArray();
     assertArrayEquals(delivered, previewed);
     assertFalse(java.util.Arrays.equals(before, delivered));
@@ -71,7 +71,7 @@ class EffectivePreviewsTest extends EffectiveRequests {
   }
 
   @Test
-  void theOptInToAppNamedLayersHasAPreview() {
+  void previewsEnablingAppNamedLayers() {
     String settings = Http.API + "/namespaces/" + namespace;
     given().get(settings).then().body("appNamedLayers", equalTo(true));
     given()
@@ -156,9 +156,9 @@ class EffectivePreviewsTest extends EffectiveRequests {
 
   @Test
   void rejectsPreviewThatViolatesSchema() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/schema+json")
         .body("{\"properties\":{\"pool\":{\"maximum\":64}}}")
         .put(Http.API + "/namespaces/" + namespace + "/schemas/x?scope=prefix")

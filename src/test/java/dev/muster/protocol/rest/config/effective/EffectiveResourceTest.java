@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests reading effective configurations through the REST API. */
 @QuarkusTest
-class EffectiveResourceTest extends EffectiveRequests {
+class EffectiveResourceTest extends EffectiveConfigTestBase {
   @Test
   void aClientChoosesItemsAndExtensions() {
     Stream.of("db.yml", "db-prod.yml", "application.yml", "application.yaml")
@@ -116,7 +116,7 @@ class EffectiveResourceTest extends EffectiveRequests {
         .body("layers[0].why", equalTo("include of checkout/application.yaml line 2"))
         .body("properties.key", contains("db.url", "db.user"))
         .body("properties.value", contains("two", "own"));
-    given().delete(Http.item(namespace, "shared/more.yaml")).then().statusCode(200);
+    given().delete(Http.itemPath(namespace, "shared/more.yaml")).then().statusCode(200);
     get("checkout", "")
         .statusCode(422)
         .body("code", equalTo("unknown-include"))

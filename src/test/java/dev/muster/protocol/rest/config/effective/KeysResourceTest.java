@@ -20,7 +20,7 @@ class KeysResourceTest {
 
   @BeforeEach
   void createNamespace() {
-    namespace = Http.namespace();
+    namespace = Http.createNamespace();
     Http.put(namespace, "application.yaml", "timeout: 5");
     Http.put(namespace, "shared/db.yaml", "db.url: one\npool: ${db.url}?p");
     Http.put(

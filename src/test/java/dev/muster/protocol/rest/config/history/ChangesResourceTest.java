@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
@@ -26,15 +26,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Other tests write to the same store, so each test filters by its own author. */
 @QuarkusTest
-class ChangesResourceTest extends WaitingRequests {
+class ChangesResourceTest extends LongPollTestBase {
   private static final String CHANGES = Http.API + "/changes";
 
   private static void put(String namespace, String item, String author, String message) {
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("text/plain")
         .body((item + message).getBytes(java.nio.charset.StandardCharsets.UTF_8))
-        .put(Http.item(namespace, item) + "?author=" + author + "&message=" + message)
+        .put(Http.itemPath(namespace, item) + "?author=" + author + "&message=" + message)
         .then()
         .extract();
   }
@@ -45,11 +45,11 @@ class ChangesResourceTest extends WaitingRequests {
 
   @Test
   void listsNewestFirstAcrossNamespaces() {
-    String one = Http.namespace();
-    String two = Http.namespace();
+    String one = Http.createNamespace();
+    String two = Http.createNamespace();
     put(one, "a/b", "fay", "first");
     put(two, "c", "fay", "second");
-    given().delete(Http.item(one, "a/b") + "?author=fay").then().statusCode(200);
+    given().delete(Http.itemPath(one, "a/b") + "?author=fay").then().statusCode(200);
     given()
         .post(Http.API + "/namespaces/" + one + "/history/a/b?rollback=1&author=fay")
         .then()
@@ -71,8 +71,8 @@ class ChangesResourceTest extends WaitingRequests {
 
   @Test
   void findsByNamespacePrefixAuthorAndText() {
-    String one = Http.namespace();
-    String two = Http.namespace();
+    String one = Http.createNamespace();
+    String two = Http.createNamespace();
     put(one, "shop/cart", "gil", "one");
     put(one, "shop/pay", "gil", "CARTs");
     put(one, "other", "gil", "x");
@@ -87,7 +87,7 @@ class ChangesResourceTest extends WaitingRequests {
 
   @Test
   void pagesAreStableDuringConcurrentWrites() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
       put(namespace, "i" + i % 3, "ida", "m" + i);
@@ -109,14 +109,14 @@ class ChangesResourceTest extends WaitingRequests {
 
   @Test
   void pollReturnsOnNextChange() throws Exception {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "a", "jo", "before");
     String path = CHANGES + "?namespace=" + namespace;
     String etag = given().get(path).header("ETag");
     given().header("If-None-Match", etag).get(path).then().statusCode(304);
     CompletableFuture<HttpResponse<String>> poll =
-        Http.getLater(path, "If-None-Match", etag, "Prefer", "wait=30");
-    awaitParked(1);
+        Http.getAsync(path, "If-None-Match", etag, "Prefer", "wait=30");
+    awaitWaitingCalls(1);
     put(namespace, "b", "jo", "after");
     HttpResponse<String> response = poll.get();
     assertEquals(200, response.statusCode());
@@ -125,7 +125,7 @@ class ChangesResourceTest extends WaitingRequests {
 
   @Test
   void omitsChangesOfDeletedNamespace() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "a", "kim", "x");
     get("author=kim").body("changes.name", contains("a"));
     given().delete(Http.API + "/namespaces/" + namespace + "?force=true").then().statusCode(200);
@@ -149,7 +149,7 @@ class ChangesResourceTest extends WaitingRequests {
 
   @Test
   void rejectsCursorOfAnotherQuery() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     put(namespace, "a", "lea", "x");
     put(namespace, "a", "lea", "y");
     String next = get("author=lea&limit=1").extract().path("next");

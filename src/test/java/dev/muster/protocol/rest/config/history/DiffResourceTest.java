@@ -25,10 +25,10 @@ class DiffResourceTest {
 
   private static void publish(String namespace, String item, String type, String content) {
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType(type)
         .body(content)
-        .put(Http.item(namespace, item))
+        .put(Http.itemPath(namespace, item))
         .then()
         .statusCode(org.hamcrest.Matchers.lessThan(300));
   }
@@ -39,7 +39,7 @@ class DiffResourceTest {
 
   @Test
   void theNewestReleaseIsComparedWithTheOneBefore() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "a.yaml", "application/yaml", "# old\nport: 1\nhost: x\n");
     publish(namespace, "a.yaml", "application/yaml", "# new\nport: 2\nhost: x\nzone: b\n");
     diff(namespace, "a.yaml", "")
@@ -74,7 +74,7 @@ class DiffResourceTest {
 
   @Test
   void returnsSideBySideRows() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "x", "text/plain", "one\ntwo\n");
     publish(namespace, "x", "text/plain", "one\n2\nthree\n");
     diff(namespace, "x", "?rows=true")
@@ -88,10 +88,10 @@ class DiffResourceTest {
 
   @Test
   void comparesCreationAndDeletionWithEmptyContent() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "x.json", "application/json", "{\"a\":1}");
     diff(namespace, "x.json", "").body("from", nullValue()).body("keys.change", contains("added"));
-    given().delete(Http.item(namespace, "x.json")).then().statusCode(200);
+    given().delete(Http.itemPath(namespace, "x.json")).then().statusCode(200);
     diff(namespace, "x.json", "")
         .body("to.action", equalTo("deleted"))
         .body("keys.change", contains("removed"));
@@ -100,10 +100,10 @@ class DiffResourceTest {
 
   @Test
   void previewDoesNotPublish() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "a.properties", "text/x-java-properties", "a=1\nb=2\n");
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/yaml")
         .body("b: 2\na: 3\n")
         .post(url(namespace, "a.properties"))
@@ -112,9 +112,9 @@ class DiffResourceTest {
         .body("from.release", equalTo(1))
         .body("to", nullValue())
         .body("keys.key", contains("a"));
-    given().get(Http.item(namespace, "a.properties")).then().body(equalTo("a=1\nb=2\n"));
+    given().get(Http.itemPath(namespace, "a.properties")).then().body(equalTo("a=1\nb=2\n"));
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("text/plain")
         .body("x")
         .post(url(namespace, "new"))
@@ -125,7 +125,7 @@ class DiffResourceTest {
 
   @Test
   void previewReportsValidationErrors() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     preview(namespace, "b: 2").body("problems", empty());
     preview(namespace, "a: 1\nb: [")
         .body("problems", hasSize(1))
@@ -148,7 +148,7 @@ class DiffResourceTest {
 
   private static ValidatableResponse preview(String namespace, String content) {
     return given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/yaml")
         .body(content)
         .post(url(namespace, "a.yaml"))
@@ -158,12 +158,12 @@ class DiffResourceTest {
 
   @Test
   void binaryContentHasNoLineDiff() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "x", "text/plain", "one");
     given()
         .contentType("application/octet-stream")
         .body(new byte[] {(byte) 0xFF, 0})
-        .put(Http.item(namespace, "x"))
+        .put(Http.itemPath(namespace, "x"))
         .then()
         .statusCode(200);
     diff(namespace, "x", "?rows=true")
@@ -175,7 +175,7 @@ class DiffResourceTest {
 
   @Test
   void comparesLargeItems() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "x", "text/plain", "line\n".repeat(100_000));
     publish(namespace, "x", "text/plain", "line\n".repeat(100_000) + "last\n");
     String response = diff(namespace, "x", "?context=0&rows=true").extract().asString();
@@ -185,7 +185,7 @@ class DiffResourceTest {
 
   @Test
   void reportsUnknownReleaseItemAndNamespace() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "x", "text/plain", "one");
     given()
         .get(url(namespace, "x") + "?to=7")

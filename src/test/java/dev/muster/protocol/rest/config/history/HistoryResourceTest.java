@@ -24,24 +24,24 @@ class HistoryResourceTest {
   private static ValidatableResponse publish(
       String namespace, String item, String content, String author, String message) {
     return given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .queryParam("author", author)
         .queryParam("message", message)
         .contentType("text/plain")
         .body(content)
-        .put(Http.item(namespace, item))
+        .put(Http.itemPath(namespace, item))
         .then();
   }
 
   @Test
   void everyChangeCreatesARelease() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "a/b", "one", "Ann", "first: größer")
         .statusCode(201)
         .body("release", equalTo(1));
     publish(namespace, "a/b", "two", "Bob", "").statusCode(200).body("release", equalTo(2));
     publish(namespace, "a/b", "two", "Bob", "again").body("release", nullValue());
-    given().delete(Http.item(namespace, "a/b") + "?author=Eve").then().statusCode(200);
+    given().delete(Http.itemPath(namespace, "a/b") + "?author=Eve").then().statusCode(200);
     given()
         .get(history(namespace, "a/b"))
         .then()
@@ -56,7 +56,7 @@ class HistoryResourceTest {
 
   @Test
   void purgeKeepsOnlyTheCurrentRelease() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     for (String item : List.of("a/b", "a")) {
       publish(namespace, item, "one", "", "").statusCode(201);
       publish(namespace, item, "two", "", "").statusCode(200);
@@ -69,15 +69,15 @@ class HistoryResourceTest {
     }
     given().get(history(namespace, "a")).then().body("releases.release", contains(2));
     given().get(history(namespace, "a/b")).then().body("releases.release", contains(2, 1));
-    given().get(Http.item(namespace, "a")).then().body(equalTo("two"));
+    given().get(Http.itemPath(namespace, "a")).then().body(equalTo("two"));
     publish(namespace, "a", "three", "", "").body("release", equalTo(3));
   }
 
   @Test
   void purgeRemovesTheHistoryOfADeletedItem() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "a", "one", "", "").statusCode(201);
-    given().delete(Http.item(namespace, "a")).then().statusCode(200);
+    given().delete(Http.itemPath(namespace, "a")).then().statusCode(200);
     given().delete(history(namespace, "a")).then().statusCode(200);
     given().get(history(namespace, "a")).then().statusCode(404);
     given().delete(history(namespace, "a")).then().body("code", equalTo("unknown-item"));
@@ -86,7 +86,7 @@ class HistoryResourceTest {
 
   @Test
   void rejectsControlCharactersInAuthorAndMessage() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     publish(namespace, "x", "one", "An\n", "")
         .statusCode(400)
         .body("code", equalTo("invalid-field"));
@@ -96,7 +96,7 @@ class HistoryResourceTest {
 
   @Test
   void paginatesNewestFirst() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     for (int i = 1; i <= 5; i++) {
       Http.put(namespace, "x", "value " + i);
     }
@@ -114,24 +114,27 @@ class HistoryResourceTest {
 
   @Test
   void anOldReleaseIsReadByNumberAndByTime() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String before = Instant.now().minusSeconds(60).toString();
     Http.put(namespace, "x", "one");
     String first = given().get(history(namespace, "x")).then().extract().path("releases[0].at");
     Http.put(namespace, "x", "two");
     given()
-        .get(Http.item(namespace, "x") + "?release=1")
+        .get(Http.itemPath(namespace, "x") + "?release=1")
         .then()
         .statusCode(200)
         .header("Muster-Release", "1")
         .contentType("text/plain")
         .body(equalTo("one"));
-    given().get(Http.item(namespace, "x") + "?at=2999-01-01T00:00:00Z").then().body(equalTo("two"));
+    given()
+        .get(Http.itemPath(namespace, "x") + "?at=2999-01-01T00:00:00Z")
+        .then()
+        .body(equalTo("two"));
     String then =
-        given().get(Http.item(namespace, "x") + "?at=" + first).then().extract().asString();
+        given().get(Http.itemPath(namespace, "x") + "?at=" + first).then().extract().asString();
     assertTrue(then.equals("one") || then.equals("two"), then); // Both may share a millisecond.
     given()
-        .get(Http.item(namespace, "x") + "?at=" + before)
+        .get(Http.itemPath(namespace, "x") + "?at=" + before)
         .then()
         .statusCode(404)
         .body("code", equalTo("unknown-release"));
@@ -139,20 +142,20 @@ class HistoryResourceTest {
         List.of("yesterday", "%2B999999999-12-31T23:59:59Z", "2999-01-01T00:00:00Z&release=1")) {
       given()
           .urlEncodingEnabled(false)
-          .get(Http.item(namespace, "x") + "?at=" + at)
+          .get(Http.itemPath(namespace, "x") + "?at=" + at)
           .then()
           .statusCode(400)
           .body("parameter", equalTo("at"));
     }
-    given().get(Http.item(namespace, "x") + "?release=9").then().statusCode(404);
+    given().get(Http.itemPath(namespace, "x") + "?release=9").then().statusCode(404);
   }
 
   @Test
   void returns304ForKnownRelease() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "x", "one");
     Http.put(namespace, "x", "two");
-    String path = Http.item(namespace, "x") + "?release=1";
+    String path = Http.itemPath(namespace, "x") + "?release=1";
     String etag = given().get(path).header("ETag");
     given()
         .header("If-None-Match", etag)
@@ -166,7 +169,7 @@ class HistoryResourceTest {
 
   @Test
   void rollbackCreatesReleaseAndRestoresDeletedItem() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "x", "one");
     long second = Http.put(namespace, "x", "two");
     given()
@@ -180,27 +183,27 @@ class HistoryResourceTest {
         .then()
         .statusCode(200)
         .body("release", equalTo(3));
-    given().get(Http.item(namespace, "x")).then().body(equalTo("one"));
+    given().get(Http.itemPath(namespace, "x")).then().body(equalTo("one"));
     given()
         .get(history(namespace, "x"))
         .then()
         .body("releases[0].action", equalTo("rolled-back"))
         .body("releases[0].origin", equalTo(1));
-    given().delete(Http.item(namespace, "x")).then().statusCode(200);
-    given().get(Http.item(namespace, "x")).then().statusCode(404);
+    given().delete(Http.itemPath(namespace, "x")).then().statusCode(200);
+    given().get(Http.itemPath(namespace, "x")).then().statusCode(404);
     given().post(history(namespace, "x") + "?rollback=4").then().statusCode(404);
     given().post(history(namespace, "x") + "?rollback=2").then().statusCode(201);
-    given().get(Http.item(namespace, "x")).then().body(equalTo("two"));
+    given().get(Http.itemPath(namespace, "x")).then().body(equalTo("two"));
     given().post(history(namespace, "x")).then().statusCode(400);
     given().post(history(namespace, "never") + "?rollback=1").then().statusCode(404);
   }
 
   @Test
   void encodedNamesHaveSeparateHistories() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "a/b", "slash");
     Http.put(namespace, "a%252Fb", "percent");
-    given().get(Http.item(namespace, "a/b") + "?release=1").then().body(equalTo("slash"));
+    given().get(Http.itemPath(namespace, "a/b") + "?release=1").then().body(equalTo("slash"));
     given()
         .get(history(namespace, "a"))
         .then()
@@ -210,7 +213,7 @@ class HistoryResourceTest {
 
   @Test
   void prunesOldReleases() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     for (int i = 1; i <= ConfigLimits.RETAINED_RELEASES_DEFAULT + 30; i++) {
       Http.put(namespace, "x", "value " + i);
     }
@@ -226,7 +229,7 @@ class HistoryResourceTest {
         retained >= ConfigLimits.RETAINED_RELEASES_DEFAULT
             && retained <= ConfigLimits.RETAINED_RELEASES_DEFAULT + 17,
         "retained " + retained);
-    given().get(Http.item(namespace, "x") + "?release=1").then().statusCode(404);
+    given().get(Http.itemPath(namespace, "x") + "?release=1").then().statusCode(404);
     given().delete("/api/v1/namespaces/" + namespace + "?force=true").then().statusCode(200);
     given().get(history(namespace, "x")).then().statusCode(404);
     given().put("/api/v1/namespaces/" + namespace).then().statusCode(201);
@@ -237,12 +240,12 @@ class HistoryResourceTest {
 
   @Test
   void listsDeletedItemsUntilRestored() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     for (String item : new String[] {"a/b", "c", "d", "stays"}) {
       Http.put(namespace, item, "1");
     }
     for (String item : new String[] {"a/b", "c", "d"}) {
-      given().delete(Http.item(namespace, item) + "?author=Eve").then().statusCode(200);
+      given().delete(Http.itemPath(namespace, item) + "?author=Eve").then().statusCode(200);
     }
     String all = Http.API + "/namespaces/" + namespace + "/history";
     String next =
@@ -274,7 +277,7 @@ class HistoryResourceTest {
 
   @Test
   void appliesRetentionOfNamespace() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     given()
         .contentType("application/json")
         .body("{\"history\":{\"releasesMax\":2}}")

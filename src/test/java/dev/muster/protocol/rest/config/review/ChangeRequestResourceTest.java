@@ -68,7 +68,7 @@ class ChangeRequestResourceTest {
     as(admin).body("x").put(namespace + "/configs/web/old").then().statusCode(201);
     ann = token("ann-" + namespaceName, "publish", "/namespaces/" + namespaceName + "/configs/web");
     bob = token("bob-" + namespaceName, "approve", "/namespaces/" + namespaceName);
-    setRule("{\"approvals\": 1}").statusCode(200);
+    setReviewPolicy("{\"approvals\": 1}").statusCode(200);
   }
 
   private static RequestSpecification as(String token) {
@@ -92,7 +92,7 @@ class ChangeRequestResourceTest {
         .path("token");
   }
 
-  private ValidatableResponse setRule(String json) {
+  private ValidatableResponse setReviewPolicy(String json) {
     return as(admin).contentType(ContentType.JSON).body(json).put(namespace).then();
   }
 
@@ -220,7 +220,7 @@ class ChangeRequestResourceTest {
   }
 
   private void publishDirectly(String item, String content) {
-    setRule("{\"approvals\": 0}").statusCode(200);
+    setReviewPolicy("{\"approvals\": 0}").statusCode(200);
     as(admin).body(content).put(namespace + "/configs/" + item).then().statusCode(200);
   }
 
@@ -287,7 +287,7 @@ class ChangeRequestResourceTest {
 
   @Test
   void auditsDisablingReviews() {
-    setRule("{\"approvals\": 0}").statusCode(200);
+    setReviewPolicy("{\"approvals\": 0}").statusCode(200);
     as(admin)
         .get(Http.API + "/audit?action=namespace&subject=" + namespace.substring(8))
         .then()
@@ -360,9 +360,9 @@ class ChangeRequestResourceTest {
   @Test
   void reportsAndRebasesOutdatedRequest() {
     String request = createRequest(ann, CHANGES);
-    setRule("{\"approvals\": 0}").statusCode(200);
+    setReviewPolicy("{\"approvals\": 0}").statusCode(200);
     as(admin).body("max: 7").put(namespace + "/configs/web/limits.yaml").then().statusCode(200);
-    setRule("{\"approvals\": 1}").statusCode(200);
+    setReviewPolicy("{\"approvals\": 1}").statusCode(200);
     postAction(bob, request, "approve&version=1").statusCode(200);
     as(bob)
         .get(request)
@@ -437,7 +437,7 @@ class ChangeRequestResourceTest {
   @Test
   void inAFrozenNamespaceOnlyAnAdministratorPublishes() {
     Instant now = Instant.now();
-    setRule(
+    setReviewPolicy(
             "{\"freezes\": [{\"from\": \"%s\", \"until\": \"%s\", \"reason\": \"sale\"}]}"
                 .formatted(now.minusSeconds(60), now.plusSeconds(3_600)))
         .statusCode(200);

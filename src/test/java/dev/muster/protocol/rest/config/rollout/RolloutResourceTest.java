@@ -12,7 +12,7 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
-class RolloutResourceTest extends WaitingRequests {
+class RolloutResourceTest extends LongPollTestBase {
   private static final String ITEM = "app/limits.yaml";
 
   private String namespace = "";
@@ -39,7 +39,7 @@ class RolloutResourceTest extends WaitingRequests {
 
   @BeforeEach
   void publish() {
-    namespace = Http.namespace();
+    namespace = Http.createNamespace();
     rollout = Http.API + "/namespaces/" + namespace + "/rollouts/" + ITEM;
     Http.put(namespace, ITEM, "max: 1");
   }
@@ -50,7 +50,7 @@ class RolloutResourceTest extends WaitingRequests {
 
   private static ValidatableResponse put(String path, String content) {
     return given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .urlEncodingEnabled(false)
         .contentType("application/yaml")
         .body(content.getBytes(StandardCharsets.UTF_8))
@@ -63,11 +63,11 @@ class RolloutResourceTest extends WaitingRequests {
   }
 
   private HttpResponse<String> get(String... headers) {
-    return Http.getLater(Http.item(namespace, ITEM), headers).join();
+    return Http.getAsync(Http.itemPath(namespace, ITEM), headers).join();
   }
 
   private static String etag(String path) {
-    return Http.getLater(path).join().headers().firstValue("ETag").orElseThrow();
+    return Http.getAsync(path).join().headers().firstValue("ETag").orElseThrow();
   }
 
   @Test
@@ -109,25 +109,25 @@ class RolloutResourceTest extends WaitingRequests {
     String etag = get().headers().firstValue("ETag").orElseThrow();
     CompletableFuture<HttpResponse<String>> canary = poll(etag, "canary");
     CompletableFuture<HttpResponse<String>> web = poll(etag, "web-1");
-    awaitParked(2);
+    awaitWaitingCalls(2);
     startRollout("?clients=canary", "max: 2").statusCode(201);
     HttpResponse<String> canaryResponse = canary.get(40, TimeUnit.SECONDS);
     assertEquals("max: 2", canaryResponse.body());
     String newer = canaryResponse.headers().firstValue("ETag").orElseThrow();
     CompletableFuture<HttpResponse<String>> again = poll(newer, "canary");
-    awaitParked(2);
+    awaitWaitingCalls(2);
     given().delete(rollout).then().statusCode(200);
-    HttpResponse<String> back = again.get(40, TimeUnit.SECONDS);
-    assertEquals("max: 1", back.body());
-    assertEquals(etag, back.headers().firstValue("ETag").orElseThrow());
+    HttpResponse<String> reverted = again.get(40, TimeUnit.SECONDS);
+    assertEquals("max: 1", reverted.body());
+    assertEquals(etag, reverted.headers().firstValue("ETag").orElseThrow());
     Http.put(namespace, ITEM, "max: 3");
     assertEquals(
         "max: 3", web.get(40, TimeUnit.SECONDS).body(), "the first change that this client sees");
   }
 
   private CompletableFuture<HttpResponse<String>> poll(String etag, String client) {
-    return Http.getLater(
-        Http.item(namespace, ITEM),
+    return Http.getAsync(
+        Http.itemPath(namespace, ITEM),
         "If-None-Match",
         etag,
         "Prefer",
@@ -172,7 +172,7 @@ class RolloutResourceTest extends WaitingRequests {
   @Test
   void blocksOtherWritesToTheItem() {
     startRollout("?percent=5", "max: 2").statusCode(201);
-    String path = Http.item(namespace, ITEM);
+    String path = Http.itemPath(namespace, ITEM);
     put(path, "max: 3").statusCode(409).body("code", equalTo("rollout-under-way"));
     given().delete(path).then().statusCode(409).body("code", equalTo("rollout-under-way"));
     startRollout("?percent=5", "max: 4").statusCode(200).body("result", equalTo("replaced"));
@@ -223,7 +223,7 @@ class RolloutResourceTest extends WaitingRequests {
     String etag = get().headers().firstValue("ETag").orElseThrow();
     List<CompletableFuture<HttpResponse<String>>> waiting =
         List.of(poll(etag, "a"), poll(etag, "b"), poll(etag, "c"));
-    awaitParked(3);
+    awaitWaitingCalls(3);
     startRollout("?count=4", "max: 2")
         .statusCode(400)
         .body("detail", containsString("only 3 named client(s)"));
@@ -316,7 +316,7 @@ class RolloutResourceTest extends WaitingRequests {
   @ParameterizedTest
   @ValueSource(ints = {1, 100})
   void filtersAllNamespacesByState(int limit) {
-    List<String> namespaces = Stream.of(namespace, Http.namespace()).sorted().toList();
+    List<String> namespaces = Stream.of(namespace, Http.createNamespace()).sorted().toList();
     for (String each : namespaces) {
       for (String item : List.of("a/halted", "b", "c/halted")) {
         Http.put(each, item, "1");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ForeignExportsTest {
   private static ValidatableResponse importArchive(String namespace, String query, byte[] export) {
     return given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/octet-stream")
         .body(export)
         .post(Http.API + "/namespaces/" + namespace + "/import" + query)
@@ -30,7 +30,7 @@ class ForeignExportsTest {
 
   private static void assertItem(String namespace, String item, String type, String content) {
     given()
-        .get(Http.item(namespace, item))
+        .get(Http.itemPath(namespace, item))
         .then()
         .statusCode(200)
         .header("Content-Type", startsWith(type))
@@ -47,7 +47,7 @@ class ForeignExportsTest {
 
   @Test
   void importsNacosExport() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     byte[] export =
         Zips.of(
             "DEFAULT_GROUP/checkout.yaml",
@@ -80,7 +80,7 @@ class ForeignExportsTest {
 
   @Test
   void importsNacos1Export() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     importArchive(
             namespace,
             "",
@@ -97,7 +97,7 @@ class ForeignExportsTest {
 
   @Test
   void importsConsulExport() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     byte[] export =
         """
         [
@@ -124,7 +124,7 @@ class ForeignExportsTest {
 
   @Test
   void importsApolloExport() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     byte[] export =
         Zips.of(
             "apollo/shop/app.metadata",
@@ -154,7 +154,7 @@ class ForeignExportsTest {
   /** An archive cannot bypass request validation, and the error names every invalid item. */
   @Test
   void validatesArchiveMetadataLikeRequests() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String items =
         """
         {"muster":1,"items":[
@@ -174,7 +174,7 @@ class ForeignExportsTest {
         .body(
             "problems[0].message", startsWith("contentType: The content type must be a media type"))
         .body("problems[2].message", startsWith("labels.zone: A label value must be"));
-    given().get(Http.item(namespace, "good")).then().statusCode(404);
+    given().get(Http.itemPath(namespace, "good")).then().statusCode(404);
     importArchive(namespace, "", Zips.of("muster.json", "{\"muster\":1,\"items\":[null]}"))
         .statusCode(422)
         .body("problems.message", hasItem("items[0] must be a JSON object."));
@@ -194,7 +194,7 @@ class ForeignExportsTest {
 
   @Test
   void reportsEveryBadEntryAndWritesNothing() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     // This server has no master key, so it cannot store the secret.
     importArchive(
             namespace,
@@ -223,7 +223,7 @@ class ForeignExportsTest {
 
   @Test
   void importsEmptyItemsAndMultilineDescriptions() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String api = Http.API + "/namespaces/" + namespace;
     importArchive(
             namespace,
@@ -247,7 +247,7 @@ class ForeignExportsTest {
 
   @Test
   void importsOneFolderOfARepository() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     byte[] zip =
         Zips.of("./repo-main/pom.xml", "<a/>", "./repo-main/config/proxy.conf", "listen 80;");
     importArchive(namespace, "?dryRun=true", zip)
@@ -260,7 +260,7 @@ class ForeignExportsTest {
 
   @Test
   void appliesTheCharsetOnlyToFilesThatAreNotUtf8() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     byte[] export =
 """
 [{"key": "latin.properties", "value": "YT3p"}, {"key": "utf.properties", "value": "YT3DqQ=="}]

@@ -28,7 +28,7 @@ class TransferRacesTest {
 
   private static Response importArchive(String namespace, byte[] archive) {
     return given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/octet-stream")
         .body(archive)
         .post(url(namespace, "import"));
@@ -36,7 +36,7 @@ class TransferRacesTest {
 
   @Test
   void importDoesNotOverwriteConcurrentWrite() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String[] files = new String[1_000];
     for (int i = 0; i < files.length; i += 2) {
       files[i] = "%03d".formatted(i / 2);
@@ -74,7 +74,7 @@ class TransferRacesTest {
         .body("transfer.steps.find { it.name == 'contested' }.problem", notNullValue());
     long last = writer.join();
     given()
-        .get(Http.item(namespace, "contested"))
+        .get(Http.itemPath(namespace, "contested"))
         .then()
         .header("ETag", equalTo("\"" + last + "\""));
     importArchive(namespace, archive)
@@ -82,7 +82,7 @@ class TransferRacesTest {
         .statusCode(200)
         .body("replaced", equalTo(1))
         .body("unchanged", equalTo(files.length / 2 - 1));
-    given().get(Http.item(namespace, "contested")).then().body(equalTo("imported"));
+    given().get(Http.itemPath(namespace, "contested")).then().body(equalTo("imported"));
   }
 
   /** Returns the expected error detail: in any attempt, only the contested item is rejected. */
@@ -93,7 +93,7 @@ class TransferRacesTest {
 
   @Test
   void limitsConcurrentTransfers() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     List<Socket> stalled = new ArrayList<>();
     try {
       for (int i = 0; i < RequestLimits.CONCURRENT_TRANSFERS_MAX; i++) {

@@ -30,7 +30,7 @@ class TransferResourceTest {
 
   private static ValidatableResponse importArchive(String namespace, String query, byte[] archive) {
     return given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/octet-stream")
         .body(archive)
         .post(url(namespace, "import") + query)
@@ -49,19 +49,19 @@ class TransferResourceTest {
 
   @Test
   void exportAndImportRoundTrip() {
-    String from = Http.namespace();
+    String from = Http.createNamespace();
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/yaml")
         .queryParam("labels", "zone=eu")
         .queryParam("owner", "ann")
         .body("a: 1")
-        .put(Http.item(from, "x/application.yaml"))
+        .put(Http.itemPath(from, "x/application.yaml"))
         .then()
         .statusCode(201);
     Http.put(from, "x", "text");
     byte[] archive = export(from);
-    String to = Http.namespace();
+    String to = Http.createNamespace();
     importArchive(to, "?author=bob", archive)
         .statusCode(200)
         .body("created", equalTo(2))
@@ -86,7 +86,7 @@ class TransferResourceTest {
 
   @Test
   void dryRunReportsChangesWithoutWriting() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "same", "s");
     Http.put(namespace, "other", "old\n");
     Http.put(namespace, "gone", "g");
@@ -98,8 +98,8 @@ class TransferResourceTest {
             .body("steps.name", contains("added", "gone", "other", "same"))
             .body("steps.action", contains("create", "delete", "replace", "unchanged"))
             .body("steps[2].unified", containsString("-old\n+new\n"));
-    given().get(Http.item(namespace, "added")).then().statusCode(404);
-    given().get(Http.item(namespace, "gone")).then().statusCode(200);
+    given().get(Http.itemPath(namespace, "added")).then().statusCode(404);
+    given().get(Http.itemPath(namespace, "gone")).then().statusCode(200);
     String etag = dry.extract().header("ETag");
     Http.put(namespace, "elsewhere", "e");
     given()
@@ -111,13 +111,13 @@ class TransferResourceTest {
         .statusCode(412)
         .body("code", equalTo("revision-conflict"));
     importArchive(namespace, "?mode=mirror", archive).statusCode(200).body("deleted", equalTo(2));
-    given().get(Http.item(namespace, "gone")).then().statusCode(404);
-    given().get(Http.item(namespace, "other")).then().body(equalTo("new\n"));
+    given().get(Http.itemPath(namespace, "gone")).then().statusCode(404);
+    given().get(Http.itemPath(namespace, "other")).then().body(equalTo("new\n"));
   }
 
   @Test
   void invalidArchiveWritesNothing() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     importArchive(
             namespace,
             "",
@@ -128,7 +128,7 @@ class TransferResourceTest {
     importArchive(namespace, "", Zips.of("good.yaml", "a: 1", "a//b", "", "../x", ""))
         .statusCode(422)
         .body("problems.file", contains("../x", "a//b"));
-    given().get(Http.item(namespace, "good.yaml")).then().statusCode(404);
+    given().get(Http.itemPath(namespace, "good.yaml")).then().statusCode(404);
     importArchive(namespace, "", "no archive".getBytes(StandardCharsets.UTF_8))
         .statusCode(422)
         .body("code", equalTo("invalid-archive"));
@@ -143,7 +143,7 @@ class TransferResourceTest {
 
   @Test
   void importsManyItemsIntoFolder() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String[] files = new String[600];
     for (int i = 0; i < files.length; i += 2) {
       files[i] = "%03d.txt".formatted(i / 2);
@@ -152,18 +152,18 @@ class TransferResourceTest {
     importArchive(namespace, "?under=a/b", Zips.of(files))
         .statusCode(200)
         .body("created", equalTo(300));
-    given().get(Http.item(namespace, "a/b/299.txt")).then().statusCode(200);
+    given().get(Http.itemPath(namespace, "a/b/299.txt")).then().statusCode(200);
     Http.put(namespace, "beside", "b");
     importArchive(namespace, "?under=a/b&mode=mirror", Zips.of("one", "1"))
         .statusCode(200)
         .body("deleted", equalTo(300))
         .body("created", equalTo(1));
-    given().get(Http.item(namespace, "beside")).then().statusCode(200);
+    given().get(Http.itemPath(namespace, "beside")).then().statusCode(200);
   }
 
   @Test
   void anArchiveMayBeLargerThanAnyOtherBody() throws IOException {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Random random = new Random(1);
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < 1_000_000; i++) {
@@ -173,7 +173,7 @@ class TransferResourceTest {
     assertTrue(archive.length > RequestLimits.BODY_BYTES_MAX);
     importArchive(namespace, "", archive).statusCode(200).body("created", equalTo(2));
     String response =
-        Http.raw(
+        Http.sendRaw(
             "POST "
                 + url(namespace, "import")
                 + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: "
@@ -185,8 +185,8 @@ class TransferResourceTest {
 
   @Test
   void copiesItemsBetweenNamespaces() {
-    String dev = Http.namespace();
-    String prod = Http.namespace();
+    String dev = Http.createNamespace();
+    String prod = Http.createNamespace();
     Http.put(dev, "a/x", "new");
     Http.put(dev, "b", "b");
     Http.put(prod, "a/x", "old");
@@ -205,8 +205,8 @@ class TransferResourceTest {
         .then()
         .statusCode(200)
         .body("steps.result", contains("deleted", "replaced"));
-    given().get(Http.item(prod, "a/x")).then().body(equalTo("new"));
-    given().get(Http.item(prod, "b")).then().statusCode(404);
+    given().get(Http.itemPath(prod, "a/x")).then().body(equalTo("new"));
+    given().get(Http.itemPath(prod, "b")).then().statusCode(404);
     given()
         .get(url(prod, "history/a/x"))
         .then()
@@ -222,15 +222,15 @@ class TransferResourceTest {
 
   @Test
   void exportsEmptyNamespace() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     byte[] archive = export(namespace);
-    importArchive(Http.namespace(), "", archive).statusCode(200).body("steps", hasSize(0));
+    importArchive(Http.createNamespace(), "", archive).statusCode(200).body("steps", hasSize(0));
     assertEquals('P', archive[0]);
   }
 
   @Test
   void importsARepeatedPropertyWithAWarning() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     for (String query : new String[] {"?dryRun=true", ""}) {
       importArchive(namespace, query, Zips.of("shop.properties", "pool=1\npool=3"))
           .statusCode(200)
@@ -240,7 +240,7 @@ class TransferResourceTest {
 
   @Test
   void keepsInvalidFilesOnRequest() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     String template = "{\"timeout\": ${timeout}}";
     byte[] archive =
         Zips.of(
@@ -256,32 +256,32 @@ class TransferResourceTest {
         .body("skipped.file", contains("map.png"))
         .body("warnings", contains(containsString("map.png"), containsString("client.json")));
     importArchive(namespace, "?invalid=keep&mode=mirror", archive).body("unchanged", equalTo(2));
-    assertEquals(template, given().get(Http.item(namespace, "shop/client.json")).asString());
+    assertEquals(template, given().get(Http.itemPath(namespace, "shop/client.json")).asString());
     assertEquals(
         "{\"timeout\": 5}",
         given().get("/ns/" + namespace + "/spring/shop/prod/main/client.json").asString());
-    importArchive(Http.namespace(), "", export(namespace))
+    importArchive(Http.createNamespace(), "", export(namespace))
         .statusCode(200)
         .body("created", equalTo(2));
   }
 
   @Test
   void anInvalidFileNeverReplacesOrDeletesAValidItem() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     Http.put(namespace, "shop.yml", "timeout: 5");
     for (String content : new String[] {"timeout: [", "#".repeat(2 << 20)}) {
       importArchive(namespace, "?invalid=keep&mode=mirror", Zips.of("shop.yml", content))
           .statusCode(422)
           .body("problems.file", contains("shop.yml"));
     }
-    assertEquals("timeout: 5", given().get(Http.item(namespace, "shop.yml")).asString());
+    assertEquals("timeout: 5", given().get(Http.itemPath(namespace, "shop.yml")).asString());
   }
 
   @Test
   void keepingAnInvalidLayerDoesNotBypassASchema() {
-    String namespace = Http.namespace();
+    String namespace = Http.createNamespace();
     given()
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/schema+json")
         .body("{\"type\": \"object\"}")
         .put(url(namespace, "schemas/shop?scope=prefix"))

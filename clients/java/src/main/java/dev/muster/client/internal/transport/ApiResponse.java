@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param mayAlreadyBeApplied whether an earlier attempt of the same write may have been applied
  */
 @SuppressWarnings("ArrayRecordComponent") // The array is never compared or modified.
-public record ApiResponse(URI server, int status, HttpHeaders headers, byte[] body, boolean mayAlreadyBeApplied) {
+public record ApiResponse(
+    URI server, int status, HttpHeaders headers, byte[] body, boolean mayAlreadyBeApplied) {
   static final String REVISION = "Muster-Revision";
 
   /** Returns the store revision that the response was read from, or -1 if the header is missing. */

@@ -9,13 +9,13 @@ import jakarta.inject.Singleton;
 
 /** Caches a page's JSON, so that long polls that receive the same page share one encoding. */
 @Singleton
-public class SharedPages {
+public class CachingPageEncoder {
   public static final String DESCRIPTION =
       "Each page scans at most 10,000 entries. Follow `next` even if a page is empty.";
 
   private final ResponseCache cache;
 
-  SharedPages(ResponseCache cache) {
+  CachingPageEncoder(ResponseCache cache) {
     this.cache = cache;
   }
 

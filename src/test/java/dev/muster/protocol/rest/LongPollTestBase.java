@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 /**
  * Base class for tests of long polls and streams. Checks that each request releases its resources.
  */
-public abstract class WaitingRequests {
+public abstract class LongPollTestBase {
   @Inject public WaitingCalls watchers;
   @Inject public LocalStore store;
 
@@ -22,7 +22,7 @@ public abstract class WaitingRequests {
   @AfterEach
   void awaitNoWaiters() {
     store.catchUp();
-    awaitParked(0);
+    awaitWaitingCalls(0);
     Http.await("no watcher is parked", () -> store.waitingWatches() == 0);
   }
 
@@ -33,7 +33,7 @@ public abstract class WaitingRequests {
     Http.await("all deliveries are recorded", () -> recorder.pendingCount() == 0);
   }
 
-  public final void awaitParked(int count) {
+  public final void awaitWaitingCalls(int count) {
     Http.await(count + " parked", () -> watchers.count() == count);
   }
 

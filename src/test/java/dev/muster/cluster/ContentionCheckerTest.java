@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests that the checker of {@link ContentionIT} detects each violation and accepts a valid run.
  */
-class ContentionJudgeTest {
+class ContentionCheckerTest {
   private static final String LOCK = "locks/a";
   private static final String ELECTION = "elections/e";
   private static final Duration TTL = Duration.ofSeconds(3);
@@ -29,13 +29,13 @@ class ContentionJudgeTest {
 
   private static ContentionChecker checker(List<Acquisition> acquisitions, FaultWindow... outages) {
     return new ContentionChecker(
-        Map.of(LOCK, Contention.WRITER, ELECTION, 1), acquisitions, List.of(outages));
+        Map.of(LOCK, Contention.WRITE_LOCK_PERMITS, ELECTION, 1), acquisitions, List.of(outages));
   }
 
   /** Returns an event that arrived at the given second. */
   private static ResourceEvent event(
       String type, String session, long token, long revision, long second) {
-    int permits = type.equals("elected") ? 1 : Contention.WRITER;
+    int permits = type.equals("elected") ? 1 : Contention.WRITE_LOCK_PERMITS;
     return new ResourceEvent(type, session, permits, token, revision, second * SECOND);
   }
 

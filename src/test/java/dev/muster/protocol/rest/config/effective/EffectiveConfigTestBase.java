@@ -4,7 +4,7 @@ import static io.restassured.RestAssured.given;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.LongPollTestBase;
 import io.restassured.response.ValidatableResponse;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -14,12 +14,12 @@ import org.junit.jupiter.api.BeforeEach;
  * Base class for tests of effective configuration, with a new namespace per test and request
  * helpers.
  */
-public abstract class EffectiveRequests extends WaitingRequests {
+public abstract class EffectiveConfigTestBase extends LongPollTestBase {
   public String namespace = "";
 
   @BeforeEach
   void createNamespace() {
-    namespace = Http.namespace();
+    namespace = Http.createNamespace();
   }
 
   public final String path(String app, String query) {
@@ -33,10 +33,10 @@ public abstract class EffectiveRequests extends WaitingRequests {
   public final void put(String item, String content) {
     int status =
         given()
-            .config(Http.AS_IS)
+            .config(Http.EXACT_CONTENT_TYPE)
             .contentType("application/octet-stream") // The type is inferred from the name.
             .body(content.getBytes(java.nio.charset.StandardCharsets.UTF_8))
-            .put(Http.item(namespace, item))
+            .put(Http.itemPath(namespace, item))
             .statusCode();
     assertTrue(status == 200 || status == 201, item + ": " + status);
   }
@@ -54,7 +54,7 @@ public abstract class EffectiveRequests extends WaitingRequests {
   final ValidatableResponse preview(String app, String query, String body) {
     return given()
         .urlEncodingEnabled(false)
-        .config(Http.AS_IS)
+        .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/json")
         .body(body)
         .post(path(app, query))

@@ -9,52 +9,53 @@ import org.jspecify.annotations.Nullable;
  * Flattens a {@code Uni<Uni<T>>} and drops the outer subscription once it emits. Unlike with {@code
  * flatMap}, a long poll then does not retain the request body or an old state.
  */
-public final class Handoff<T> {
+public final class ReleasingFlatten<T> {
   private final UniEmitter<? super T> emitter;
   private @Nullable Cancellable current;
-  private boolean second;
+  private boolean innerSubscribed;
   private boolean ended;
 
-  private Handoff(UniEmitter<? super T> emitter) {
+  private ReleasingFlatten(UniEmitter<? super T> emitter) {
     this.emitter = emitter;
   }
 
-  public static <T> Uni<T> run(Uni<Uni<T>> first) {
-    return Uni.createFrom().emitter(emitter -> new Handoff<T>(emitter).begin(first));
+  public static <T> Uni<T> flatten(Uni<Uni<T>> outer) {
+    return Uni.createFrom()
+        .emitter(emitter -> new ReleasingFlatten<T>(emitter).subscribeOuter(outer));
   }
 
-  private void begin(Uni<Uni<T>> first) {
+  private void subscribeOuter(Uni<Uni<T>> outer) {
     emitter.onTermination(this::end);
-    track(false, first.subscribe().with(this::proceed, emitter::fail));
+    track(false, outer.subscribe().with(this::subscribeInner, emitter::fail));
   }
 
-  private void proceed(Uni<T> next) {
-    track(true, next.subscribe().with(emitter::complete, emitter::fail));
+  private void subscribeInner(Uni<T> inner) {
+    track(true, inner.subscribe().with(emitter::complete, emitter::fail));
   }
 
   /** Stores the subscription to cancel. The outer one may arrive after the inner one. */
-  private void track(boolean isSecond, Cancellable step) {
+  private void track(boolean isInner, Cancellable subscription) {
     synchronized (this) {
       if (!ended) {
-        if (isSecond || !second) {
-          current = step;
+        if (isInner || !innerSubscribed) {
+          current = subscription;
         }
-        second |= isSecond;
+        innerSubscribed |= isInner;
         return;
       }
     }
-    step.cancel();
+    subscription.cancel();
   }
 
   private void end() {
-    Cancellable step;
+    Cancellable subscription;
     synchronized (this) {
       ended = true;
-      step = current;
+      subscription = current;
       current = null;
     }
-    if (step != null) {
-      step.cancel();
+    if (subscription != null) {
+      subscription.cancel();
     }
   }
 }
